@@ -58,8 +58,6 @@
     <module>dev/bench</module>
     <module>dev/example</module>
     <module>dev/contract</module>
-    <module>dev/analysis</module>
-    <module>dev/analysis/second-pass</module>
   </modules>
 
   <properties>
@@ -106,26 +104,29 @@
 
     <starling.java>${java.home}/bin/java</starling.java>
     <skipTests>false</skipTests>
-    <!-- With -am, most modules lack the test that -Dtest names. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <starling.compiles-tests>true</starling.compiles-tests>
 
-    <starling.cache>make</starling.cache>
+    <!-- The quick tier. The profiles full and long select the other tests. -->
+    <starling.tier>quick</starling.tier>
+    <groups>quick | !(full | long)</groups>
+    <!-- The console shows only failures and totals. Each class's log is in target/*-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+
+    <!-- Class caches speed up a node's start, but take longer to create than they save in the quick tier. -->
+    <starling.class-caches>${skipTests}</starling.class-caches>
 
     <!-- Most tests end before the optimizing JIT pays off. Long runs set it to 4. -->
     <starling.jit-level>1</starling.jit-level>
-    <!-- Modules that others wait for raise it, because a module starts only when the tests of its dependencies are over. -->
-    <starling.test.forks>1</starling.test.forks>
     <!-- Huge pages save about 8% of the CPU time. Only Linux knows the option, and warns if they are turned off. -->
     <starling.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</starling.huge-pages>
     <!-- The serial collector needs the least CPU time. The sizes spare it full collections while the JVM grows. -->
     <starling.test.memory-flags>-XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${starling.huge-pages}</starling.test.memory-flags>
     <!-- As in bin/starling, which explains them. -->
-    <starling.test.node-flags>--enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders -Dkeystore.pkcs12.keyPbeIterationCount=1</starling.test.node-flags>
+    <starling.test.node-flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -Dkeystore.pkcs12.keyPbeIterationCount=1</starling.test.node-flags>
     <!-- Modules set it to run the methods of a class that have @Execution(CONCURRENT) at once. Such tests mostly wait for timers. -->
     <starling.concurrent-tests>false</starling.concurrent-tests>
     <starling.test.junit-flags>-Djunit.jupiter.execution.parallel.enabled=${starling.concurrent-tests} -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=5</starling.test.junit-flags>
-    <starling.test.jvm-flags>${starling.test.node-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.customResourceLeakDetector=io.starling.testing.BufferTracker</starling.test.jvm-flags>
+    <starling.test.jvm-flags>${starling.test.node-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.customResourceLeakDetector=io.starling.testing.BufferTracker -Dslf4j.internal.verbosity=ERROR</starling.test.jvm-flags>
     <argLine>${starling.test.jvm-flags}</argLine>
   </properties>
 
@@ -679,7 +680,13 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <forkCount>${starling.test.forks}</forkCount>
+            <systemPropertyVariables>
+              <starling.costs>${project.build.directory}/test-costs</starling.costs>
+              <starling.tier>${starling.tier}</starling.tier>
+            </systemPropertyVariables>
+            <statelessTestsetInfoReporter>
+              <disable>${maven.test.redirectTestOutputToFile}</disable>
+            </statelessTestsetInfoReporter>
             <!-- The product runs from the class path of its own runtime, and so do the tests. -->
             <useModulePath>false</useModulePath>
           </configuration>
@@ -689,7 +696,13 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <forkCount>${starling.test.forks}</forkCount>
+            <systemPropertyVariables>
+              <starling.costs>${project.build.directory}/test-costs</starling.costs>
+              <starling.tier>${starling.tier}</starling.tier>
+            </systemPropertyVariables>
+            <statelessTestsetInfoReporter>
+              <disable>${maven.test.redirectTestOutputToFile}</disable>
+            </statelessTestsetInfoReporter>
             <!-- By itself it knows skipITs only. -->
             <skipTests>${skipTests}</skipTests>
             <useModulePath>false</useModulePath>
@@ -719,6 +732,36 @@
           <groupId>de.thetaphi</groupId>
           <artifactId>forbiddenapis</artifactId>
           <version>3.11</version>
+        </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <lineEndings>UNIX</lineEndings>
+            <java>
+              <includes>
+                <include>src/**/*.java</include>
+                <!-- Programs that Maven does not compile. -->
+                <include>scenarios/*.java</include>
+                <include>dev/analysis/*.java</include>
+                <include>dev/build-tools/*.java</include>
+                <include>dev/e2e/**/*.java</include>
+                <include>dev/release/**/*.java</include>
+                <include>dev/scripts/*.java</include>
+              </includes>
+              <excludes>
+                <exclude>**/node_modules/**</exclude>
+                <exclude>**/target/**</exclude>
+              </excludes>
+              <googleJavaFormat>
+                <!-- Spotless 3.12 fails with 1.37. -->
+                <version>1.36.1</version>
+                <reflowLongStrings>true</reflowLongStrings>
+                <reorderImports>true</reorderImports>
+              </googleJavaFormat>
+            </java>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -793,28 +836,17 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- A run of all tests prints only failures. Each class's log is in target/*-reports/CLASS-output.txt. -->
-      <id>all-tests</id>
+      <!-- A test that -Dtest names runs whatever its tier, and prints its log. -->
+      <id>named-tests</id>
       <activation>
         <property>
-          <name>!test</name>
+          <name>test</name>
         </property>
       </activation>
       <properties>
-        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-        <surefire.printSummary>false</surefire.printSummary>
-        <failsafe.printSummary>false</failsafe.printSummary>
-      </properties>
-    </profile>
-    <profile>
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>quick</name>
-        </property>
-      </activation>
-      <properties>
-        <starling.cache>skip</starling.cache>
+        <starling.tier>full</starling.tier>
+        <groups>any() | none()</groups>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
@@ -903,13 +935,17 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- Every gate but the compiler's own warnings and the tests; -Dquick leaves them out of the inner loop. -->
-      <id>gates</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <!-- The gates, and the tests that CI runs after the quick tier. -->
+      <id>full</id>
+      <modules>
+        <module>dev/analysis</module>
+      </modules>
+      <properties>
+        <starling.tier>full</starling.tier>
+        <groups>((full &amp; !quick) | sweep) &amp; !long</groups>
+        <surefire.reportNameSuffix>full</surefire.reportNameSuffix>
+        <starling.class-caches>true</starling.class-caches>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -928,8 +964,14 @@
                       <message>Build with ./mvnw.</message>
                     </requireMavenVersion>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[${java.version},)</version>
+                      <message>The formatter runs in Maven's own JDK. Set JAVA_HOME to a JDK 25.</message>
                     </requireJavaVersion>
+                    <requireProperty>
+                      <property>starling.compiles-tests</property>
+                      <regex>true</regex>
+                      <regexMessage>The gates also check the tests, which -DskipTests does not compile. Add -P-minimal.</regexMessage>
+                    </requireProperty>
                     <dependencyConvergence/>
                     <requirePluginVersions>
                       <banSnapshots>true</banSnapshots>
@@ -980,6 +1022,18 @@
             </executions>
           </plugin>
           <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>de.thetaphi</groupId>
             <artifactId>forbiddenapis</artifactId>
             <executions>
@@ -990,7 +1044,6 @@
                   <goal>check</goal>
                 </goals>
                 <configuration>
-                  <!-- It looks classes up in Maven's own JDK, which may be 17. -->
                   <targetVersion>17</targetVersion>
                   <failOnMissingClasses>false</failOnMissingClasses>
                   <failOnUnsupportedJava>false</failOnUnsupportedJava>
@@ -1009,9 +1062,19 @@
       </build>
     </profile>
     <profile>
+      <!-- Large volumes, repeated kills, and the simulations with new seeds. -->
+      <id>long</id>
+      <properties>
+        <starling.tier>long</starling.tier>
+        <groups>(long &amp; !quick) | sweep</groups>
+        <surefire.reportNameSuffix>long</surefire.reportNameSuffix>
+        <starling.class-caches>true</starling.class-caches>
+      </properties>
+    </profile>
+    <profile>
       <!--
-        -DskipTests builds only what runs: no gates, test classes, benchmarks or list of components.
-        -P-minimal brings them back. This profile overrides gates, so it has to come after it.
+        -DskipTests builds only the product, so that a new user does not wait for test classes, benchmarks and the list
+        of components. -P-minimal brings them back.
       -->
       <id>minimal</id>
       <activation>
@@ -1020,18 +1083,12 @@
           <value>true</value>
         </property>
       </activation>
+      <properties>
+        <starling.compiles-tests>false</starling.compiles-tests>
+      </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>rules</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
+          <!-- A skipped goal would still download the libraries of the tests. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -1057,25 +1114,7 @@
             <artifactId>maven-jar-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Stays empty. Maven resolves a module's test dependencies even if it compiles no test. -->
                 <id>support-for-tests-of-other-modules</id>
-                <configuration>
-                  <testClassesDirectory>src/test/java</testClassesDirectory>
-                  <outputDirectory>${project.build.directory}/minimal</outputDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>class-path</id>
-                <phase>none</phase>
-              </execution>
-              <execution>
-                <id>analyze</id>
                 <phase>none</phase>
               </execution>
             </executions>

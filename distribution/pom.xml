@@ -16,8 +16,6 @@
   <properties>
     <!-- The simulation of whole nodes schedules virtual threads itself, and abandons those of killed nodes. -->
     <argLine>${starling.test.jvm-flags} --add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</argLine>
-    <!-- These tests run when those of the features are over, and they often wait for their nodes. -->
-    <starling.test.forks>3</starling.test.forks>
     <starling.tree>${project.build.directory}/starling</starling.tree>
     <!--
       java.naming, java.xml: logback. jdk.net: socket options of NIO channels. jdk.unsupported: Unsafe in Netty.
@@ -104,22 +102,10 @@
       <artifactId>starling-cli</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-http-gateway</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- In lib/kafka, which is not on the class path. -->
       <groupId>io.starling</groupId>
       <artifactId>starling-kafka-bridge</artifactId>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-kafka-bridge</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
@@ -206,24 +192,6 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-cli</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-node</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-events</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>test</scope>
@@ -263,6 +231,14 @@
       <!-- ReleasedTest loads all classes of the testkit. -->
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Makes Maven build the console and the TypeScript client first. -->
+      <groupId>io.starling</groupId>
+      <artifactId>starling-build-tools</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -448,6 +424,12 @@
                 <copy todir="${starling.tree}">
                   <fileset dir="src/main/dist"/>
                 </copy>
+                <delete>
+                  <fileset dir="${starling.tree}" includes="clients/*.tgz"/>
+                </delete>
+                <copy todir="${starling.tree}/clients">
+                  <fileset dir="${starling.root}/dev/build-tools/target/clients"/>
+                </copy>
                 <chmod perm="755">
                   <fileset dir="${starling.tree}/bin"/>
                 </chmod>
@@ -503,21 +485,6 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>console</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${starling.java}</executable>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/../dev/build-tools/BuildConsole.java</argument>
-                <argument>${project.basedir}/../features/console</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
             <id>runtime</id>
             <phase>package</phase>
             <goals>
@@ -536,19 +503,6 @@
                 <argument>--no-header-files</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--compress=zip-6</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>typescript-client</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${project.basedir}/../clients/typescript/pack</executable>
-              <arguments>
-                <argument>${starling.tree}/clients</argument>
               </arguments>
             </configuration>
           </execution>
@@ -630,7 +584,7 @@
               <executable>${project.basedir}/../dev/build-tools/update-caches</executable>
               <arguments>
                 <argument>${starling.tree}</argument>
-                <argument>${starling.cache}</argument>
+                <argument>${starling.class-caches}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -640,6 +594,45 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Active unless minimal is. That build makes no test jars, but the plugins above resolve every dependency. -->
+      <id>test-jars</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.starling</groupId>
+          <artifactId>starling-http-gateway</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.starling</groupId>
+          <artifactId>starling-kafka-bridge</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.starling</groupId>
+          <artifactId>starling-cli</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.starling</groupId>
+          <artifactId>starling-node</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.starling</groupId>
+          <artifactId>starling-events</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>minimal</id>
       <activation>

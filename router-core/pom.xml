@@ -16,7 +16,6 @@
   <properties>
     <!-- The compiler needs it for the supertypes of buffers. -->
     <starling.indirect-dependency>io.netty:netty-common</starling.indirect-dependency>
-    <starling.test.forks>2</starling.test.forks>
     <!-- Starts the long simulations first, so that both forks finish at about the same time. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>

@@ -13,11 +13,6 @@
   <name>Starling :: transport-netty</name>
   <description>Listeners and pipelines: WebSocket, raw sockets, TLS, HTTP</description>
 
-
-  <properties>
-    <starling.test.forks>2</starling.test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>

@@ -26,9 +26,8 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * Runs Error Prone and NullAway: {@code AnalyzeSources ROOT all|FILE}. It analyzes all modules, or
- * those on the class path in the file. Any warning fails the build. Sources that have passed are
- * skipped until Maven compiles them again.
+ * Runs Error Prone and NullAway: {@code AnalyzeSources ROOT}. Any warning fails the build. Sources
+ * that have passed are skipped until Maven compiles them again.
  *
  * <p>The analysis takes several times as long as the compilation. As a plugin of Maven's compiler,
  * it would delay all tests, and Error Prone would be loaded twice per module.
@@ -62,11 +61,6 @@ final class AnalyzeSources {
       throws IOException, InterruptedException, ExecutionException {
     List<Path> modules = modules(Path.of(args[0]));
     int cores = Runtime.getRuntime().availableProcessors();
-    if (!args[1].equals("all")) {
-      String classPath = Files.readString(Path.of(args[1]));
-      modules.removeIf(module -> !classPath.contains(module.resolve("target") + File.separator));
-      cores--; // Other modules are still being tested.
-    }
     List<Analysis> analyses = outdatedAnalyses(modules);
     // The largest start first, so that all threads finish at about the same time.
     analyses.sort(Comparator.comparingInt((Analysis each) -> each.sources().size()).reversed());
@@ -87,7 +81,7 @@ final class AnalyzeSources {
         .matcher(Files.readString(root.resolve("pom.xml")))
         .results()
         .map(match -> root.resolve(match.group(1)))
-        .collect(Collectors.toCollection(ArrayList::new));
+        .toList();
   }
 
   private static List<Analysis> outdatedAnalyses(List<Path> modules) throws IOException {
@@ -136,7 +130,7 @@ final class AnalyzeSources {
       return true;
     }
 
-    /** The jars tell the versions of the analyzers, and are the same in both passes. */
+    /** The jar names contain the versions of the analyzers. */
     private String configuration() {
       return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
           .filter(entry -> entry.endsWith(".jar"))

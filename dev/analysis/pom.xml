@@ -12,13 +12,12 @@
 
   <artifactId>starling-analysis</artifactId>
   <packaging>pom</packaging>
-  <name>Starling :: static analysis, first pass</name>
-  <description>Runs Error Prone and NullAway on the large modules while the distribution is tested; never shipped</description>
+  <name>Starling :: static analysis</name>
+  <description>Runs Error Prone and NullAway on all modules; never shipped</description>
 
   <properties>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <analysis.modules>${project.build.directory}/analysis.classpath</analysis.modules>
     <!-- The analyzers need different versions of their own libraries, and none of them is shipped. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
@@ -34,130 +33,66 @@
       <artifactId>nullaway</artifactId>
       <version>${nullaway.version}</version>
     </dependency>
-
-    <!-- This pass analyzes these modules and those that they depend on. -->
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-agents</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-cli</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-cluster</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-events</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-kafka-bridge</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-openid</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-policies</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-presence</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-tasks</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-contracts</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-crossbar</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-mqtt</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>error-prone</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${starling.java}</executable>
+              <arguments>
+                <argument>@${starling.root}/dev/analysis/jvm.options</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>${starling.root}/dev/analysis/AnalyzeSources.java</argument>
+                <argument>${starling.root}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>
-      <id>gates</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>error-prone</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${starling.java}</executable>
-                  <arguments>
-                    <argument>@${starling.root}/dev/build-tools/javac-tools.options</argument>
-                    <argument>-cp</argument>
-                    <classpath/>
-                    <argument>${starling.root}/dev/analysis/AnalyzeSources.java</argument>
-                    <argument>${starling.root}</argument>
-                    <argument>${analysis.modules}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>minimal</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <exec.skip>true</exec.skip>
-      </properties>
+      <!-- Makes Maven build this module last. After such a build, it also runs alone: ./mvnw -f dev/analysis verify -->
+      <id>full</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.starling</groupId>
+          <artifactId>starling-bench</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.starling</groupId>
+          <artifactId>starling-contract</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

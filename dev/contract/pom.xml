@@ -15,8 +15,8 @@
   <description>Tests every feature against the feature contract; never shipped</description>
 
   <properties>
-    <!-- These tests run after all others, and they often wait for their nodes. -->
-    <starling.test.forks>3</starling.test.forks>
+    <!-- It has only tests, and so no jar. -->
+    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>
@@ -163,4 +163,29 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>minimal</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

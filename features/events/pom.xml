@@ -16,7 +16,6 @@
 
   <properties>
     <starling.concurrent-tests>true</starling.concurrent-tests>
-    <starling.test.forks>2</starling.test.forks>
   </properties>
 
   <dependencies>

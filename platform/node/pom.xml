@@ -14,11 +14,6 @@
   <name>Starling :: node</name>
   <description>A running node and its configuration, with the features that it finds on the class path</description>
 
-  <properties>
-    <!-- Features wait for these tests, which often wait for their nodes. -->
-    <starling.test.forks>3</starling.test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>

@@ -36,7 +36,7 @@ public final class ClassCosts implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void afterAll(ExtensionContext context) throws IOException {
-    String folder = System.getProperty("starling.reports");
+    String folder = System.getProperty("starling.costs");
     if (folder == null || !context.getEnclosingTestClasses().isEmpty()) {
       return;
     }
