@@ -2,16 +2,15 @@
 
 import os
 import re
-import runpy
 import shutil
 import subprocess
 
 import pytest
+from runner.catalog import TOOLS
 
 from snippets import ROOT
 
 RUN = ROOT / 'dev/run'
-TOOLS = runpy.run_path(RUN)['TOOLS']
 
 # Only other scripts use these files.
 SUPPORTING = {
@@ -38,7 +37,7 @@ def write_script(path, body):
 @pytest.fixture
 def copy(tmp_path):
     """A copy of dev/run in an otherwise empty repository."""
-    (tmp_path / 'dev').mkdir()
+    shutil.copytree(ROOT / 'dev/runner', tmp_path / 'dev/runner')
     return shutil.copy(RUN, tmp_path / 'dev')
 
 
@@ -46,7 +45,7 @@ def test_every_script_is_listed():
     scripts = {
         f'{folder}/{path.name}' for folder, supporting in SUPPORTING.items() for path in (ROOT / 'dev' / folder).glob('[!.]*')
         if path.is_file() and path.name not in supporting}
-    assert {tool.file for tool in TOOLS.values()} == scripts, 'add each new script to dev/run, or to SUPPORTING'
+    assert {tool.file for tool in TOOLS.values()} == scripts, 'add each new script to dev/runner/catalog, or to SUPPORTING'
     assert re.findall(r'^  (\S+) +\S', run().stdout, re.MULTILINE) == list(TOOLS)
 
 
