@@ -1,5 +1,6 @@
 """dev/run lists every benchmark and trial, and starts it."""
 
+import fnmatch
 import os
 import re
 import shutil
@@ -7,10 +8,14 @@ import subprocess
 
 import pytest
 from runner.catalog import TOOLS
+from runner.java_tests import JavaTests
+from runner.script import Script
 
 from snippets import ROOT
 
 RUN = ROOT / 'dev/run'
+SCRIPTS = [tool for tool in TOOLS.values() if isinstance(tool, Script)]
+JAVA_TESTS = [tool for tool in TOOLS.values() if isinstance(tool, JavaTests)]
 
 # Only other scripts use these files.
 SUPPORTING = {
@@ -45,12 +50,12 @@ def test_every_script_is_listed():
     scripts = {
         f'{folder}/{path.name}' for folder, supporting in SUPPORTING.items() for path in (ROOT / 'dev' / folder).glob('[!.]*')
         if path.is_file() and path.name not in supporting}
-    assert {tool.file for tool in TOOLS.values()} == scripts, 'add each new script to dev/runner/catalog, or to SUPPORTING'
+    assert {tool.file for tool in SCRIPTS} == scripts, 'add each new script to dev/runner/catalog, or to SUPPORTING'
     assert re.findall(r'^  (\S+) +\S', run().stdout, re.MULTILINE) == list(TOOLS)
 
 
 def test_every_script_can_be_started():
-    assert [name for name, tool in TOOLS.items() if tool.path.suffix != '.py' and not os.access(tool.path, os.X_OK)] == []
+    assert [tool.name for tool in SCRIPTS if tool.path.suffix != '.py' and not os.access(tool.path, os.X_OK)] == []
 
 
 @pytest.mark.parametrize('page', ['CONTRIBUTING.md', 'dev/bench/README.md'])
@@ -67,7 +72,7 @@ def test_an_unknown_name_gets_a_suggestion(name, suggestion):
     assert f"unknown name '{name}'. Did you mean {suggestion}?" in refused.stderr
 
 
-@pytest.mark.parametrize('name,usage', [('kill-daemon', 'dev/scripts/kill-daemon ['), ('start', '[RUNS [JVM_OPTIONS...]]')])
+@pytest.mark.parametrize('name,usage', [('kill-daemon', 'dev/run kill-daemon ['), ('jmh', '[JMH OPTIONS]'), ('start', '[RUNS [JVM_OPTIONS...]]')])
 def test_help_describes_a_script(name, usage):
     assert usage in run(name, '--help').stdout
 
@@ -90,3 +95,42 @@ def test_a_missing_jdk_is_reported(copy, tmp_path):
     refused = run('strangers', program=copy)
     assert refused.returncode == 2
     assert 'strangers needs a JDK 25' in refused.stderr
+
+
+def test_every_named_module_class_and_method_exists():
+    files = [ROOT / file for file in run('ls-files', '*/src/test/java/*.java', program='git', cwd=ROOT, check=True).stdout.splitlines()]
+    for tool in JAVA_TESTS:
+        assert (ROOT / tool.module / 'pom.xml').exists(), tool.name
+        for test in ','.join([tool.tests, *tool.subsets.values()]).split(','):
+            name, _, method = test.partition('#')
+            sources = [file.read_text(encoding='utf-8') for file in files if fnmatch.fnmatch(file.stem, name)]
+            assert fnmatch.filter(re.findall(r' (\w+)\(', ''.join(sources)), method or '*'), f'{tool.name} names {test}, which does not exist'
+
+
+@pytest.mark.parametrize('name,arguments,expected', [
+    ('kill-store', [], 'base/store -am test -Dtest=KillTest -Dkills=200'),
+    ('kill-daemon', ['3'], 'distribution -am verify -Dtest=none -Dit.test=KillIT -Dkills=3 -Dseed=7'),
+    ('power-cuts', ['', 'store'], 'platform/kit -am test -Dtest=PowerCutTest -Dstarling.jit-level=4 -Dseeds=100000'),
+    ('kill-store', ['-Dkills=1', '-o'], 'base/store -am test -Dtest=KillTest -o -Dkills=1'),
+])
+def test_arguments_and_variables_become_properties(name, arguments, expected):
+    assert TOOLS[name].commands(arguments, {'SEED': '7'}) == [f'./mvnw -B -q -pl {expected}'.split()]
+
+
+@pytest.mark.parametrize('arguments', [('power-cuts', '1', 'disks'), ('simulate-replacement', 'many')])
+def test_invalid_arguments_are_refused(copy, arguments):
+    assert run(*arguments, program=copy).returncode == 2
+
+
+def test_batches_of_seeds_continue_after_a_failure(copy, tmp_path):
+    write_script(tmp_path / 'mvnw', 'echo "$@"; case "$*" in *-Dseed=5) exit 1; esac')
+    finished = run('simulate-replacement', '130', '5', program=copy)
+    assert re.findall(r'-Dseeds=(\d+) -Dseed=(\d+)', finished.stdout) == [('100', '5'), ('30', '105')]
+    assert finished.returncode == 1
+
+
+def test_a_report_is_printed_only_after_a_successful_run(copy, tmp_path):
+    write_script(tmp_path / 'mvnw', 'mkdir -p distribution/target; echo survived >distribution/target/kill.txt')
+    assert run('kill-daemon', program=copy).stdout == 'survived\n'
+    write_script(tmp_path / 'mvnw', 'exit 1')
+    assert run('kill-daemon', program=copy).stdout == ''

@@ -1,5 +1,6 @@
 """Benchmarks."""
 
+from runner.java_tests import JavaTests, Parameter
 from runner.script import Script
 from runner.tool import Tool
 
@@ -46,6 +47,9 @@ TOOLS: list[Tool] = [
     Script('bench/console_load.py', "Cost of the console's overview at full load"),
     Script('scripts/consumer-trial', 'Consumer throughput, and the cost of idle consumers', needs_jdk=True),
     Script('scripts/agent-load', 'Memory and CPU time with many AI agents and tools', needs_jdk=True),
-    Script('scripts/cluster-routes', 'Propagation time and memory of routes in a cluster'),
+    JavaTests(
+        'cluster-routes', 'Propagation time and memory of routes in a cluster',
+        module='distribution', tests='ClusterRoutesIT',
+        arguments=[Parameter('ROUTES', 'routes', 100_000)], reports='cluster-routes-*.txt'),
     Script('scripts/jmh', 'Microbenchmarks of the parts of the router'),
 ]

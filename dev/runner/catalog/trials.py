@@ -1,15 +1,28 @@
 """Trials with real processes."""
 
+from runner.java_tests import NEW_SEED, JavaTests, Parameter
 from runner.script import Script
 from runner.tool import Tool
 
 TOOLS: list[Tool] = [
     Script('scripts/administration-under-load', 'Random administration of packaged nodes while events flow', has_help=True),
     Script('scripts/replacement_trial.py', 'Replacement of packaged nodes and disks, with every kind of stored data', needs_jdk=True, has_help=True),
-    Script('scripts/kill-store', 'A store that is killed while it writes'),
-    Script('scripts/kill-daemon', 'A node that is killed during administration'),
-    Script('scripts/kill-administration', 'Three nodes that are killed during administration'),
-    Script('scripts/kill-cluster', 'Calls and events while nodes are killed, stopped or frozen'),
+    JavaTests(
+        'kill-store', 'A store that is killed while it writes',
+        module='base/store', tests='KillTest',
+        arguments=[Parameter('KILLS', 'kills', 200)]),
+    JavaTests(
+        'kill-daemon', 'A node that is killed during administration',
+        module='distribution', tests='KillIT',
+        arguments=[Parameter('KILLS', 'kills', 200)], variables=[NEW_SEED], reports='kill.txt'),
+    JavaTests(
+        'kill-administration', 'Three nodes that are killed during administration',
+        module='distribution', tests='ClusterAdministrationKillIT',
+        arguments=[Parameter('KILLS', 'kills', 1_000)], variables=[NEW_SEED], reports='cluster-administration-kill.txt'),
+    JavaTests(
+        'kill-cluster', 'Calls and events while nodes are killed, stopped or frozen',
+        module='distribution', tests='ClusterKillIT',
+        arguments=[Parameter('TIMES', 'faults', 200)], variables=[NEW_SEED], reports='cluster-kill.txt'),
     Script('scripts/durability', 'Durable events under kills, partitions and disk faults (needs root)', has_help=True),
     Script('scripts/mqtt-differential', 'The same seeded MQTT packet sequences against Starling and Mosquitto', has_help=True),
     Script('scripts/mqtt-fleet', 'Persistent MQTT sessions under kills, partitions and wiped disks (needs root)', has_help=True),
@@ -26,9 +39,28 @@ TOOLS: list[Tool] = [
     Script('scripts/webhook-outage', 'A webhook whose receiver is offline while a node is killed'),
     Script('scripts/deploy-trial', 'Deployments, node restarts and call policies under constant load', needs_jdk=True),
     Script('scripts/strangers', 'A small node under abusive clients and tenants', needs_jdk=True),
-    Script('scripts/traffic-contract', 'The traffic rules of the feature contract, for every protocol'),
-    Script('scripts/amplification', 'A search for input whose cost grows faster than its size'),
-    Script('scripts/live-heap', 'A search for input that the node keeps in memory without a charge'),
+    JavaTests(
+        'traffic-contract', 'The traffic rules of the feature contract, for every protocol',
+        module='dev/contract', tests='TrafficContractIT',
+        arguments=[Parameter('REGEX', 'only', '.*')], variables=[Parameter('LONGEST_WAIT', 'longest-wait', 1)], properties={'rounds': '20'},
+        details="""
+            REGEX selects trials by driver and rule, such as 'mqtt backlog.*'. The default includes the heavy trials that the build omits.
+            No client may delay another for more than LONGEST_WAIT seconds, so use an idle machine.
+            -Dstarling.home=TREE tests another packaged node."""),
+    JavaTests(
+        'amplification', 'A search for input whose cost grows faster than its size',
+        module='dev/contract', tests='AmplificationIT',
+        arguments=[Parameter('SECONDS', 'seconds', 600)], variables=[NEW_SEED],
+        details="""
+            It compares memory and CPU time. -Dentries=REGEX selects entry points. -Dstarling.home=TREE tests another packaged node.
+            A failure prints its seed. To replay it: SEED=N dev/run amplification 1"""),
+    JavaTests(
+        'live-heap', 'A search for input that the node keeps in memory without a charge',
+        module='dev/contract', tests='LiveHeapIT',
+        arguments=[Parameter('REGEX', 'loads', '.*')],
+        details="""
+            It compares the live heap with the charged memory, for every field of every input. REGEX selects loads, such as 'routed CALL.*'.
+            -Dheap=128m, -Dnodes=3 and -Drepetitions=N change the size. -Dstarling.home=TREE tests another packaged node."""),
     Script('scripts/steady-load', 'Memory and latency under sustained load with client churn', needs_jdk=True),
     Script('scripts/upgrade', 'An upgrade of one node, and a rollback from a backup'),
     Script('scripts/rolling-upgrade', 'A rolling upgrade and downgrade of five nodes under load, with on-demand links'),

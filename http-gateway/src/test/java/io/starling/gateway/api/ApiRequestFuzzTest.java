@@ -20,8 +20,8 @@ import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever a client sends, it gets an answer, and none that blames the gateway. {@code
- * dev/scripts/fuzz-gateway} does this for longer.
+ * Whatever a client sends, it gets an answer, and none that blames the gateway. {@code dev/run
+ * fuzz-gateway} does this for longer.
  */
 class ApiRequestFuzzTest {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Whatever somebody writes between braces, and whatever a request has, there is a value or a
- * reason. {@code dev/scripts/fuzz-gateway} does this for longer.
+ * reason. {@code dev/run fuzz-gateway} does this for longer.
  */
 class ExpressionFuzzTest {
 
