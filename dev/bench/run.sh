@@ -11,4 +11,4 @@ for argument in "$@"; do
   esac
   arguments+=" \"$argument\""
 done
-exec ./mvnw -B -q -Dquick -DskipTests -P-minimal -pl dev/bench -am package "-Dbench.main=$main" "-Dbench.arguments=$arguments"
+exec ./mvnw -B -q -DskipTests -P-minimal -pl dev/bench -am package "-Dbench.main=$main" "-Dbench.arguments=$arguments"

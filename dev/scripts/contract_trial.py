@@ -5,7 +5,7 @@
 The three programs exchange an order under `enforce`. Then VALUES (300) seeded values pass through each client's generated types, and must return
 equal. Finally a field is renamed, which `contract diff` must report, and which must break all three builds.
 
-Needs the build's output (./mvnw verify -DskipTests -P-minimal), and the tools of dev/e2e/setup.sh.
+Needs the build's output (./mvnw -Pfull verify -DskipTests -P-minimal), and the tools of dev/e2e/setup.sh.
 """
 
 import base64

@@ -3,7 +3,7 @@
 
 A busy machine can delay any thread while the others continue. This tool does so often, which exposes races in tests and in the product:
 
-    dev/run stalls ./mvnw -o -q -Dquick -pl cluster -am test -Dtest=RelayTest
+    dev/run stalls ./mvnw -o -q -pl cluster -am test -Dtest=RelayTest
 
 It exits with the command's exit code.
 """
