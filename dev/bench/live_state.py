@@ -5,6 +5,7 @@
 The node has 256 MiB of heap, and all clients use JSON over WebSocket. One watcher loads the large map. Then each of WATCHERS (5,000)
 clients watches a small map, and has an ordinary subscription too. After a warm-up, changes and ordinary events of 256 bytes take turns for
 five rounds. It prints the medians, without the time of the JIT compiler.
+The environment variables VALUES and DELIVERIES (both 100000) set the size of the large map, and the delivered events per round.
 """
 
 import contextlib
@@ -24,10 +25,10 @@ import cpu
 from node import Node
 from wire import EVENT, PUBLISH, Session, WebSocket
 
-VALUES = 100_000
+VALUES = int(os.environ.get('VALUES', 100_000))
 BURST = 1_000
 WARM_UP, ROUNDS = 2, 5
-DELIVERIES_PER_ROUND = 100_000
+DELIVERIES_PER_ROUND = int(os.environ.get('DELIVERIES', 100_000))
 
 
 def join(node: Node, realm: str) -> Any:
@@ -51,7 +52,7 @@ def load_large_map(node: Node) -> None:
     with join(node, 'large') as writer, join(node, 'large') as watcher:
         for key in range(1, VALUES + 1):
             topic, arguments = f'board.cards.{key}', ['x' * 64]
-            if key % BURST:
+            if key % BURST and key < VALUES:
                 writer.send(PUBLISH, writer.next(), {'retain': True}, topic, arguments)
             else:
                 writer.publish(topic, arguments, retain=True)

@@ -97,7 +97,7 @@ def heal(network: Network, hosts: list[Any], name: str, partition_seconds: int) 
         return time.monotonic() - began
 
 
-def column(network: Network, hosts: list[Any], share: float, load: str) -> dict[str, float]:
+def column(network: Network, hosts: list[Any], share: float, load: str, durations: list[int]) -> dict[str, float]:
     with contextlib.ExitStack() as stack:
         for host in hosts:
             if load == 'saturated':
@@ -106,7 +106,7 @@ def column(network: Network, hosts: list[Any], share: float, load: str) -> dict[
                 stack.callback(pair.close)
             stack.enter_context(limited(host, share))
         began, cpu = time.monotonic(), cpu_seconds(hosts)
-        cells = {f'seconds to heal after {seconds} s': heal(network, hosts, f'{load}.after{seconds}', seconds) for seconds in PARTITION_SECONDS}
+        cells = {f'seconds to heal after {seconds} s': heal(network, hosts, f'{load}.after{seconds}', seconds) for seconds in durations}
         print(f'{load} nodes used {(cpu_seconds(hosts) - cpu) / (time.monotonic() - began) / len(hosts) / share:.0%} of their shares', file=sys.stderr)
         return cells
 
@@ -114,11 +114,12 @@ def column(network: Network, hosts: list[Any], share: float, load: str) -> dict[
 def main() -> None:
     parser = argparse.ArgumentParser(prog='dev/run partition-healing', description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument('--share', type=float, default=0.1, help='the cores for each node (default: 0.1)')
-    share = parser.parse_args().share
+    parser.add_argument('--seconds', type=int, nargs='+', default=list(PARTITION_SECONDS), help='the duration of each partition (default: 10 150)')
+    options = parser.parse_args()
     if os.getuid() != 0:
         parser.error('network namespaces and control groups need root')
     with cluster() as (network, hosts):
-        columns = {load: column(network, hosts, share, load) for load in ('idle', 'saturated')}
+        columns = {load: column(network, hosts, options.share, load, options.seconds) for load in ('idle', 'saturated')}
     print_table([{'nodes': load} | {row: f'{seconds:.1f}' for row, seconds in cells.items()} for load, cells in columns.items()])
     if any(seconds > GOAL_SECONDS for cells in columns.values() for seconds in cells.values()):
         sys.exit(f'a partition took more than {GOAL_SECONDS} s to heal')

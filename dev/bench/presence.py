@@ -5,6 +5,7 @@
 
 In the small rooms, every member is also a watcher. The large room has WATCHERS additional watchers (default 1,000), and all its
 members then reconnect. Each phase ends when the watchers' lists equal the true members. It needs WATCHERS + 10,000 open files.
+The environment variable SESSIONS (10000, at least 10) sets the number of small rooms, and of members in the large room.
 """
 
 import asyncio
@@ -24,7 +25,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
 
 from node import Node
 
-SESSIONS = 10_000
+SESSIONS = int(os.environ.get('SESSIONS', 10_000))
 ROOMS_PER_SESSION = 10
 STATE = {'name': 'Ada Lovelace', 'color': '#3366cc'}
 JAVA_OPTIONS = '-Xmx1g -XX:TieredStopAtLevel=1'
@@ -144,7 +145,7 @@ async def many_rooms(nodes: list[Node]) -> dict[str, str]:
         await until(lambda: all(session.lists[room] == members[room] for session in sessions for room in rooms[session]))
 
     await in_each_room(Session.watch)
-    result = await measure('100,000 join 10,000 rooms', nodes, SESSIONS * ROOMS_PER_SESSION, join_all())
+    result = await measure(f'{SESSIONS * ROOMS_PER_SESSION:,} join {SESSIONS:,} rooms', nodes, SESSIONS * ROOMS_PER_SESSION, join_all())
     for session in sessions:
         session.close()
     return result
@@ -169,8 +170,8 @@ async def one_room(nodes: list[Node], watcher_count: int) -> list[dict[str, str]
         await join_all()
 
     return [
-        await measure('10,000 join one room', nodes, watcher_count, join_all()),
-        await measure('all 10,000 reconnect', nodes, watcher_count, reconnect_all()),
+        await measure(f'{SESSIONS:,} join one room', nodes, watcher_count, join_all()),
+        await measure(f'all {SESSIONS:,} reconnect', nodes, watcher_count, reconnect_all()),
     ]
 
 

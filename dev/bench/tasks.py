@@ -5,6 +5,7 @@
 
 One Node.js process keeps 100 starts in flight, and runs 100 tasks at a time. Both servers sync before they acknowledge, and keep the
 results. It needs Debian's redis-server, and installs BullMQ in a temporary directory.
+The environment variable TASKS sets the number of tasks per round (20000), and of waiting tasks (100000).
 """
 
 import contextlib
@@ -26,10 +27,10 @@ from node import Node, run_command
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BULLMQ = 'bullmq@5.81.6'
-TASKS_PER_ROUND = 20_000
+TASKS_PER_ROUND = int(os.environ.get('TASKS', 20_000))
 WARM_UP_ROUNDS = 2
 ROUNDS = 3
-WAITING = 100_000
+WAITING = int(os.environ.get('TASKS', 100_000))
 CONFIG = """
 listeners: {{http: {{bind: '127.0.0.1:0'}}, raw-tcp: {{enabled: false}}, admin-http: {{bind: '127.0.0.1:0'}}}}
 realms: [{{uri: bench, security_enabled: false}}]
