@@ -100,6 +100,7 @@ def main() -> int:
     parser.add_argument('commit', metavar='COMMIT', help='the release, as a commit or a tag')
     parser.add_argument('suites', metavar='SUITE', nargs='*', help='run only these suites of dev/e2e/run.sh')
     parser.add_argument('--recount', action='store_true', help='run nothing, and compare the last reports with the list again')
+    parser.add_argument('--build-only', action='store_true', help='build the release, and run no suite')
     arguments = parser.parse_args()
     commit = subprocess.run(['git', 'rev-parse', '--quiet', '--verify', f'{arguments.commit}^{{commit}}'],
                             cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False).stdout[:8]
@@ -110,6 +111,8 @@ def main() -> int:
     release = ROOT / 'target/compatibility' / commit
     reports = release.with_name(f'{commit}-reports')
     build(commit, release)
+    if arguments.build_only:
+        return 0
     directions = [Direction('released-programs', release, ROOT, suites_of(release)), Direction('released-node', ROOT, release, CLIENT_SUITES)]
     if unknown := set(arguments.suites).difference(*(direction.suites for direction in directions)):
         parser.error(f'unknown suite: {", ".join(sorted(unknown))}')
