@@ -2,6 +2,7 @@
 # Installs what the linters and the end-to-end suites need: Debian packages (as root, where apt is), tools from conda-forge, and the npm packages of js/, the site, the console and the TypeScript client.
 # `setup.sh programs` omits what a build that runs at the same time would also download: Maven libraries, and the npm packages of the console and the client.
 # `setup.sh release` adds what `dev/run release` needs.
+# `setup.sh long` adds what `dev/run long` needs, which includes `release` and `engines`. Outside a container, Debian starts nginx, NATS and Redis as services, which no test uses.
 # `setup.sh engines` brings Docker and Kubernetes, too. Safe to run again. What cannot be installed is said here, and the suites that need it say so again when they run.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -49,6 +50,7 @@ debian_packages=(
 )
 
 [[ ${1:-} != release ]] || debian_packages+=(pydoctor)
+[[ ${1:-} != long ]] || debian_packages+=(debootstrap gnuplot-nox libfaketime nats-server nginx pydoctor python3-cryptography redis-server wrk)
 
 missing_packages() {
   local package
@@ -97,7 +99,7 @@ from_conda_forge python-client "the Python client and the client scenarios canno
 from_conda_forge python-frameworks "the Python client is not tried in frameworks" python=3.11 pip websockets=16 \
   celery=5.6 django=5.2 eventlet fastapi gevent gunicorn=25.3 tornado uvicorn=0.48 uvloop
 
-if [[ ${1:-} == engines ]]; then
+if [[ ${1:-} == engines || ${1:-} == long ]]; then
   from_conda_forge docker-compose "docker/compose.yaml is not tried with Docker" docker-compose
   from_conda_forge kubernetes "the chart is not installed" coredns etcd kubernetes-{client,node,server}=1.34
   # Only unpacked: installed, Docker would start and change the firewall.
