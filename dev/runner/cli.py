@@ -3,6 +3,7 @@
     dev/run                  lists them
     dev/run NAME --help      describes one, with its arguments
     dev/run NAME ARGUMENTS   starts it
+    dev/run long [PART]      runs the long test tier; see dev/run long --help
 
 Most of them need a packaged node: ./mvnw -B package -DskipTests -P-minimal
 """
@@ -12,6 +13,7 @@ import signal
 import sys
 
 from runner.catalog import GROUPS, TOOLS
+from runner.long import command as long_tier
 from runner.tool import Tool, UsageError
 
 USAGE_ERROR = 2
@@ -39,6 +41,8 @@ def main(name: str = '--help', *arguments: str) -> int:
     if name in ('-h', '--help'):
         print_list()
         return 0
+    if name == 'long':
+        return long_tier.main(arguments)
     try:
         tool = find(name)
         if arguments[:1] in (('-h',), ('--help',)) and (description := tool.describe()) is not None:

@@ -4,6 +4,8 @@ import pathlib
 from collections.abc import Sequence
 from typing import NoReturn, Protocol
 
+from runner.long.step import Smallest
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
@@ -17,6 +19,9 @@ class Tool(Protocol):
 
     @property
     def summary(self) -> str: ...
+
+    @property
+    def smallest(self) -> Smallest: ...
 
     def describe(self) -> str | None:
         """Returns the help, or None if the tool handles --help itself."""

@@ -62,7 +62,7 @@ def test_every_script_can_be_started():
 def test_pages_use_existing_names(page):
     names = set(re.findall(r'dev/run ([a-z][a-z-]*)', (ROOT / page).read_text(encoding='utf-8')))
     assert names
-    assert names <= TOOLS.keys()
+    assert names <= {*TOOLS, 'long'}
 
 
 @pytest.mark.parametrize('name,suggestion', [('durabilty', 'durability'), ('kafka', 'kafka-trial')])

@@ -1,14 +1,30 @@
 """Maintenance tools."""
 
+from runner.long.needs import LAST_RELEASE, LIBRARIES, LINTERS, NODE, NPM, PYTHON_CLIENT, RELEASE, SUPERUSER, TREE, program
+from runner.long.step import Smallest
 from runner.script import Script
 from runner.tool import Tool
 
 TOOLS: list[Tool] = [
-    Script('scripts/lint', 'Lints the shell, Python and JavaScript sources'),
-    Script('scripts/lint-packaged', 'Compiles the Java trials, and checks the wording of manual and help'),
-    Script('scripts/fresh_machine.py', 'Follows the README on a minimal Debian system (needs root)', has_help=True),
-    Script('scripts/compatibility.py', "Runs a release's programs against today's node, and the reverse", has_help=True),
-    Script('scripts/store-sample', 'Writes a sample of the data that a version stores'),
-    Script('scripts/site', 'Builds the documentation site, and checks its links'),
-    Script('scripts/release', 'Builds all files of a release, and tries each of them'),
+    Script(
+        'scripts/lint', 'Lints the shell, Python and JavaScript sources',
+        Smallest('maintenance', '', minutes=4, needs=[LINTERS])),
+    Script(
+        'scripts/lint-packaged', 'Compiles the Java trials, and checks the wording of manual and help',
+        Smallest('maintenance', '', minutes=2, needs=[NODE, LINTERS])),
+    Script(
+        'scripts/fresh_machine.py', 'Follows the README on a minimal Debian system (needs root)',
+        Smallest('maintenance', 'quick-start', minutes=16, needs=[SUPERUSER, program('debootstrap')]), has_help=True),
+    Script(
+        'scripts/compatibility.py', "Runs a release's programs against today's node, and the reverse",
+        Smallest('upgrades', f'{LAST_RELEASE} wire', minutes=5, needs=[NODE, RELEASE]), has_help=True),
+    Script(
+        'scripts/store-sample', 'Writes a sample of the data that a version stores',
+        Smallest('node-trials', f'{TREE} {{work}}/sample', minutes=5, needs=[NODE, LIBRARIES])),
+    Script(
+        'scripts/site', 'Builds the documentation site, and checks its links',
+        Smallest('maintenance', '{work}/site', minutes=4, needs=[NPM])),
+    Script(
+        'scripts/release', 'Builds all files of a release, and tries each of them',
+        Smallest('release', '{work}', minutes=25, needs=[NPM, PYTHON_CLIENT, program('pydoctor'), program('podman')])),
 ]

@@ -1,46 +1,106 @@
 """Trials with real processes."""
 
 from runner.java_tests import NEW_SEED, JavaTests, Parameter
+from runner.long.needs import (
+    CLIENT_CLASS_PATH,
+    KAFKA,
+    LIBRARIES,
+    LINTERS,
+    LOOP_DEVICES,
+    MOSQUITTO,
+    NAMESPACES,
+    NODE,
+    NODEJS_24,
+    NPM,
+    PYTHON_CLIENT,
+    RABBITMQ,
+    RELEASE,
+    RELEASED_TREE,
+    TREE,
+    program,
+)
+from runner.long.step import Smallest
 from runner.script import Script
 from runner.tool import Tool
 
 TOOLS: list[Tool] = [
-    Script('scripts/administration-under-load', 'Random administration of packaged nodes while events flow', has_help=True),
-    Script('scripts/replacement_trial.py', 'Replacement of packaged nodes and disks, with every kind of stored data', needs_jdk=True, has_help=True),
+    Script(
+        'scripts/administration-under-load', 'Random administration of packaged nodes while events flow',
+        Smallest('node-trials', '1 --nodes 1', minutes=6, needs=[NODE, LIBRARIES]), has_help=True),
+    Script(
+        'scripts/replacement_trial.py', 'Replacement of packaged nodes and disks, with every kind of stored data',
+        Smallest('node-trials', '10 --steps spool', minutes=4, needs=[NODE, LIBRARIES, KAFKA, program('kcat')]), needs_jdk=True, has_help=True),
     JavaTests(
         'kill-store', 'A store that is killed while it writes',
+        Smallest('java-trials', '5', minutes=1),
         module='base/store', tests='KillTest',
         arguments=[Parameter('KILLS', 'kills', 200)]),
     JavaTests(
         'kill-daemon', 'A node that is killed during administration',
+        Smallest('java-trials', '5', minutes=3),
         module='distribution', tests='KillIT',
         arguments=[Parameter('KILLS', 'kills', 200)], variables=[NEW_SEED], reports='kill.txt'),
     JavaTests(
         'kill-administration', 'Three nodes that are killed during administration',
+        Smallest('java-trials', '3', minutes=3),
         module='distribution', tests='ClusterAdministrationKillIT',
         arguments=[Parameter('KILLS', 'kills', 1_000)], variables=[NEW_SEED], reports='cluster-administration-kill.txt'),
     JavaTests(
         'kill-cluster', 'Calls and events while nodes are killed, stopped or frozen',
+        Smallest('java-trials', '3', minutes=4),
         module='distribution', tests='ClusterKillIT',
         arguments=[Parameter('TIMES', 'faults', 200)], variables=[NEW_SEED], reports='cluster-kill.txt'),
-    Script('scripts/durability', 'Durable events under kills, partitions and disk faults (needs root)', has_help=True),
-    Script('scripts/mqtt-differential', 'The same seeded MQTT packet sequences against Starling and Mosquitto', has_help=True),
-    Script('scripts/mqtt-fleet', 'Persistent MQTT sessions under kills, partitions and wiped disks (needs root)', has_help=True),
-    Script('scripts/network-trouble', 'A cluster with packet loss, partitions and lost disks (needs root)'),
-    Script('scripts/regions_trial.py', 'Nodes in three zones with delay, jitter and packet loss (needs root)', has_help=True),
-    Script('scripts/bad-week', 'Five nodes through a series of failures (needs root)'),
-    Script('scripts/dead-letters', 'Dead letters and delayed events of a consumer, through failovers', needs_jdk=True),
-    Script('scripts/edge-trial', 'Bridges between clusters over an unreliable network (needs root)'),
-    Script('scripts/contract_trial.py', 'Generated Python, Java and TypeScript together, with seeded values and a renamed field', needs_jdk=True),
-    Script('scripts/library_trial.py', 'Seeded Pydantic, Zod and TypeBox models under their contracts, and changes to them', needs_jdk=True),
-    Script('scripts/kafka-trial', 'The Kafka bridge under load, outages and takeovers', needs_jdk=True),
-    Script('scripts/rabbitmq-trial', 'The RabbitMQ bridge through failures, and its CPU time', needs_jdk=True),
-    Script('scripts/postgres-drain', 'A PostgreSQL outbox with a million rows, and its delay'),
-    Script('scripts/webhook-outage', 'A webhook whose receiver is offline while a node is killed'),
-    Script('scripts/deploy-trial', 'Deployments, node restarts and call policies under constant load', needs_jdk=True),
-    Script('scripts/strangers', 'A small node under abusive clients and tenants', needs_jdk=True),
+    Script(
+        'scripts/durability', 'Durable events under kills, partitions and disk faults (needs root)',
+        Smallest('network-trials', '1 --faults kill', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES, LOOP_DEVICES]), has_help=True),
+    Script(
+        'scripts/mqtt-differential', 'The same seeded MQTT packet sequences against Starling and Mosquitto',
+        Smallest('protocol-trials', '2', minutes=1, needs=[NODE, LIBRARIES, MOSQUITTO]), has_help=True),
+    Script(
+        'scripts/mqtt-fleet', 'Persistent MQTT sessions under kills, partitions and wiped disks (needs root)',
+        Smallest('network-trials', '1', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES]), has_help=True),
+    Script(
+        'scripts/network-trouble', 'A cluster with packet loss, partitions and lost disks (needs root)',
+        Smallest('network-trials', '3', minutes=11, needs=[NODE, LIBRARIES, NAMESPACES])),
+    Script(
+        'scripts/regions_trial.py', 'Nodes in three zones with delay, jitter and packet loss (needs root)',
+        Smallest('network-trials', '0.5', minutes=3, needs=[NODE, LIBRARIES, NAMESPACES]), has_help=True),
+    Script(
+        'scripts/bad-week', 'Five nodes through a series of failures (needs root)',
+        Smallest('network-trials', '2 split', minutes=5, needs=[NODE, LIBRARIES, NAMESPACES])),
+    Script(
+        'scripts/dead-letters', 'Dead letters and delayed events of a consumer, through failovers',
+        Smallest('node-trials', '--orders 210 --delayed 1000', minutes=3, needs=[NODE, LIBRARIES]), needs_jdk=True),
+    Script(
+        'scripts/edge-trial', 'Bridges between clusters over an unreliable network (needs root)',
+        Smallest('network-trials', 'cut 3', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES])),
+    Script(
+        'scripts/contract_trial.py', 'Generated Python, Java and TypeScript together, with seeded values and a renamed field',
+        Smallest('client-trials', '5', minutes=2, needs=[NODE, LIBRARIES, NPM, NODEJS_24, PYTHON_CLIENT, LINTERS, CLIENT_CLASS_PATH]), needs_jdk=True),
+    Script(
+        'scripts/library_trial.py', 'Seeded Pydantic, Zod and TypeBox models under their contracts, and changes to them',
+        Smallest('client-trials', '2', minutes=2, needs=[NODE, LIBRARIES, NPM, NODEJS_24, PYTHON_CLIENT, LINTERS, CLIENT_CLASS_PATH]), needs_jdk=True),
+    Script(
+        'scripts/kafka-trial', 'The Kafka bridge under load, outages and takeovers',
+        Smallest('protocol-trials', 'load 10000', minutes=4, needs=[NODE, KAFKA]), needs_jdk=True),
+    Script(
+        'scripts/rabbitmq-trial', 'The RabbitMQ bridge through failures, and its CPU time',
+        Smallest('protocol-trials', 'faults 4000', minutes=4, needs=[NODE, LIBRARIES, RABBITMQ]), needs_jdk=True),
+    Script(
+        'scripts/postgres-drain', 'A PostgreSQL outbox with a million rows, and its delay',
+        Smallest('protocol-trials', '100000', minutes=3, needs=[NODE, LIBRARIES, program('pgbench')])),
+    Script(
+        'scripts/webhook-outage', 'A webhook whose receiver is offline while a node is killed',
+        Smallest('node-trials', '4', minutes=2, needs=[NODE, LIBRARIES])),
+    Script(
+        'scripts/deploy-trial', 'Deployments, node restarts and call policies under constant load',
+        Smallest('node-trials', 'restart', minutes=2, needs=[NODE, NPM, PYTHON_CLIENT]), needs_jdk=True),
+    Script(
+        'scripts/strangers', 'A small node under abusive clients and tenants',
+        Smallest('node-trials', f'{TREE} "subscriptions without end"', minutes=2, needs=[NODE]), needs_jdk=True),
     JavaTests(
         'traffic-contract', 'The traffic rules of the feature contract, for every protocol',
+        Smallest('java-trials', '"wamp_msgpack stalled_receiver"', minutes=3, variables='LONGEST_WAIT=30'),
         module='dev/contract', tests='TrafficContractIT',
         arguments=[Parameter('REGEX', 'only', '.*')], variables=[Parameter('LONGEST_WAIT', 'longest-wait', 1)], properties={'rounds': '20'},
         details="""
@@ -49,6 +109,7 @@ TOOLS: list[Tool] = [
             -Dstarling.home=TREE tests another packaged node."""),
     JavaTests(
         'amplification', 'A search for input whose cost grows faster than its size',
+        Smallest('java-trials', '5', minutes=3),
         module='dev/contract', tests='AmplificationIT',
         arguments=[Parameter('SECONDS', 'seconds', 600)], variables=[NEW_SEED],
         details="""
@@ -56,16 +117,31 @@ TOOLS: list[Tool] = [
             A failure prints its seed. To replay it: SEED=N dev/run amplification 1"""),
     JavaTests(
         'live-heap', 'A search for input that the node keeps in memory without a charge',
+        Smallest('java-trials', '"built-in .*"', minutes=4),
         module='dev/contract', tests='LiveHeapIT',
         arguments=[Parameter('REGEX', 'loads', '.*')],
         details="""
             It compares the live heap with the charged memory, for every field of every input. REGEX selects loads, such as 'routed CALL.*'.
             -Dheap=128m, -Dnodes=3 and -Drepetitions=N change the size. -Dstarling.home=TREE tests another packaged node."""),
-    Script('scripts/steady-load', 'Memory and latency under sustained load with client churn', needs_jdk=True),
-    Script('scripts/upgrade', 'An upgrade of one node, and a rollback from a backup'),
-    Script('scripts/rolling-upgrade', 'A rolling upgrade and downgrade of five nodes under load, with on-demand links'),
-    Script('scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library'),
-    Script('scripts/frameworks', 'The packaged clients in projects of real frameworks'),
-    Script('scripts/node-red', 'The MQTT listener against Node-RED'),
-    Script('scripts/agent-conformance', 'The agent endpoint against the MCP conformance suite'),
+    Script(
+        'scripts/steady-load', 'Memory and latency under sustained load with client churn',
+        Smallest('node-trials', f'10 {{work}}/load {TREE} 100', minutes=2, needs=[NODE, program('gnuplot')]), needs_jdk=True),
+    Script(
+        'scripts/upgrade', 'An upgrade of one node, and a rollback from a backup',
+        Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=3, needs=[NODE, LIBRARIES, RELEASE])),
+    Script(
+        'scripts/rolling-upgrade', 'A rolling upgrade and downgrade of five nodes under load, with on-demand links',
+        Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=8, needs=[NODE, LIBRARIES, RELEASE])),
+    Script(
+        'scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library',
+        Smallest('protocol-trials', 'examples webhooks', minutes=5, variables='EXAMPLES=^petstore.json', needs=[NODE, NPM])),
+    Script(
+        'scripts/frameworks', 'The packaged clients in projects of real frameworks',
+        Smallest('client-trials', '-m slow', minutes=15, needs=[NODE, NPM, PYTHON_CLIENT])),
+    Script(
+        'scripts/node-red', 'The MQTT listener against Node-RED',
+        Smallest('protocol-trials', '', minutes=2, needs=[NODE, NPM, program('mosquitto_pub')])),
+    Script(
+        'scripts/agent-conformance', 'The agent endpoint against the MCP conformance suite',
+        Smallest('protocol-trials', '2025-11-25', minutes=2, variables='PATH="$PWD/dev/e2e/target/node24/bin:$PATH"', needs=[NODE, NPM, NODEJS_24])),
 ]

@@ -1,0 +1,52 @@
+"""The parts of the long tier. Each tool of the catalog names its own part."""
+
+from collections.abc import Iterable
+
+from runner.catalog import TOOLS
+from runner.long.needs import LAST_RELEASE, NODE, RELEASE
+from runner.long.step import Step
+
+# Both tables map a part to suites of dev/e2e/run.sh, with their expected minutes.
+SUITES = {
+    'fault-suites': {'faults': 10, 'network': 10},
+    'container-suites': {'containers': 12, 'packages': 10},
+    'engine-suites': {'docker': 6, 'kubernetes': 20},
+    'example-suites': {'examples': 8, 'workspace': 6, 'frameworks': 3, 'site': 4},
+    'tutorial-suites': {'starter': 10, 'tutorial': 10},
+}
+# The suite `wire` is the smallest run of the tool `compatibility`.
+RELEASED_SUITES = {
+    'compatibility-clients': {'client-python': 4, 'client-typescript': 4, 'scenarios': 10},
+    'compatibility-libraries': {'js': 4, 'python': 4, 'java': 2, 'frameworks': 3, 'restart': 2, 'agents': 2},
+    'compatibility-protocols': {'mqtt': 4, 'gateway': 2, 'graphql': 1, 'rabbitmq': 3, 'postgres': 2, 'network': 7},
+    'compatibility-cluster': {'cluster': 10, 'faults': 10},
+    'compatibility-examples': {'pages': 7, 'examples': 8, 'workspace': 6},
+}
+JAVA_TAGS = {'volumes': 'long', 'sweeps': 'sweep'}
+
+
+def with_providers(steps: Iterable[Step]) -> list[Step]:
+    """Inserts the steps that provide prerequisites, each before its first use."""
+    ordered: dict[str, Step] = {}
+    for step in steps:
+        ordered |= {need.provider.name: need.provider for need in step.needs if need.provider}
+        ordered[step.name] = step
+    return list(ordered.values())
+
+
+def _parts() -> dict[str, list[Step]]:
+    parts: dict[str, list[Step]] = {}
+    for part, suites in SUITES.items():
+        parts[part] = [Step(f'suite-{suite}', f'dev/e2e/run.sh {suite}', minutes, [NODE]) for suite, minutes in suites.items()]
+    for part, suites in RELEASED_SUITES.items():
+        parts[part] = [
+            Step(f'released-{suite}', f'dev/run compatibility {LAST_RELEASE} {suite}', minutes, [NODE, RELEASE]) for suite, minutes in suites.items()]
+    for tool in TOOLS.values():
+        parts.setdefault(tool.smallest.part, []).append(tool.smallest.step(tool.name))
+    for part, tag in JAVA_TAGS.items():
+        parts[part] = [Step(part, f'./mvnw -B -Plong verify -Dgroups={tag}', 25)]
+    return {part: with_providers(steps) for part, steps in parts.items()}
+
+
+PARTS = _parts()
+STEPS = {step.name: step for steps in PARTS.values() for step in steps}

@@ -1,0 +1,51 @@
+"""Runs a command with a timeout, and stops the processes that it leaves. It needs Linux."""
+
+import contextlib
+import os
+import pathlib
+import signal
+import subprocess
+import time
+
+GRACE_SECONDS = 30
+POLL_SECONDS = 0.1
+
+
+def run(command: str, directory: pathlib.Path, log: pathlib.Path, timeout_seconds: float) -> int | None:
+    """Returns the exit code, or None after a timeout."""
+    with log.open('wb') as output, subprocess.Popen(
+            ['bash', '-c', command], cwd=directory, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT, start_new_session=True) as leader:
+        try:
+            return leader.wait(timeout_seconds)
+        except subprocess.TimeoutExpired:
+            return None
+        finally:
+            _stop(leader.pid)
+
+
+def _stop(session: int) -> None:
+    """Starts with SIGTERM, on which trials remove their containers, mounts and namespaces."""
+    deadline = time.monotonic() + GRACE_SECONDS
+    try:
+        _send(session, signal.SIGTERM)
+        while _groups(session) and time.monotonic() < deadline:
+            time.sleep(POLL_SECONDS)
+    finally:
+        _send(session, signal.SIGKILL)
+
+
+def _send(session: int, number: signal.Signals) -> None:
+    for group in _groups(session):
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(group, number)
+
+
+def _groups(session: int) -> set[int]:
+    """Returns the session's live process groups. There can be several, because the program `timeout` creates its own."""
+    groups = set()
+    for pid in filter(str.isdigit, os.listdir('/proc')):
+        with contextlib.suppress(OSError):  # A process can exit at any time.
+            state, _, group, its_session = pathlib.Path('/proc', pid, 'stat').read_bytes().rpartition(b')')[2].split()[:4]
+            if int(its_session) == session and state != b'Z':
+                groups.add(int(group))
+    return groups
