@@ -22,6 +22,7 @@
   <modules>
     <module>dev/build-tools</module>
     <module>dev/test-defaults</module>
+    <module>dev/simulator</module>
     <module>base/settings</module>
     <module>base/wamp</module>
     <module>base/store</module>
@@ -401,6 +402,13 @@
             <artifactId>msgpack-core</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-simulator</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>io.starling</groupId>

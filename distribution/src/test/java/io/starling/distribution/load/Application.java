@@ -7,7 +7,7 @@ import io.starling.client.SessionListener;
 import io.starling.client.Subscription;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.Simulation;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -2,8 +2,8 @@ package io.starling.distribution.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.distribution.simulation.SimulatingClassLoader;
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.SimulatingClassLoader;
+import io.starling.simulator.Simulation;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;

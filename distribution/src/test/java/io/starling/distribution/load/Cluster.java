@@ -9,7 +9,7 @@ import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.Simulation;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.starling.distribution.load;
 
 import io.starling.client.CallRequest;
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

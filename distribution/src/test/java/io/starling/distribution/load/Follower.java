@@ -4,7 +4,7 @@ import io.starling.client.Event;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.distribution.load.Ledger.Account;
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.Simulation;
 import java.util.Map;
 
 /** Follows a durable topic, and resumes after the position of the last event that it has seen. */

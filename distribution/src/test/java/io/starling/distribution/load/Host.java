@@ -2,13 +2,13 @@ package io.starling.distribution.load;
 
 import io.starling.administration.backup.Backup;
 import io.starling.administration.backup.CombinedArchive;
-import io.starling.distribution.simulation.SimulatedProcess;
-import io.starling.distribution.simulation.Simulation;
 import io.starling.events.EventRestore;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.config.EffectiveConfiguration;
+import io.starling.simulator.SimulatedProcess;
+import io.starling.simulator.Simulation;
 import io.starling.store.Store;
 import io.starling.store.StoreSettings;
 import io.starling.store.ValueCodec;

@@ -11,7 +11,7 @@ import io.starling.client.SessionListener;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.distribution.load.Ledger.Account;
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -2,8 +2,8 @@ package io.starling.distribution.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.distribution.simulation.SimulatingClassLoader;
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.SimulatingClassLoader;
+import io.starling.simulator.Simulation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -8,7 +8,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.starling.distribution.load;
 
-import io.starling.distribution.simulation.SimulatingClassLoader;
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.SimulatingClassLoader;
+import io.starling.simulator.Simulation;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;

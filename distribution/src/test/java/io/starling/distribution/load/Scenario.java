@@ -1,6 +1,6 @@
 package io.starling.distribution.load;
 
-import io.starling.distribution.simulation.Simulation;
+import io.starling.simulator.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.starling.distribution.simulation;
+package io.starling.simulator;
 
 import io.netty.channel.AbstractServerChannel;
 import io.netty.channel.ChannelConfig;

@@ -1,4 +1,4 @@
-package io.starling.distribution.simulation;
+package io.starling.simulator;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;

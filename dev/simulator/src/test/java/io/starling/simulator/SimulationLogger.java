@@ -1,4 +1,4 @@
-package io.starling.distribution.simulation;
+package io.starling.simulator;
 
 import org.slf4j.Marker;
 import org.slf4j.event.Level;

@@ -1,4 +1,4 @@
-package io.starling.distribution.simulation;
+package io.starling.simulator;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

@@ -1,4 +1,4 @@
-package io.starling.distribution.simulation;
+package io.starling.simulator;
 
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;

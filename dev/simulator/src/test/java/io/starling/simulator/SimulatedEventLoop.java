@@ -1,4 +1,4 @@
-package io.starling.distribution.simulation;
+package io.starling.simulator;
 
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.IoHandle;

@@ -1,4 +1,4 @@
-package io.starling.distribution.simulation;
+package io.starling.simulator;
 
 import static java.lang.constant.ConstantDescs.CD_Class;
 import static java.lang.constant.ConstantDescs.CD_Object;
