@@ -7,6 +7,9 @@ import io.netty.channel.IoHandlerContext;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.netty.util.concurrent.Promise;
 import io.netty.util.concurrent.Ticker;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +38,36 @@ final class SimulatedEventLoop extends SingleThreadIoEventLoop {
         }
       };
 
+  private final Idler idler;
+
   SimulatedEventLoop(IoEventLoopGroup group, Executor threads) {
-    super(group, threads, _ -> new Idler());
+    this(group, threads, new Idler());
+  }
+
+  private SimulatedEventLoop(IoEventLoopGroup group, Executor threads, Idler idler) {
+    super(group, threads, _ -> idler);
+    this.idler = idler;
+  }
+
+  /** Netty's own future notifies its listeners on a real thread. */
+  @Override
+  public Future<?> terminationFuture() {
+    return idler.destroyed;
+  }
+
+  /** Drops the quiet period, during which Netty would sleep in real time. */
+  @Override
+  public Future<?> shutdownGracefully(long quietPeriod, long timeout, TimeUnit unit) {
+    return super.shutdownGracefully(0, timeout, unit);
+  }
+
+  /** Netty also sleeps in real time if its clock has not advanced since the last task. */
+  @Override
+  protected boolean confirmShutdown() {
+    if (isShuttingDown()) {
+      TimedWaits.pause(1);
+    }
+    return super.confirmShutdown();
   }
 
   @Override
@@ -54,6 +85,7 @@ final class SimulatedEventLoop extends SingleThreadIoEventLoop {
 
     private static final long NONE = -1;
 
+    private final Promise<Void> destroyed = ImmediateEventExecutor.INSTANCE.newPromise();
     private Thread thread;
     private long alarm = NONE;
 
@@ -76,6 +108,16 @@ final class SimulatedEventLoop extends SingleThreadIoEventLoop {
         alarm = NONE;
         wakeup();
       }
+    }
+
+    @Override
+    public void prepareToDestroy() {
+      Simulation.current().network.closeChannelsOfCurrentLoop();
+    }
+
+    @Override
+    public void destroy() {
+      destroyed.setSuccess(null);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.starling.simulator;
 
+import io.netty.channel.Channel;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,21 +17,32 @@ final class SimulatedNetwork {
 
   private static final long LATENCY_NANOS_MIN = 100_000;
   private static final long LATENCY_NANOS_MAX = 2_000_000;
+  private static final int FIRST_CHOSEN_PORT = 20_000;
   private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
   private final Simulation simulation;
-  private final Map<SocketAddress, SimulatedServerChannel> listeners = new HashMap<>();
+  private final Map<SocketAddress, SimulatedServerChannel> listeners = new LinkedHashMap<>();
   private final Set<SimulatedChannel> connected = new LinkedHashSet<>();
   private int connections;
+  private int nextChosenPort = FIRST_CHOSEN_PORT;
 
   SimulatedNetwork(Simulation simulation) {
     this.simulation = simulation;
   }
 
-  void listen(SocketAddress address, SimulatedServerChannel listener) throws BindException {
+  /** Returns the bound address, in which a free port replaces port 0. */
+  SocketAddress listen(SocketAddress requested, SimulatedServerChannel listener)
+      throws BindException {
+    SocketAddress address = requested;
+    if (requested instanceof InetSocketAddress internet && internet.getPort() == 0) {
+      do {
+        address = new InetSocketAddress(internet.getAddress(), nextChosenPort++);
+      } while (listeners.containsKey(address));
+    }
     if (listeners.putIfAbsent(address, listener) != null) {
       throw new BindException("Address already in use");
     }
+    return address;
   }
 
   void remove(SimulatedServerChannel listener) {
@@ -58,6 +71,17 @@ final class SimulatedNetwork {
   /** Returns when a packet that is sent now arrives. */
   long arrivalTime() {
     return simulation.now() + simulation.random().nextLong(LATENCY_NANOS_MIN, LATENCY_NANOS_MAX);
+  }
+
+  /** Closes the sockets of an event loop that shuts down, as Netty's selector does. */
+  void closeChannelsOfCurrentLoop() {
+    List<Channel> channels = new ArrayList<>(listeners.values());
+    channels.addAll(connected);
+    for (Channel channel : channels) {
+      if (channel.isRegistered() && channel.eventLoop().inEventLoop()) {
+        channel.unsafe().close(channel.voidPromise());
+      }
+    }
   }
 
   /** Closes the sockets of a killed process, as its kernel would. */

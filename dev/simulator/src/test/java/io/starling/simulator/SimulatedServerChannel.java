@@ -44,8 +44,7 @@ final class SimulatedServerChannel extends AbstractServerChannel {
 
   @Override
   protected void doBind(SocketAddress local) throws BindException {
-    simulation.network.listen(local, this);
-    address = local;
+    address = simulation.network.listen(local, this);
   }
 
   @Override
