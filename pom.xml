@@ -122,6 +122,8 @@
     <starling.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</starling.huge-pages>
     <!-- The serial collector needs the least CPU time. The sizes spare it full collections while the JVM grows. -->
     <starling.test.memory-flags>-XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${starling.huge-pages}</starling.test.memory-flags>
+    <!-- The simulation of whole nodes schedules virtual threads itself, and abandons those of killed nodes. -->
+    <starling.test.simulator-flags>--add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</starling.test.simulator-flags>
     <!-- As in bin/starling, which explains them. -->
     <starling.test.node-flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -Dkeystore.pkcs12.keyPbeIterationCount=1</starling.test.node-flags>
     <!-- Modules set it to run the methods of a class that have @Execution(CONCURRENT) at once. Such tests mostly wait for timers. -->

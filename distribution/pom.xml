@@ -14,8 +14,7 @@
   <description>The starling command, configuration and packaging</description>
 
   <properties>
-    <!-- The simulation of whole nodes schedules virtual threads itself, and abandons those of killed nodes. -->
-    <argLine>${starling.test.jvm-flags} --add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</argLine>
+    <argLine>${starling.test.jvm-flags} ${starling.test.simulator-flags}</argLine>
     <starling.tree>${project.build.directory}/starling</starling.tree>
     <!--
       java.naming, java.xml: logback. jdk.net: socket options of NIO channels. jdk.unsupported: Unsafe in Netty.

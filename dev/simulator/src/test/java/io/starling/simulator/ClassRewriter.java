@@ -59,7 +59,8 @@ final class ClassRewriter {
           Randomness.class,
           Sockets.class,
           Threads.class,
-          TimedWaits.class);
+          TimedWaits.class,
+          VirtualWait.class);
   private final ClassFile files;
 
   ClassRewriter(ClassLoader source) {

@@ -3,6 +3,7 @@ package io.starling.simulator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.InaccessibleObjectException;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +39,9 @@ public final class SimulatedProcess {
       return constructor;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("this JDK has no scheduler for virtual threads", e);
+    } catch (InaccessibleObjectException e) {
+      throw new IllegalStateException(
+          "add ${starling.test.simulator-flags} to the argLine in the module's pom", e);
     }
   }
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Loads a second copy of Starling's classes, rewritten to run in a {@link Simulation}. Libraries
- * and this package are shared with the parent loader and stay unchanged.
+ * Loads a second copy of Starling's classes, rewritten to run in a {@link Simulation}. Libraries,
+ * the test defaults and this package are shared with the parent loader and stay unchanged.
  */
 public final class SimulatingClassLoader extends ClassLoader {
 
@@ -17,9 +17,17 @@ public final class SimulatingClassLoader extends ClassLoader {
     this.rewriter = new ClassRewriter(getParent());
   }
 
+  static boolean reloads(String className) {
+    return className.startsWith("io.starling.")
+        && !className.startsWith("io.starling.testing.")
+        && !className
+            .substring(0, className.lastIndexOf('.'))
+            .equals(Simulation.class.getPackageName());
+  }
+
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (!name.startsWith("io.starling.") || name.startsWith(getClass().getPackageName())) {
+    if (!reloads(name)) {
       return super.loadClass(name, resolve);
     }
     synchronized (getClassLoadingLock(name)) {

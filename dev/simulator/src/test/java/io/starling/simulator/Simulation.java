@@ -9,6 +9,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -59,7 +60,6 @@ public final class Simulation {
 
   private record Ready(SimulatedProcess process, Runnable continuation) {}
 
-  private final Thread carrier = Thread.currentThread();
   private final List<Ready> ready = new ArrayList<>();
   private final PriorityQueue<Timer> timers = new PriorityQueue<>();
   private final List<SimulatedProcess> processes = new ArrayList<>();
@@ -72,6 +72,9 @@ public final class Simulation {
   final Monitors monitors = new Monitors();
   final SimulatedNetwork network = new SimulatedNetwork(this);
 
+  private final SimulatedProcess test = newProcess("test");
+
+  private volatile Thread carrier;
   private SimulatedProcess running;
   private long now;
   private long serial;
@@ -91,18 +94,54 @@ public final class Simulation {
    */
   public static <T> T run(long seed, Consumer<String> log, Callable<T> scenario)
       throws ExecutionException, InterruptedException {
-    Simulation simulation = new Simulation(seed, log);
-    current = simulation;
+    Simulation simulation = begin(seed, log);
     try {
-      FutureTask<T> task = new FutureTask<>(scenario);
-      simulation.newProcess("test").start(task);
-      while (!task.isDone()) {
-        simulation.step();
-      }
+      Future<T> outcome = simulation.complete(scenario);
       simulation.log("ends after " + simulation.steps + " steps");
-      return task.get();
+      return outcome.get();
     } finally {
-      simulation.processes.forEach(SimulatedProcess::kill);
+      simulation.end();
+    }
+  }
+
+  static synchronized Simulation begin(long seed, Consumer<String> log) {
+    if (current != null) {
+      throw new IllegalStateException("another simulation is running in this JVM");
+    }
+    current = new Simulation(seed, log);
+    return current;
+  }
+
+  /**
+   * Runs all threads until a task of the test's process is done. Time stands still between calls.
+   *
+   * @throws ExecutionException if another thread has failed, or the task never ends
+   */
+  <T> Future<T> complete(Callable<T> work) throws ExecutionException, InterruptedException {
+    carrier = Thread.currentThread();
+    FutureTask<T> task = new FutureTask<>(work);
+    test.start(task);
+    while (!task.isDone()) {
+      if (Thread.interrupted()) {
+        InterruptedException interrupted =
+            new InterruptedException("the simulation was interrupted");
+        fail(interrupted);
+        throw interrupted;
+      }
+      step();
+    }
+    return task;
+  }
+
+  /** Returns whether the simulation cannot continue. */
+  boolean hasFailed() {
+    return failure != null;
+  }
+
+  void end() {
+    try {
+      processes.forEach(SimulatedProcess::kill);
+    } finally {
       current = null;
     }
   }
