@@ -15,6 +15,7 @@
   <description>Events on disk: histories that outlive the node</description>
 
   <properties>
+    <argLine>${starling.test.jvm-flags} ${starling.test.simulator-flags}</argLine>
     <starling.concurrent-tests>true</starling.concurrent-tests>
   </properties>
 
@@ -111,6 +112,12 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-cli</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-simulator</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

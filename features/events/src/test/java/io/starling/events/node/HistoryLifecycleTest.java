@@ -1,14 +1,15 @@
 package io.starling.events.node;
 
+import static io.starling.simulator.VirtualWait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.simulator.InVirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What deleting a history and removing a node do to durable events, on whole nodes. */
+@InVirtualTime
 class HistoryLifecycleTest {
 
   private static final String TOPIC = "com.shop.sold";
