@@ -7,6 +7,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -374,10 +375,13 @@ class Http2Test {
     Channel connection =
         connect(node.open(listener().withRoutes(LongResponseTest.longResponse(hasLeft))));
 
-    node.whilePaused(() -> get(connection, "/long").channel.config().setAutoRead(false));
+    CompletableFuture<ChannelConfig> unread = new CompletableFuture<>();
+    node.whilePaused(
+        () -> unread.complete(get(connection, "/long").channel.config().setAutoRead(false)));
 
     assertThat(hasLeft.get(60, TimeUnit.SECONDS)).isFalse();
     assertThat(get(connection, "/nothing").status()).isEqualTo(404);
+    unread.join().setAutoRead(true); // Netty releases a stream's frames only when they are read.
   }
 
   @Test

@@ -311,7 +311,10 @@ class TlsListenersTest {
       pass(client, server);
       pass(server, client);
     }
-    return engine.getSession().getPeerCertificates()[0];
+    Certificate shown = engine.getSession().getPeerCertificates()[0];
+    client.finishAndReleaseAll();
+    server.finishAndReleaseAll();
+    return shown;
   }
 
   private static void pass(EmbeddedChannel from, EmbeddedChannel to) {

@@ -102,6 +102,7 @@ class UpstreamConnectionTest {
 
     taken.complete(null);
     assertThat(channel.config().isAutoRead()).isTrue();
+    channel.finishAndReleaseAll();
   }
 
   @Test
@@ -140,5 +141,6 @@ class UpstreamConnectionTest {
     channel.runScheduledPendingTasks();
 
     assertThat(begun).hasSize(1);
+    channel.finishAndReleaseAll();
   }
 }
