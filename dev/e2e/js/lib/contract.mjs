@@ -36,7 +36,8 @@ export function contract(client, kind, serializer) {
     const check = (name, body, skip = false) => test(`${name} ${where}`, { timeout: 3 * DEADLINE, skip }, body);
     const features = process.env.STARLING_E2E_FEATURES?.split(' ');
     const without = (feature) => (!features || features.includes(feature) ? false : `not yet: ${feature}`);
-    const unless = (able, reason) => (able ? false : `${client.name}: ${reason}`);
+    // A library gets no test for what it cannot do. README.md lists these faults.
+    const checkIf = (able, name, body) => able && check(name, body);
 
     /** Waits until everything that `publisher` has published so far must have reached `subscriber` (events of one pair keep their order). */
     async function drained(publisher, subscriber) {
@@ -179,7 +180,7 @@ export function contract(client, kind, serializer) {
     });
 
     for (const mode of ['skip', 'kill', 'killnowait']) {
-      check(`call: cancel with mode ${mode}`, async () => {
+      checkIf(client.cancelModes.includes(mode), `call: cancel with mode ${mode}`, async () => {
         const [callee, caller] = await connectAll(2);
         const procedure = uri(mode);
         const invoked = new Inbox();
@@ -193,7 +194,7 @@ export function contract(client, kind, serializer) {
         pending.cancel(mode);
         await fails(within(DEADLINE, pending.result, 'end of the cancelled call'), 'wamp.error.canceled');
         assert.deepEqual((await caller.call(procedure, { args: ['next'] })).args, ['next']);
-      }, unless(client.cancelModes.includes(mode), `cannot take the ERROR that answers CANCEL ${mode}`));
+      });
     }
 
     check('call: timeout', async () => {
@@ -323,13 +324,13 @@ export function contract(client, kind, serializer) {
       assert.equal(own.items.length, 0);
     });
 
-    check('publish: exclude_me false reaches the publisher too', async () => {
+    checkIf(client.excludeMe, 'publish: exclude_me false reaches the publisher too', async () => {
       const peer = await connect();
       const topic = uri('mine');
       const inbox = await inboxFor(peer, topic);
       await peer.publish(topic, { args: [1], options: { exclude_me: false } });
       assert.deepEqual((await inbox.take(1))[0].args, [1]);
-    }, unless(client.excludeMe, 'does not send exclude_me: false'));
+    });
 
     check('publish: eligible and exclude lists of sessions', async () => {
       const [publisher, one, two] = await connectAll(3);
@@ -366,9 +367,9 @@ export function contract(client, kind, serializer) {
       assert.equal(anonymous.details.publisher, undefined);
     });
 
-    check('publish: an invalid topic is refused', async () => {
+    checkIf(client.sendsAnyUri, 'publish: an invalid topic is refused', async () => {
       await fails((await connect()).publish('e2e..broken', { args: [1] }), 'wamp.error.invalid_uri');
-    }, unless(client.sendsAnyUri, 'refuses the URI itself'));
+    });
 
     // --- subscriptions
 
@@ -459,7 +460,7 @@ export function contract(client, kind, serializer) {
       assert.deepEqual(reply, { args: [sample, 'more'], kwargs: { sample } });
     });
 
-    check('payload: 64-bit integers', async () => {
+    checkIf(client.bigint(serializer), 'payload: 64-bit integers', async () => {
       const publisher = await connect();
       const receiver = await connect(autobahnJs, 'ws', 'cbor'); // the one that reads them exactly
       const topic = uri('bigint');
@@ -467,7 +468,7 @@ export function contract(client, kind, serializer) {
       const values = [9_007_199_254_740_993n, -(2n ** 63n), 2n ** 63n - 1n];
       await publisher.publish(topic, { args: [values] });
       assert.deepEqual((await inbox.take(1))[0].args, [values]);
-    }, unless(client.bigint(serializer), `cannot send them with ${serializer}`));
+    });
 
     check('payload: 1 MiB of text and of bytes, there and back', async () => {
       const [callee, caller] = await connectAll(2);
