@@ -5,9 +5,11 @@
 
 Prints a table of client x transport x serializer (with --table; tests carry `client/transport/serializer` in their names), the failed tests, and a
 last line `N passed, N failed[, N skipped]`. Exit code 1 when a test failed, when a file cannot be read, or when there was no test at all.
+With CI=true, a skipped test counts as failed unless .ci/allowed-skips.txt lists it.
 """
 
 import collections
+import os
 import pathlib
 import re
 import sys
@@ -15,6 +17,7 @@ import textwrap
 import xml.etree.ElementTree as tree
 
 COMBINATION = re.compile(r'\[([^\[\]/]+)/([\w>-]+)/(json>\w+|msgpack>\w+|cbor>\w+|json|msgpack|cbor|-)(?=[\]-])')
+ALLOWED_SKIPS = pathlib.Path(__file__).resolve().parents[2] / '.ci/allowed-skips.txt'
 DETAIL_LINES = 24
 LINE_LENGTH = 200
 NOT_XML = re.compile(rb'[\x00-\x08\x0b\x0c\x0e-\x1f]')
@@ -60,6 +63,13 @@ def results(path):
             yield Result(name, 'passed', '')
 
 
+def fail_unlisted_skips(found: list[Result]) -> None:
+    allowed = [line for line in ALLOWED_SKIPS.read_text(encoding='utf-8').splitlines() if line and not line.startswith('#')]
+    for result in found:
+        if result.outcome == 'skipped' and not any(re.search(pattern, f'{result.name}: {result.message}') for pattern in allowed):
+            result.outcome, result.message = 'failed', f'skipped, but not listed in .ci/allowed-skips.txt: {result.message}'
+
+
 def print_table(found):
     rows = collections.defaultdict(collections.Counter)
     for result in found:
@@ -90,6 +100,8 @@ def print_failures(failures):
 def main(arguments):
     table = '--table' in arguments
     found = [result for path in files(argument for argument in arguments if argument != '--table') for result in results(path)]
+    if os.environ.get('CI') == 'true':
+        fail_unlisted_skips(found)
     counts = collections.Counter(result.outcome for result in found)
     if table:
         print_table(found)

@@ -130,12 +130,8 @@ note() {
     "$1" "$2" "$3" >"$results/$1-suite.xml"
 }
 
-# missing SUITE WHAT: a suite cannot run here; a failure in CI
+# missing SUITE WHAT: a suite cannot run here
 missing() {
-  if [[ ${CI:-} == true ]]; then
-    note "$1" failure "$2 (dev/e2e/setup.sh installs it)"
-    return 1
-  fi
   echo "suite $1 SKIPPED: $2 (dev/e2e/setup.sh installs it)"
   note "$1" skipped "$2"
 }

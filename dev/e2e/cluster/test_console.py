@@ -43,7 +43,7 @@ def cluster():
         })}
 
 
-@pytest.mark.skipif(not os.environ.get('CI') and not shutil.which(os.environ.get('CHROMIUM', 'chromium')), reason='no chromium')
+@pytest.mark.skipif(not shutil.which(os.environ.get('CHROMIUM', 'chromium')), reason='no chromium')
 def test_console():
     with cluster() as environment:
         done = subprocess.run(

@@ -38,7 +38,7 @@ def cluster():
         })}
 
 
-@pytest.mark.skipif(not os.environ.get('CI') and not shutil.which(os.environ.get('CHROMIUM', 'chromium')), reason='no chromium')
+@pytest.mark.skipif(not shutil.which(os.environ.get('CHROMIUM', 'chromium')), reason='no chromium')
 def test_browser_logins():
     with cluster() as environment:
         done = subprocess.run(

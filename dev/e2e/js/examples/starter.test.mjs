@@ -9,7 +9,8 @@ import { eventually } from './terminal.mjs'
 import { ROOT, WORKSPACE, workspace } from './workspace.mjs'
 
 const TEMPLATES = join(ROOT, 'distribution/src/main/dist/starter')
-const EXPENSIVE = { skip: !process.env.STARLING_E2E_STARTER && 'run it with dev/e2e/run.sh starter' }
+/** Declares a test only in the suite `starter`. */
+const expensiveTest = (name, body) => process.env.STARLING_E2E_STARTER && test(name, body)
 const read = (...path) => readFileSync(join(...path), 'utf8')
 
 /** The project gets the npm packages of examples/workspace, so both must ask for the same versions. */
@@ -33,7 +34,7 @@ test('a TypeScript project passes its test and its type check', async t => {
   assert.equal(read(TEMPLATES, 'common/api.ts'), read(folder, 'api.ts'), "run 'starling generate' again")
 })
 
-test('a TypeScript project serves its page, and follows an edit of its service', EXPENSIVE, async t => {
+expensiveTest('a TypeScript project serves its page, and follows an edit of its service', async t => {
   const { folder, terminal } = await init(t, 'typescript')
   terminal.start('exec npm start')
   await terminal.expect('Ctrl-C stops everything.\nThe service is ready.')
@@ -60,7 +61,7 @@ test('a TypeScript project serves its page, and follows an edit of its service',
   await eventually(() => fetch(console).then(() => false, () => true), () => 'the node has outlived Ctrl-C')
 })
 
-test('a Python project passes its test, and builds its page', EXPENSIVE, async t => {
+expensiveTest('a Python project passes its test, and builds its page', async t => {
   const { folder, terminal } = await init(t, 'python')
   await terminal.run('npm test && npm run build')
   assert.match(terminal.output, /pass 1\n[^]*built in/)

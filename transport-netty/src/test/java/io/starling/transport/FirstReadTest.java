@@ -64,7 +64,9 @@ class FirstReadTest {
   @BeforeEach
   void connectDuringABurst(@TempDir Path folder) throws Exception {
     assumeThat(backend != IoBackend.EPOLL || Epoll.isAvailable()).isTrue();
-    assumeThat(backend != IoBackend.IO_URING || IoUring.isAvailable()).isTrue();
+    assumeThat(backend != IoBackend.IO_URING || IoUring.isAvailable())
+        .as("io_uring is not available")
+        .isTrue();
     deferred.add(() -> {});
     group = new MultiThreadIoEventLoopGroup(1, backend.handlers());
     SocketAddress address =

@@ -31,7 +31,8 @@ class ListenersTest extends ListenerFixture {
   @EnumSource(IoBackend.class)
   void everyBackendServes(IoBackend backend, @TempDir Path directory) throws IOException {
     org.junit.jupiter.api.Assumptions.assumeTrue(
-        backend != IoBackend.IO_URING || io.netty.channel.uring.IoUring.isAvailable());
+        backend != IoBackend.IO_URING || io.netty.channel.uring.IoUring.isAvailable(),
+        "io_uring is not available");
     restart(
         Limits.DEFAULT,
         TransportSettings.DEFAULT

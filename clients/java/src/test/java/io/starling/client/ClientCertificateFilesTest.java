@@ -2,12 +2,13 @@ package io.starling.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.starling.testing.FullTier;
+import io.starling.testing.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys as OpenSSL writes them, presented to a TLS server that reads the client's name. */
 @Timeout(120)
+@FullTier
 class ClientCertificateFilesTest {
 
   private static final String EC = "ecparam -genkey -name prime256v1 -out key.pem";
@@ -36,7 +38,7 @@ class ClientCertificateFilesTest {
 
   @BeforeEach
   void listen() throws Exception {
-    assumeTrue(Files.exists(Path.of("/usr/bin/openssl")) || System.getenv("CI") != null);
+    Programs.assumeInstalled("openssl");
     issue(EC, "server");
     JdkSslContext tls =
         (JdkSslContext)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node cannot tell stopped members from members on the other side of a network partition. */
 @EnabledIf(
-    value = "io.starling.postgres.testing.PostgresServer#isExpected",
+    value = "io.starling.postgres.testing.PostgresServer#isInstalled",
     disabledReason = "PostgreSQL is missing; run dev/e2e/setup.sh")
 class IsolatedNodeTest {
 

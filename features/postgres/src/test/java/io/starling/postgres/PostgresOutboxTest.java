@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs outboxes in a real node, against a real database. Each test has a new table and realm. */
 @EnabledIf(
-    value = "io.starling.postgres.testing.PostgresServer#isExpected",
+    value = "io.starling.postgres.testing.PostgresServer#isInstalled",
     disabledReason = "PostgreSQL is missing; run dev/e2e/setup.sh")
 class PostgresOutboxTest {
 

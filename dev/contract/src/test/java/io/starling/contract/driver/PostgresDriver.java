@@ -56,7 +56,7 @@ final class PostgresDriver extends WampDriver {
 
   @Override
   public boolean canSend() {
-    return PostgresServer.isExpected();
+    return PostgresServer.isInstalled();
   }
 
   @Override

@@ -10,6 +10,8 @@ import io.starling.client.WampClient;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
+import io.starling.testing.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Does what {@code docs/tls.md} says, with its own words. */
+@FullTier
 class TlsPageTest {
   private static final Path PAGE = Path.of("../../docs/tls.md");
   private static final Pattern HEADER = Pattern.compile("proxy_set_header (\\S+) (\\S+);");
@@ -32,6 +35,7 @@ class TlsPageTest {
 
   @Test
   void aCertificateIsMadeAndClientsConnectWithIt() throws Exception {
+    Programs.assumeInstalled("openssl");
     Process shell =
         new ProcessBuilder("sh", "-ec", block("sh", 0))
             .directory(directory.toFile())
