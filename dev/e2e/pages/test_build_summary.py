@@ -1,0 +1,58 @@
+"""The summary that mvnw prints after Maven, with a Maven that only writes a report."""
+
+import pathlib
+import shutil
+import subprocess
+
+import pytest
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+REPORT = """<testsuite>
+  <testcase name="routes(Topology)[1]" classname="io.starling.router.RpcTest" time="0.1"/>
+  <testcase name="cancels" classname="io.starling.router.RpcTest(full)" time="0.1"/>
+  <testcase name="nested" classname="io.starling.router.OuterTest$Inner" time="0">
+    <skipped/>
+  </testcase>
+</testsuite>
+"""
+
+
+@pytest.fixture
+def build(tmp_path):
+    shutil.copytree(ROOT / '.mvn', tmp_path / '.mvn')
+    reports = tmp_path / 'core/target/surefire-reports'
+    reports.mkdir(parents=True)
+    (reports / 'TEST-new.xml').write_text(REPORT)
+    (reports / 'TEST-old.xml').write_text(REPORT.replace('RpcTest', 'EarlierTest'))
+
+    def run(*arguments, status=0):
+        maven = tmp_path / 'mvn'
+        maven.write_text(f'#!/bin/sh\ntouch -d tomorrow {reports}/TEST-new.xml\nexit {status}\n')
+        maven.chmod(0o755)
+        return subprocess.run(['sh', tmp_path / '.mvn/with-summary.sh', maven, *arguments], capture_output=True, text=True)
+    return run
+
+
+def test_verify_ends_with_its_own_totals_and_the_next_tier(build):
+    totals, advice = build('-B', 'verify').stdout.splitlines()[-2:]
+    assert totals == 'All modules: 2 passed, 0 failed, 1 skipped'
+    assert '.ci/run' in advice
+
+
+def test_a_failure_of_maven_stays_a_failure(build):
+    assert build('verify', status=3).returncode == 3
+
+
+@pytest.mark.parametrize('names', [
+    'RpcTest', 'Rpc*', 'RpcTest#routes+can*', '#routes', 'RpcTest, OuterTest', 'io.starling.router.RpcTest', 'io/starling/router/**',
+    '**/RpcTest.java', '*Test,!OtherTest', 'none'])
+def test_names_that_match_pass(build, names):
+    assert build('-q', 'test', f'-Dtest={names}').returncode == 0
+
+
+@pytest.mark.parametrize('option', [
+    '-Dtest=RcpTest', '-Dtest=Rpc', '-Dtest=RpcTest,RcpTest', '-Dtest=RpcTest#routes+cancel', '-Dtest=EarlierTest', '-Dit.test=RpcIT'])
+def test_a_name_that_matches_nothing_fails(build, option):
+    result = build('-q', 'verify', option)
+    assert result.returncode == 1
+    assert 'No test has matched' in result.stderr
