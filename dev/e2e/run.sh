@@ -1,13 +1,11 @@
 #!/usr/bin/env bash
 # Runs the end-to-end suites against the packaged daemon.
 #
-#   dev/e2e/run.sh [js] [python] [client-python] [client-typescript] [scenarios] [frameworks] [java] [wire] [pages] [restart] [cluster] [faults] [network] [agents] [gateway] [graphql] [rabbitmq] [postgres] [mqtt] [examples] [workspace] [site] [containers] [packages]        all without arguments
-#   dev/e2e/run.sh [docker] [kubernetes]        by name only, after changes of the compose file and the Helm chart; dev/e2e/setup.sh engines brings what they need
-#   dev/e2e/run.sh [tutorial]        by name only, after changes of the tutorial or of a command that it uses
-#   dev/e2e/run.sh [starter]        by name only, after changes of the project that starling init writes
+#   dev/e2e/run.sh             the full tier: its suites, with small volumes and without the tests marked `long`
+#   dev/e2e/run.sh SUITE...    these suites, whole; suites.txt lists all
 #
 # STARLING_HOME   the packaged tree (default: distribution/target/starling)
-# CI=true         a missing tool is a failure instead of a skipped suite
+# CI=true         a skipped test or suite is a failure, unless .ci/allowed-skips.txt lists it
 #
 # Reports (JUnit XML) are left in dev/e2e/target/results.
 # shellcheck disable=SC2317 # functions are called by traps and by name
@@ -25,44 +23,49 @@ results=$here/target/results
 python=/usr/bin/python3 # the one that sees Debian's packages
 [[ -x $python ]] || python=python3
 
-# The suites mostly wait, so three lanes run at once, and each takes the next suite that no lane has claimed. Where possible, a lane
-# has its own network namespace, in which no other process can take the port of a node that restarts.
-isolated=(cluster faults pages examples scenarios workspace python js network wire mqtt client-python client-typescript frameworks site restart gateway rabbitmq postgres graphql) # the short ones last, so that the lanes end together
-on_host=(java agents containers packages) # these download libraries or start containers
-by_name=(docker kubernetes starter tutorial)
+# select_suites [TIER [NETWORK]]
+select_suites() {
+  awk -v tier="${1:-.}" -v network="${2:-.}" '/^[a-z]/ && $2 ~ tier && $3 ~ network { print $1 }' "$here/suites.txt"
+}
+
+summarize() {
+  printf '\n  CPU s  wall s\n%s\n\n' "$(sort -rn "$results"/*.cost)"
+  "$here/report.py" --table "$results"
+}
+
+# Two lanes run at once, and each takes the next suite that no lane has claimed. Where possible, a lane has its own network
+# namespace, in which no other process can take the port of a node that restarts.
+mapfile -t all < <(select_suites)
+mapfile -t isolated < <(select_suites full own)
+mapfile -t on_host < <(select_suites full host)
 with_daemon=(js python java wire) # the others start their own nodes, or need none
 claims=${STARLING_E2E_CLAIMS:-} # in a lane, the folder with an entry for each claimed suite
 
 suites=("$@")
 if ((${#suites[@]} == 0)); then
+  export STARLING_E2E_SMALL=true
   if [[ $(id -u) == 0 ]] && unshare --net ip link set lo up 2>/dev/null; then
     export STARLING_E2E_CLAIMS=$here/target/claims
     rm -rf "$results" "$STARLING_E2E_CLAIMS"
     mkdir -p "$results" "$STARLING_E2E_CLAIMS"
     lane=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$here/run.sh" "${isolated[@]}")
-    lanes=()
-    for _ in 1 2; do
-      "${lane[@]}" &
-      lanes+=($!)
-    done
-    trap 'kill "${lanes[@]}" 2>/dev/null' EXIT
+    "${lane[@]}" &
+    other_lane=$!
+    trap 'kill "$other_lane" 2>/dev/null' EXIT
     trap 'exit 130' INT
     trap 'exit 143' TERM
     failed=0
     "$here/run.sh" "${on_host[@]}" || failed=1
     "${lane[@]}" || failed=1
-    for other in "${lanes[@]}"; do
-      wait "$other" || failed=1
-    done
-    echo
-    "$here/report.py" --table "$results" || failed=1
+    wait "$other_lane" || failed=1
+    summarize || failed=1
     exit "$failed"
   fi
   suites=("${isolated[@]}" "${on_host[@]}")
 fi
 for suite in "${suites[@]}"; do
-  if [[ " ${isolated[*]} ${on_host[*]} ${by_name[*]} " != *" $suite "* ]]; then
-    echo "unknown suite: $suite (there are ${isolated[*]} ${on_host[*]} ${by_name[*]})" >&2
+  if [[ " ${all[*]} " != *" $suite "* ]]; then
+    echo "unknown suite: $suite (there are ${all[*]})" >&2
     exit 2
   fi
 done
@@ -146,43 +149,49 @@ limited() {
   return "$status"
 }
 
+# The functions below run in the folder of the current suite, whose test files are in the array `files`.
+
+run_node() { # NODE OPTION...
+  limited "$suite" "$@" --test --test-concurrency=1 --test-reporter=junit --test-reporter-destination="$results/$suite.xml" "${files[@]}"
+}
+
 run_js() {
   command -v node >/dev/null || { missing js "no node"; return; }
   [[ -d $here/js/node_modules/autobahn ]] || { missing js "no npm packages"; return; }
-  (cd "$here/js" && limited js node --no-deprecation --test --test-reporter=junit --test-reporter-destination="$results/js.xml" test/*.test.mjs)
+  run_node node --no-deprecation
 }
 
-run_pytest() { # DIRECTORY REPORT FILE...
-  local directory=$1 report=$2
-  shift 2
-  (cd "$here/$directory" && PYTHONDONTWRITEBYTECODE=1 limited "$report" "$python" -m pytest -q --no-header --no-summary -p no:cacheprovider -W ignore \
-    --junitxml="$results/$report.xml" "$@" >"$results/$report.txt" 2>&1)
+run_pytest() { # [REPORT FILE]
+  local report=${1:-$suite} selected=("${files[@]}")
+  (($# == 0)) || selected=("$2")
+  PYTHONDONTWRITEBYTECODE=1 limited "$report" "$python" -m pytest -q --no-header --no-summary -p no:cacheprovider -W ignore \
+    -m "not slow${STARLING_E2E_SMALL:+ and not long}" --junitxml="$results/$report.xml" "${selected[@]}" >"$results/$report.txt" 2>&1
+}
+
+run_pytest_per_file() {
+  local status=0 file name
+  for file in "${files[@]}"; do
+    name=${file#test_}
+    run_pytest "$suite-${name%.py}" "$file" || status=1
+  done
+  return "$status"
 }
 
 run_python() {
   "$python" -c 'import argon2, autobahn, cbor2, msgpack, passlib, pytest, twisted' 2>/dev/null || { missing python "no Autobahn for $python"; return; }
-  local status=0
-  # Autobahn takes one framework per process
-  run_pytest python python-asyncio test_asyncio.py || status=1
-  run_pytest python python-login test_login.py || status=1
-  run_pytest python python-certificate test_certificate.py || status=1
-  run_pytest python python-cross test_cross.py || status=1
-  run_pytest python python-crossbar test_crossbar.py || status=1
-  run_pytest python python-twisted test_twisted.py || status=1
-  return "$status"
+  run_pytest_per_file # Autobahn takes one framework per process
 }
 
 run_client_python() {
   local python=$here/target/python-client/bin/python
   [[ -x $python ]] || { missing client-python "no environment for the Python client"; return; }
-  run_pytest ../../clients/python client-python
+  run_pytest
 }
 
 run_client_typescript() {
   [[ -d $root/clients/typescript/dist ]] || { missing client-typescript "no built TypeScript client"; return; }
   command -v "${CHROMIUM:-chromium}" >/dev/null || { missing client-typescript "no chromium"; return; }
-  (cd "$root/clients/typescript" && limited client-typescript node --test --test-concurrency=1 --test-reporter=junit \
-    --test-reporter-destination="$results/client-typescript.xml" test/*.test.js)
+  run_node node
 }
 
 run_scenarios() {
@@ -190,13 +199,13 @@ run_scenarios() {
   [[ -x $python ]] || { missing scenarios "no environment for the scenario runner"; return; }
   [[ -d $root/clients/typescript/dist ]] || { missing scenarios "no built TypeScript client"; return; }
   command -v "${CHROMIUM:-chromium}" >/dev/null || { missing scenarios "no chromium"; return; }
-  run_pytest ../../clients/scenarios scenarios .
+  run_pytest
 }
 
 run_frameworks() {
   local python=$here/target/python-client/bin/python
   [[ -x $python && -x $here/target/python-frameworks/bin/python ]] || { missing frameworks "no environment for the Python frameworks"; return; }
-  run_pytest frameworks frameworks -m 'not slow'
+  run_pytest
 }
 
 run_java() {
@@ -205,12 +214,7 @@ run_java() {
 
 run_wire() {
   "$python" -c 'import cbor2, msgpack, pytest' 2>/dev/null || { missing wire "no pytest, msgpack or cbor2 for $python"; return; }
-  local status=0 file
-  for file in "$here"/wire/test_*.py; do # one process each: what hangs takes only its own report along
-    file=$(basename "$file" .py)
-    run_pytest wire "wire-${file#test_}" "$file.py" || status=1
-  done
-  return "$status"
+  run_pytest_per_file # a file that hangs loses only its own report
 }
 
 newer_node() { # the folder of a Node.js 24, where there is one
@@ -228,24 +232,21 @@ run_pages() {
   STARLING_E2E_OLDER_NODE=$(command -v node) PATH=$newer:$PATH run_several pages
 }
 
-run_several() { # SUITE [DIRECTORY ARGUMENT...]: it starts clients of several libraries, and its own daemons
+run_several() { # SUITE: it starts clients of several libraries, and its own daemons
   if ! command -v node >/dev/null || [[ ! -d $here/js/node_modules/autobahn ]]; then
     missing "$1" "no node or no npm packages"
     return
   fi
   "$python" -c 'import autobahn, cbor2, pytest' 2>/dev/null || { missing "$1" "no Autobahn for $python"; return; }
-  run_pytest "${2:-$1}" "$1" "${@:3}"
+  run_pytest
 }
 
-# These start clusters of their own and take minutes each, so they are a separate suite that another lane can run.
-fault_trials=(test_administration_under_load.py test_consumers.py test_dead_letters.py test_durability.py)
-
 run_cluster() {
-  run_several cluster cluster "${fault_trials[@]/#/--ignore=}"
+  run_several cluster
 }
 
 run_faults() {
-  run_several faults cluster "${fault_trials[@]}"
+  run_several faults
 }
 
 run_restart() {
@@ -257,7 +258,7 @@ run_network() {
   "$python" -c 'import autobahn, cbor2, pytest' 2>/dev/null || { missing network "no Autobahn for $python"; return; }
   local reason
   reason=$(cd "$here/network" && PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=../wire "$python" hosts.py) || { missing network "$reason"; return; }
-  run_pytest network network test_network.py test_out_of_reach.py test_edge.py
+  run_pytest
 }
 
 run_gateway() {
@@ -268,7 +269,7 @@ run_gateway() {
     missing gateway "no node or no npm packages"
     return
   fi
-  run_pytest gateway gateway test_gateway.py test_strangers.py test_tasks.py
+  run_pytest
 }
 
 run_graphql() {
@@ -280,13 +281,13 @@ run_postgres() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || { missing postgres "no PostgreSQL"; return; }
   [[ -x /usr/sbin/pgbouncer ]] || { missing postgres "no PgBouncer"; return; }
   "$python" -c 'import cbor2, msgpack, pytest' 2>/dev/null || { missing postgres "no cbor2, msgpack or pytest for $python"; return; }
-  run_pytest postgres postgres .
+  run_pytest
 }
 
 run_rabbitmq() {
   [[ -x $here/target/rabbitmq/bin/rabbitmq-server ]] || { missing rabbitmq "no RabbitMQ"; return; }
   "$python" -c 'import cbor2, msgpack, pika, pytest' 2>/dev/null || { missing rabbitmq "no pika for $python"; return; }
-  run_pytest rabbitmq rabbitmq .
+  run_pytest
 }
 
 run_mqtt() {
@@ -303,27 +304,27 @@ run_mqtt() {
 }
 
 run_examples() {
-  run_with_example examples examples/delivery.test.mjs examples/pages.test.mjs examples/starter.test.mjs
+  run_with_example examples
 }
 
 run_workspace() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || command -v initdb >/dev/null || { missing workspace "no PostgreSQL"; return; }
-  run_with_example workspace examples/workspace.test.mjs
+  run_with_example workspace
 }
 
 run_starter() {
-  STARLING_E2E_STARTER=all run_with_example starter examples/starter.test.mjs
+  STARLING_E2E_STARTER=all run_with_example starter
 }
 
 run_tutorial() {
-  run_with_example tutorial examples/tutorial.test.mjs
+  run_with_example tutorial
 }
 
-run_with_example() { # SUITE FILE...
+run_with_example() { # SUITE
   [[ -x $here/target/python-client/bin/python ]] || { missing "$1" "no environment for the Python client"; return; }
   command -v "${CHROMIUM:-chromium}" >/dev/null || { missing "$1" "no chromium"; return; }
   [[ -d $root/examples/delivery/node_modules/@starling-wamp/client && -d $root/examples/workspace/node_modules && -d $here/js/node_modules/playwright-core ]] || { missing "$1" "no npm packages"; return; }
-  (cd "$here/js" && limited "$1" node --test --test-concurrency=1 --test-reporter=junit --test-reporter-destination="$results/$1.xml" "${@:2}")
+  run_node node
 }
 
 run_site() {
@@ -331,15 +332,14 @@ run_site() {
   newer=$(newer_node) || { missing site "no Node.js 24"; return; }
   command -v "${CHROMIUM:-chromium}" >/dev/null || { missing site "no chromium"; return; }
   [[ -d $root/dev/site/node_modules/vitepress && -d $here/js/node_modules/playwright-core ]] || { missing site "no npm packages"; return; }
-  (cd "$root/dev/site" && limited site npm run --silent build >"$results/site.txt" 2>&1 &&
-    limited site "$newer/node" --test --test-reporter=junit --test-reporter-destination="$results/site.xml" test/*.test.mjs)
+  limited site npm run --silent build >"$results/site.txt" 2>&1 && run_node "$newer/node"
 }
 
 run_agents() {
   local newer
   newer=$(newer_node) || { missing agents "no Node.js 24"; return; }
   [[ -d $here/js/node_modules/autobahn ]] || { missing agents "no npm packages"; return; }
-  PATH=$newer:$PATH run_pytest agents agents test_conformance.py
+  PATH=$newer:$PATH run_pytest
 }
 
 run_containers() {
@@ -350,7 +350,7 @@ run_containers() {
   "$python" -c 'import autobahn, cbor2, msgpack, pytest' 2>/dev/null || { missing containers "no Autobahn for $python"; return; }
   [[ -d $here/js/node_modules/autobahn ]] || { missing containers "no npm packages"; return; }
   [[ -d $here/target/testcontainers ]] || { missing containers "no Testcontainers"; return; }
-  run_pytest containers containers test_containers.py test_compose.py test_testcontainers.py test_pressure.py
+  run_pytest
 }
 
 lacking() { # FILE...: what is not here of what an engine needs
@@ -367,7 +367,7 @@ run_docker() {
   local reason
   reason=$(lacking docker/usr/sbin/dockerd docker-compose/bin/docker-compose)
   [[ -z $reason ]] || { missing docker "$reason"; return; }
-  run_pytest containers docker test_docker.py
+  run_pytest
 }
 
 run_kubernetes() {
@@ -375,7 +375,12 @@ run_kubernetes() {
   reason=$(lacking docker/usr/bin/containerd docker/usr/lib/cni/bridge kubernetes/bin/kubelet)
   [[ -z $reason ]] || { missing kubernetes "$reason"; return; }
   command -v helm >/dev/null || [[ -x $here/target/helm/bin/helm ]] || { missing kubernetes "no helm"; return; }
-  run_pytest containers kubernetes test_kubernetes.py test_kubernetes_scaling.py
+  run_pytest
+}
+
+run_chart() {
+  command -v helm >/dev/null || [[ -x $here/target/helm/bin/helm ]] || { missing chart "no helm"; return; }
+  run_pytest
 }
 
 run_packages() {
@@ -384,13 +389,16 @@ run_packages() {
     command -v "$tool" >/dev/null || { missing packages "no $tool"; return; }
   done
   [[ $(id -u) == 0 ]] || { missing packages "not root"; return; }
-  command -v helm >/dev/null || [[ -x $here/target/helm/bin/helm ]] || { missing packages "no helm"; return; }
-  run_pytest containers packages test_packages.py test_image.py test_chart.py test_chart_ports.py test_monitoring.py
+  run_pytest
 }
 
 failed=0
 for suite in "${suites[@]}"; do
   [[ -z $claims ]] || mkdir "$claims/$suite" 2>/dev/null || continue
+  read -r _ _ _ folder patterns < <(grep "^$suite " "$here/suites.txt")
+  cd "$here/$folder" || exit
+  # shellcheck disable=SC2206 # expands the patterns
+  files=($patterns)
   started=$SECONDS
   times >"$work/cpu"
   if [[ " ${with_daemon[*]} " != *" $suite "* ]]; then
@@ -420,11 +428,11 @@ for suite in "${suites[@]}"; do
   times >>"$work/cpu"
   cpu=$(awk -F '[ms ]+' 'NR % 2 == 0 { spent = $1 * 60 + $2 + $3 * 60 + $4 - spent } END { printf "%d", spent }' "$work/cpu")
   echo "suite $suite: $("$here/report.py" "${reports[@]}" | tail -n 1), in $((SECONDS - started)) s, with $cpu s of CPU"
+  printf '%7d %7d  suite %s\n' "$cpu" $((SECONDS - started)) "$suite" >"$results/$suite.cost"
   ((status)) && failed=1
 done
 
 if [[ -z $claims ]]; then
-  echo
-  "$here/report.py" --table "$results" || failed=1
+  summarize || failed=1
 fi
 exit $failed

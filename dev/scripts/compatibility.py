@@ -26,7 +26,7 @@ import report  # noqa: E402 (it needs the path above)
 
 TREE = 'distribution/target/starling'
 CLIENT_SUITES = ('client-python', 'client-typescript', 'scenarios')
-PACKAGING_SUITES = ('containers', 'packages', 'site')  # They test files of their own commit, and not a node.
+PACKAGING_SUITES = ('chart', 'docker', 'kubernetes', 'containers', 'packages', 'site')  # They test files of their own commit, and not a node.
 
 
 @dataclasses.dataclass(frozen=True)
@@ -54,6 +54,9 @@ def build(commit: str, checkout: pathlib.Path) -> None:
 
 
 def suites_of(checkout: pathlib.Path) -> list[str]:
+    table = checkout / 'dev/e2e/suites.txt'
+    if table.exists():
+        return [suite for suite in re.findall(r'^[a-z]\S*', table.read_text(encoding='utf-8'), re.MULTILINE) if suite not in PACKAGING_SUITES]
     lists = re.findall(r'^(?:isolated|on_host)=\((.*?)\)', (checkout / 'dev/e2e/run.sh').read_text(encoding='utf-8'), re.MULTILINE)
     if not lists:
         sys.exit(f'{checkout}/dev/e2e/run.sh does not list its suites')

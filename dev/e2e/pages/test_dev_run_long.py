@@ -41,8 +41,8 @@ def test_every_tool_is_a_step():
     assert [name for name in TOOLS if f'dev/run {name}' not in STEPS[name].command] == []
 
 
-def test_every_long_suite_is_in_one_part():
-    listed = subprocess.check_output([ROOT / 'dev/e2e/run.sh', '--list', 'long'], text=True, timeout=DEADLINE).split()
+def test_every_suite_is_in_one_part():
+    listed = re.findall(r'^[a-z]\S*', (ROOT / 'dev/e2e/suites.txt').read_text(encoding='utf-8'), re.MULTILINE)
     assert sorted(suite for suites in SUITES.values() for suite in suites) == sorted(listed), 'update SUITES in dev/runner/long/parts.py'
 
 
