@@ -580,12 +580,12 @@ async def one_mebibyte_of_text_and_of_bytes(context):
 
 # --- volume
 
-VOLUME = 10_000
+VOLUME = 1_000 if os.environ.get('STARLING_E2E_SMALL') else 10_000
 WINDOW = 500
 
 
 @case
-async def ten_thousand_events_in_order(context):
+async def many_events_in_order(context):
     publisher, subscriber = await context.connect_all(2)
     base = uri('flood')
     inbox = Inbox()
@@ -602,7 +602,7 @@ async def ten_thousand_events_in_order(context):
 
 
 @case
-async def ten_thousand_calls_in_order(context):
+async def many_calls_in_order(context):
     callee, caller = await context.connect_all(2)
     procedure = uri('count')
     invoked = []
