@@ -13,11 +13,6 @@
   <name>Starling :: security</name>
   <description>Realms, users, grants, authentication, authorisation, tickets and audit</description>
 
-  <properties>
-    <!-- The tests generate RSA keys and hash passwords, which is slow without the optimizing JIT. -->
-    <starling.jit-level>4</starling.jit-level>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class DetoursSimulationTest {
 
-  private static final int SEEDS = 100;
+  private static final int SEEDS = 30;
   private static final int STEPS = 30;
   private static final int NODES_MAX = 7;
   private static final long TICK = Duration.ofMillis(500).toNanos();

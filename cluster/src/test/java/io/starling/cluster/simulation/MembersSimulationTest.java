@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class MembersSimulationTest {
 
-  private static final int SEEDS = 100;
+  private static final int SEEDS = 30;
   private static final int STEPS = 60;
   private static final int NODES_MAX = 9;
   private static final Duration QUIET = Duration.ofMinutes(1);

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
@@ -43,6 +44,11 @@ public final class Seeds {
     runRange(first(), count(inFullTier), simulation);
   }
 
+  /** Returns the seeds of a sweep, for a parameterized test that needs a new fixture for each. */
+  public static LongStream stream(int inFullTier) {
+    return LongStream.range(first(), first() + count(inFullTier));
+  }
+
   /** Returns the first seed of every sweep. */
   public static long first() {
     boolean isSearch = Integer.getInteger("seeds") != null || Tier.current() == Tier.LONG;
@@ -63,7 +69,8 @@ public final class Seeds {
     return Long.getLong("seed") != null;
   }
 
-  private static int count(int inFullTier) {
+  /** Returns the number of seeds of a sweep. */
+  public static int count(int inFullTier) {
     int ofTier =
         switch (Tier.current()) {
           case QUICK -> 1;

@@ -21,15 +21,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 class PayloadOptionsTest {
+
+  private static final CommandLine COMMANDS =
+      CommandLines.of(CommandSet.standard(), Terminal.ofProcess());
   @TempDir private Path directory;
 
   private static ValuePayload payload(String command, String... arguments) {
     List<String> line = new ArrayList<>(List.of(command, "com.example.said"));
     line.addAll(Arrays.asList(arguments));
-    CommandLine.ParseResult parsed =
-        CommandLines.of(CommandSet.standard(), Terminal.ofProcess())
-            .parseArgs(line.toArray(String[]::new))
-            .subcommand();
+    CommandLine.ParseResult parsed = COMMANDS.parseArgs(line.toArray(String[]::new)).subcommand();
     PayloadOptions options =
         (PayloadOptions) parsed.commandSpec().mixins().get("payload").userObject();
     return options.payload();

@@ -6,6 +6,7 @@ import static io.starling.wamp.uri.MatchPolicy.WILDCARD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.starling.testing.LongTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -192,9 +193,18 @@ class PatternTableTest {
   }
 
   @Test
+  void holdsManyEntries() {
+    fillAndEmpty(20_000);
+  }
+
+  @Test
+  @LongTier
   void holdsAMillionEntries() {
+    fillAndEmpty(1_000_000);
+  }
+
+  private static void fillAndEmpty(int count) {
     PatternTable<Integer> large = PatternTable.empty();
-    int count = 1_000_000;
     for (int n = 0; n < count; n++) {
       large = large.put(policy(n), uri(n), n);
     }

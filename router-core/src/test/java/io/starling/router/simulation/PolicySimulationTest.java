@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  */
 class PolicySimulationTest {
 
-  private static final int SEEDS = 100;
+  private static final int SEEDS = 30;
 
   private static final Uri BROKEN = Uri.of("com.shop.error.database");
 

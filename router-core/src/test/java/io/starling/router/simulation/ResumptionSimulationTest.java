@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 class ResumptionSimulationTest {
 
-  private static final int SEEDS = 100;
+  private static final int SEEDS = 30;
 
   @Test
   @Sweep

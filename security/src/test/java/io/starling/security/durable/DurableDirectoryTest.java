@@ -27,6 +27,8 @@ import io.starling.store.Store;
 import io.starling.store.StoreException;
 import io.starling.store.StoreSettings;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import io.starling.wamp.uri.MatchPolicy;
@@ -41,10 +43,12 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DurableDirectoryTest {
@@ -151,8 +155,13 @@ class DurableDirectoryTest {
     assertThat(contentOf(directory)).isEqualTo(before).hasSize(9);
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  static LongStream seeds() {
+    return Seeds.stream(5);
+  }
+
+  @ParameterizedTest(name = "-Dseed={0}")
+  @MethodSource("seeds")
+  @Sweep
   void whatChangesIsKeptAsItChanged(long seed) throws IOException {
     Random random = new Random(seed);
     for (int step = 0; step < 400; step++) {

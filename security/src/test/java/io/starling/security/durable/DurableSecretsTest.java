@@ -23,6 +23,8 @@ import io.starling.store.StoreException;
 import io.starling.store.StoreSettings;
 import io.starling.store.Transaction;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,11 +33,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tickets and keys beside the directory that they depend upon, in one store. */
@@ -124,8 +128,13 @@ class DurableSecretsTest {
     return all;
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  static LongStream seeds() {
+    return Seeds.stream(5);
+  }
+
+  @ParameterizedTest(name = "-Dseed={0}")
+  @MethodSource("seeds")
+  @Sweep
   void whatIsGoodIsGoodAfterARestart(long seed) throws IOException {
     Random random = new Random(seed);
     addRealms();

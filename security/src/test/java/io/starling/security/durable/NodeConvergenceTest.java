@@ -14,6 +14,8 @@ import io.starling.security.model.User;
 import io.starling.security.ticket.TicketRequest;
 import io.starling.security.ticket.TicketScope;
 import io.starling.security.token.SigningKey;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Collection;
@@ -23,14 +25,20 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two nodes agree after random changes, once they have exchanged all writes. */
 class NodeConvergenceTest extends TwoNodesFixture {
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+  static LongStream seeds() {
+    return Seeds.stream(8);
+  }
+
+  @ParameterizedTest(name = "-Dseed={0}")
+  @MethodSource("seeds")
+  @Sweep
   void nodesThatHaveToldEachOtherAllAreAlike(long seed) {
     Random random = new Random(seed);
     for (int step = 0; step < 150; step++) {

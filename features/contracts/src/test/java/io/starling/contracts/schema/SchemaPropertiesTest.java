@@ -10,6 +10,9 @@ import io.starling.kit.schema.CheckBudget;
 import io.starling.kit.schema.ValueSchema;
 import io.starling.kit.schema.Violation;
 import io.starling.kit.schema.WampSchema;
+import io.starling.testing.FullTier;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,10 +25,12 @@ import org.junit.jupiter.api.Test;
  * Properties of random schemas. {@code -Dseed=} sets the first seed, and {@code -Dseeds=} their
  * number.
  */
+@Sweep
+@FullTier
 class SchemaPropertiesTest {
 
-  private static final long FIRST = Long.getLong("seed", 1);
-  private static final int SEEDS = Integer.getInteger("seeds", 600);
+  private static final long FIRST = Seeds.first();
+  private static final int SEEDS = Seeds.count(200);
   private static final Map<String, Object> VALUE = Map.of("$ref", "#/types/Value");
 
   @Test

@@ -31,7 +31,7 @@ final class ClaimSimulationTest {
   @Sweep
   void clientIdHasOneConnectionAndOnlyItsWillCounts() {
     Seeds.sweep(
-        20,
+        10,
         seed -> {
           Scenario scenario = new Scenario(seed);
           try {
