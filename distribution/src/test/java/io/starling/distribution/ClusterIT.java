@@ -3,7 +3,10 @@ package io.starling.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallResult;
+import io.starling.client.WampClient;
 import io.starling.documents.json.Json;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +54,37 @@ class ClusterIT {
     assertThat(addresses).hasSize(12);
     assertThat(run(2, "realm", "list", "--node", "d").errors())
         .contains("no node with this name was started");
+  }
+
+  @Test
+  @QuickTier
+  void aCallCrossesThreeNodes() throws Exception {
+    List<ClusterDaemon> cluster = ClusterDaemon.cluster(directory, List.of("a", "b", "c"));
+    for (ClusterDaemon node : cluster) {
+      node.start();
+      started.add(node.process());
+    }
+    cluster.forEach(ClusterDaemon::awaitReady);
+    try (WampClient caller = WampClient.connect(cluster.get(0).url(), "realm1").join();
+        WampClient shop = WampClient.connect(cluster.get(1).url(), "realm1").join();
+        WampClient stock = WampClient.connect(cluster.get(2).url(), "realm1").join()) {
+      stock.register("com.stock.reserve", call -> "reserved " + call.args().getFirst()).join();
+      shop.register(
+              "com.shop.order",
+              call ->
+                  shop.call("com.stock.reserve", call.args().getFirst())
+                      .thenApply(CallResult::value))
+          .join();
+
+      // The registrations take a moment to reach the other nodes.
+      await()
+          .atMost(PATIENCE)
+          .ignoreExceptionsInstanceOf(CompletionException.class)
+          .untilAsserted(
+              () ->
+                  assertThat(caller.call("com.shop.order", "tea").join().value())
+                      .isEqualTo("reserved tea"));
+    }
   }
 
   private void start(String name, String... arguments) throws IOException {
