@@ -9,6 +9,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** {@code starling backup}, and what loading does to the data that a backup does not contain. */
+@FullTier
 class BackupLoadTest extends NodeCommands {
 
   private static final String TOPIC = "com.shop.open";

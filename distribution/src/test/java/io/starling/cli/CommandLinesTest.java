@@ -6,6 +6,7 @@ import io.starling.cli.launch.CommandLines;
 import io.starling.cli.testing.CommandRun;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
+@FullTier
 class CommandLinesTest {
   @Test
   void withoutArgumentsHelpIsPrinted() {

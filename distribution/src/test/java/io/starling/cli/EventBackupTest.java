@@ -9,6 +9,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.events.testing.EventNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
+@FullTier
 class EventBackupTest {
 
   private static final String ORDERS = "com.shop.orders";

@@ -7,6 +7,7 @@ import io.starling.cli.testing.CommandRun;
 import io.starling.distribution.Starling;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Commands at a realm whose document is longer than a message may be. */
 @Timeout(600)
+@LongTier
 class LargeRealmTest extends NodeCommands {
 
   /** Enough for documents and changes that no single message or record holds. */

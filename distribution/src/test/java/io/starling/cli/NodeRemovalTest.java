@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.cli.testing.CommandRun;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.events.testing.EventNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that remove nodes. The history {@code com.single} has no replicas. */
 @Timeout(240)
+@FullTier
 class NodeRemovalTest {
 
   private static final String SINGLE = "com.single";

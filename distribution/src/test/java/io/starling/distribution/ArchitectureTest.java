@@ -19,6 +19,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.starling.router.port.Access;
 import io.starling.router.port.RealmRights;
+import io.starling.testing.FullTier;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Keeps the direction of imports between the modules, and the core free of effects. */
+@FullTier
 class ArchitectureTest {
   private static final String WAMP = "io.starling.wamp..";
   private static final String ROUTER = "io.starling.router..";

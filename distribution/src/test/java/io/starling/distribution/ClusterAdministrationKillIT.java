@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.administration.audit.AuditVerification;
 import io.starling.client.WampClient;
 import io.starling.distribution.WritingAdministrator.Act;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Then every start has to work, and all nodes have to hold the same: what any node has
  * acknowledged, nothing that was refused, and what was under way as a whole or not at all.
  */
+@FullTier
 class ClusterAdministrationKillIT {
   private static final int KILLS = 3;
   private static final int WRITES_MAX = 100;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.CallResult;
 import io.starling.client.WampClient;
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Packaged nodes that form a cluster on this machine, as the manual says. */
+@FullTier
 class ClusterIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
 

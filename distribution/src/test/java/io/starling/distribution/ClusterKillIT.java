@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.distribution.BusyClient.Call;
+import io.starling.testing.LongTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * was counted. When the node is back, every procedure and topic is reached from everywhere, without
  * anybody's help.
  */
+@LongTier
 class ClusterKillIT {
   private static final int FAULTS = 3;
   private static final List<String> NODES = List.of("a", "b", "c");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
+import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * How soon packaged daemons know what clients of another one have registered and subscribed to, and
  * what memory that takes. The second test has 4,000 routes, or {@code -Droutes=100000}.
  */
+@LongTier
 class ClusterRoutesIT {
   private static final int ROUTES = 4_000;
   private static final int ROUTES_OF_CLIENT = 10_000;

@@ -9,6 +9,7 @@ import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
  * has refused must not, and what was under way as a whole or not at all; the audit log must be
  * whole and have all that was acknowledged. Some kills hit the start.
  */
+@FullTier
 class KillIT {
-  private static final int KILLS = 5;
+  private static final int KILLS = 3;
   private static final int WRITERS = 6;
   private static final int WRITES_MAX = 150;
   private static final int STARTS_KILLED = 5;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
  * Finds code that would show {@code PT10S} or a Netty exception to a user. It reads the class files
  * of all modules, because most such messages appear only when something fails.
  */
+@FullTier
 class ReadableMessagesTest {
 
   /** Methods that turn their last operand into a string. Concatenation compiles to the first. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
 import io.starling.node.testing.HttpGet;
+import io.starling.testing.FullTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No secret is told: passwords that are configured, right, wrong or new, all with the same word in
  * them, do not stand in what a daemon that logs everything, and its commands, write.
  */
+@FullTier
 class SecretsIT {
   private static final String CANARY = "canary7301";
 

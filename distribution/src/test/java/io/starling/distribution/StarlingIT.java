@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
 import io.starling.node.testing.HttpGet;
+import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.file.CopyOption;
 import java.nio.file.DirectoryStream;
@@ -28,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the packaged daemon, and the packaged client against it. */
+@FullTier
 class StarlingIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -40,6 +44,7 @@ class StarlingIT {
   }
 
   @Test
+  @QuickTier
   void callsAndEventsOfTheTerminalGoThroughADaemonThatStopsCleanly() throws Exception {
     PackagedCommand daemon = daemon();
     Map<?, ?> listeners = readyListeners(daemon);
@@ -155,6 +160,7 @@ class StarlingIT {
   }
 
   @Test
+  @LongTier
   void benchmarksTellWhatTheyMeasuredAlsoWhenTheyAreStopped() throws Exception {
     PackagedCommand daemon = daemon();
     Map<?, ?> listeners = readyListeners(daemon);
@@ -303,7 +309,7 @@ class StarlingIT {
   /** Copies all but the runtime, with new times of modification unless these are asked for. */
   private Path copyOfTree(CopyOption... options) throws IOException {
     Path tree = PackagedCommand.launcher().toRealPath().getParent().getParent();
-    assumeThat(tree.resolve("lib/node.aot")).as("-Dquick makes no cache").exists();
+    assumeThat(tree.resolve("lib/node.aot")).as("only -Pfull creates the class caches").exists();
     Path copy = directory.resolve("a copy");
     Files.createDirectory(copy);
     Files.createSymbolicLink(copy.resolve("runtime"), tree.resolve("runtime"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Calls that a service answers which knows only Kafka. */
+@FullTier
 class CallsTest {
 
   private static final Duration SOON = Duration.ofMinutes(1);

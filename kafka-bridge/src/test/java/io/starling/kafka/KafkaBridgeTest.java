@@ -14,6 +14,7 @@ import io.starling.router.port.Outlet;
 import io.starling.router.port.Outlet.Taken;
 import io.starling.router.port.Reservation;
 import io.starling.router.port.Told;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** The bridge between a router and a real broker. */
+@FullTier
 class KafkaBridgeTest {
 
   private static final Duration SOON = Duration.ofMinutes(1);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.kafka.link.ProducerBuffer;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Reservation;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What waits for an unreachable broker stays within the node's memory. */
+@FullTier
 class MemoryTest {
 
   private static final String RULES =

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.starling.documents.json.Json;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
+import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Events that are published while the broker is down. */
+@FullTier
 class OutageTest {
 
   private static final Duration SOON = Duration.ofMinutes(2);
@@ -133,6 +136,7 @@ class OutageTest {
   }
 
   @Test
+  @LongTier
   void aTopicThatComesLateHoldsUpNoOthers() throws Exception {
     try (TestBroker broker =
             new TestBroker(directory.resolve("broker"), Map.of(), "auto.create.topics.enable=false")
@@ -181,6 +185,7 @@ class OutageTest {
    * Also what Kafka has not confirmed. A copy of the folder stands for what a killed node leaves.
    */
   @Test
+  @LongTier
   void whatWaitsOutlivesAKilledNode() throws IOException {
     MemorySecrets rules = new MemorySecrets(new SecurityDirectory());
     Path spool = directory.resolve("spool");

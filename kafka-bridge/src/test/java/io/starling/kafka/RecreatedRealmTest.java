@@ -8,6 +8,7 @@ import io.starling.router.port.Outlet;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.security.token.SecretStore;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A realm that is created under the name of a deleted one does not inherit its rules. */
+@FullTier
 class RecreatedRealmTest {
 
   private static final Duration SOON = Duration.ofMinutes(1);

@@ -17,6 +17,7 @@ import io.starling.node.config.Configurations;
 import io.starling.security.sealing.KeyRing;
 import io.starling.security.sealing.SealingCodec;
 import io.starling.store.log.JournalKeys;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Node b has spooled events while Kafka is unreachable, and an operator removes it. */
 @Timeout(240)
+@FullTier
 class SpoolLifecycleTest {
 
   private static final String AT_RISK = "has 100 items that only b";

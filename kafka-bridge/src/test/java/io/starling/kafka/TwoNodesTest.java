@@ -8,6 +8,7 @@ import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.SpoolSettings;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
+import io.starling.testing.FullTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes that follow the same rules, because they share what is stored. */
+@FullTier
 class TwoNodesTest {
 
   private static final Duration SOON = Duration.ofMinutes(1);

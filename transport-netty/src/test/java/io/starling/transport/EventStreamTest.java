@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.SlowReceiverPolicy;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpSettings;
 import io.starling.transport.http.HttpSettings.EventStream;
 import io.starling.transport.metrics.TransportCounter;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** WAMP over HTTP requests and server-sent events, with an HTTP client of several connections. */
 @Timeout(60)
+@FullTier
 class EventStreamTest {
 
   private static final Duration LONG = Duration.ofMinutes(5);

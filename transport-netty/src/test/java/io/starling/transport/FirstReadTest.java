@@ -18,6 +18,7 @@ import io.netty.channel.ServerChannel;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.uring.IoUring;
+import io.starling.testing.FullTier;
 import io.starling.transport.link.DeferredWork;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A new connection during a burst, on real sockets: each backend reports their end differently. */
 @ParameterizedClass(name = "{0}, Unix socket: {1}")
 @CsvSource({"NIO,false", "NIO,true", "EPOLL,false", "EPOLL,true", "IO_URING,false"})
+@FullTier
 class FirstReadTest {
 
   @Parameter(0)

@@ -38,6 +38,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import io.starling.router.port.Limits;
 import io.starling.router.port.SlowReceiverPolicy;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpSettings;
@@ -76,6 +77,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTP/2 on a listener, with clients of Netty and of the JDK. */
 @Timeout(60)
+@FullTier
 class Http2Test {
 
   private static final String HELLO =

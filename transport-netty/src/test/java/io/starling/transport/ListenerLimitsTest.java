@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.router.port.Limits;
 import io.starling.router.port.SlowReceiverPolicy;
+import io.starling.testing.FullTier;
 import io.starling.transport.limits.ConnectionLimits;
 import io.starling.transport.limits.SendLimits;
 import io.starling.transport.metrics.TransportCounter;
@@ -16,6 +17,7 @@ import java.net.SocketAddress;
 import org.junit.jupiter.api.Test;
 
 /** Limits on connections, and on the data that is queued for slow clients. */
+@FullTier
 class ListenerLimitsTest extends ListenerFixture {
 
   @Test

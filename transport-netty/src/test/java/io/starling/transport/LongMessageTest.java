@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Event;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages that come in many reads, and leave without having been copied. */
+@FullTier
 class LongMessageTest {
 
   private static final String ECHO = "com.example.echo";

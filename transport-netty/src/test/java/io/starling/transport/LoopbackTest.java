@@ -2,6 +2,7 @@ package io.starling.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Result;
 import io.starling.wamp.message.SerializerFormat;
@@ -107,6 +108,7 @@ class LoopbackTest {
 
   @ParameterizedTest
   @MethodSource("kinds")
+  @FullTier
   void eventsComeInOrderAndWhole(Kind kind) throws IOException {
     try (TestClient one = join(kind);
         TestClient two = join(kind);

@@ -22,6 +22,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler;
 import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler.ClientHandshakeStateEvent;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
 import io.netty.handler.codec.http.websocketx.extensions.compression.WebSocketClientCompressionHandler;
+import io.starling.testing.FullTier;
 import io.starling.transport.metrics.TransportCounter;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * Netty's own WebSocket client with the compression that it offers by default, which is also what
  * browsers offer: the window may be carried over in both directions.
  */
+@FullTier
 class NettyClientTest {
 
   private static final int MESSAGE_MAX = 1 << 20;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.starling.testing.FullTier;
 import io.starling.transport.tls.ClientTrust;
 import io.starling.transport.tls.TlsSettings;
 import io.starling.transport.tls.TlsSettings.ClientCertificates;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Revocation lists on a listener. All lists here are overdue, which must lock no client out. */
+@FullTier
 class RevocationTest {
 
   private final TestIdentity root = TestIdentity.root("root");

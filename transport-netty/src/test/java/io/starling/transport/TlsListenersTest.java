@@ -9,6 +9,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslHandler;
 import io.starling.router.port.Limits;
+import io.starling.testing.FullTier;
 import io.starling.transport.limits.SilenceLimits;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.transport.tls.TlsContext;
@@ -55,6 +56,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** TLS on listeners: who is let in, what is spoken, and certificates that change. */
+@FullTier
 class TlsListenersTest {
 
   private static final InetSocketAddress ANY = (InetSocketAddress) TestNode.ANY_PORT;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedDisk.PowerLost;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -54,6 +55,7 @@ class LargeTransactionTest {
   }
 
   @Test
+  @FullTier
   void aPowerCutLeavesAllOfATransactionOrNothing() throws IOException {
     Long seed = Long.getLong("seed");
     for (long i = 0; i < SEEDS; i++) {

@@ -17,6 +17,7 @@ import io.starling.client.SessionListener;
 import io.starling.client.Subscription;
 import io.starling.client.TlsTrust;
 import io.starling.client.WampClient;
+import io.starling.testing.FullTier;
 import io.starling.transport.Listener;
 import io.starling.transport.tls.TlsSettings;
 import io.starling.wamp.message.SerializerFormat;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The ways to connect besides plain TCP, and coming back. */
 @StarlingTest
 @Timeout(60)
+@FullTier
 class ConnectionsTest {
 
   private static final InetSocketAddress ANY_PORT =

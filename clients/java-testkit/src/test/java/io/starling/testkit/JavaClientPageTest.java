@@ -3,6 +3,7 @@ package io.starling.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.starling.testing.FullTier;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -22,6 +23,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** The Java of {@code docs/java-client.md}, as people copy it. */
+@FullTier
 class JavaClientPageTest {
 
   private static final Path PAGE = Path.of("../../docs/java-client.md");

@@ -9,6 +9,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.typed.TopicTemplate;
 import io.starling.client.typed.ValueType;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 /** Live maps with the embedded router. Faults in a cluster are in {@code clients/scenarios}. */
 @StarlingTest
 @Timeout(120)
+@FullTier
 class LiveMapTest {
 
   record Card(String title) {}

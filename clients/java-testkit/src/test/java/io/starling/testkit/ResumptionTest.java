@@ -9,6 +9,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.SessionInfo;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.SerializerFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Sessions over real connections that are cut anywhere ({@code docs/resumption.md}). */
 @StarlingTest
 @Timeout(120)
+@FullTier
 class ResumptionTest {
 
   private static final int ROUNDS = 2_000;

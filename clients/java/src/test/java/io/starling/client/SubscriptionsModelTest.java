@@ -2,6 +2,7 @@ package io.starling.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.ErrorDetails;
 import io.starling.wamp.message.Message;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the router has a membership exactly for the topics that somebody still wants, and each {@link
  * Subscription} knows its id. Run with {@code -Dseed=...} to replay a failure.
  */
+@FullTier
 class SubscriptionsModelTest {
 
   private static final int TOPICS = 3;

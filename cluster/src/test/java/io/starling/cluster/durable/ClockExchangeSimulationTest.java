@@ -9,12 +9,14 @@ import io.starling.cluster.simulation.Traffic;
 import io.starling.store.Clock;
 import io.starling.store.Key;
 import io.starling.store.Transaction;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** In a large cluster, a write does not make all nodes send their clocks to each other. */
+@FullTier
 class ClockExchangeSimulationTest {
 
   private static final int NODES = 24;

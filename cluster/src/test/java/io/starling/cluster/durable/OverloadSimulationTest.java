@@ -7,6 +7,8 @@ import io.starling.cluster.simulation.Network.LinkLoss;
 import io.starling.cluster.simulation.SimulatedNode;
 import io.starling.cluster.simulation.SimulatedNode.End;
 import io.starling.cluster.simulation.Simulation;
+import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Forty nodes share two cores, and have just had more work than those can do. */
+@FullTier
 class OverloadSimulationTest {
 
   private static final int NODES = 40;
@@ -49,6 +52,7 @@ class OverloadSimulationTest {
   }
 
   @Test
+  @LongTier
   void aRestartOpensFewIdleLinksAndEndsNoOtherLink() {
     SimulatedNode restarted = simulation.nodes().getLast();
     Duration cpuBefore = simulation.processors().used();

@@ -10,6 +10,7 @@ import io.starling.cluster.simulation.Simulation;
 import io.starling.store.Clock;
 import io.starling.store.Key;
 import io.starling.store.Transaction;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * Three zones with 80 and 150 ms between them in each direction, jitter, and 0.5% packet loss.
  * {@code -Dminutes=60} gives the figures of the manual, and {@code -Dseed=} another run.
  */
+@FullTier
 class RegionsSimulationTest {
 
   private static final long[][] ONE_WAY_MILLIS = {{0, 80, 150}, {80, 0, 150}, {150, 150, 0}};

@@ -16,6 +16,7 @@ import io.starling.store.Span;
 import io.starling.store.StoreCounter;
 import io.starling.store.Transaction;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.time.Duration;
@@ -66,6 +67,7 @@ class ReplicationSimulationTest {
   }
 
   @Test
+  @LongTier
   void soDoAHundredNodes() {
     trouble(new Simulation(Long.getLong("seed", 1)), 20, 100, 110, DurableProgram::new);
   }

@@ -13,6 +13,7 @@ import io.starling.router.port.NodeMessage.Offered;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Several nodes in one process, with real sockets on loopback. */
+@FullTier
 class MeshTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -11,6 +11,7 @@ import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
 import io.starling.router.port.Told;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Real links of four nodes on the ring a, b, c, d. The links a-c and b-d close when idle. */
+@FullTier
 class OnDemandTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

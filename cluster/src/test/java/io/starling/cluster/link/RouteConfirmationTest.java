@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.Route;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class RouteConfirmationTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

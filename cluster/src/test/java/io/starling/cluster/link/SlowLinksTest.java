@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.router.port.RemoteNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Nodes whose links open late, or slowly. */
 @Execution(CONCURRENT)
+@FullTier
 class SlowLinksTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -10,6 +10,7 @@ import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.Execution;
  * Two nodes that find nobody where the other one should be, and a third one that has connected to
  * both.
  */
+@FullTier
 class TunnelTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -3,6 +3,7 @@ package io.starling.cluster.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cluster.simulation.SimulatedNode.End;
+import io.starling.testing.LongTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -79,6 +80,7 @@ class DetectionTest {
   }
 
   @Test
+  @LongTier
   void nobodyIsBuriedAliveWhenPacketsAreLostAndNodesFreeze() {
     Simulation simulation = new Simulation(Long.getLong("seed", 1));
     List<String> falseDeaths = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.starling.cluster.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class WireFuzzTest {
 
   @Test
+  @FullTier
   void lane() throws IOException {
     check("lane", WireFuzz::lane);
   }

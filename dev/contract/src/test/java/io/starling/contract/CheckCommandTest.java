@@ -11,6 +11,7 @@ import io.starling.cli.launch.CommandLines;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.documents.json.Json;
 import io.starling.faulty.FaultyProvider;
+import io.starling.testing.FullTier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code starling KIND check} for every kind and for the configuration, without a node. */
+@FullTier
 class CheckCommandTest {
   private record Run(int code, String out, String err) {}
 

@@ -20,6 +20,8 @@ import io.starling.kit.document.DocumentKind;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
 import io.starling.security.token.BuiltMemory;
+import io.starling.testing.FullTier;
+import io.starling.testing.QuickTier;
 import io.starling.wamp.uri.Uri;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,6 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A faulty feature shows that each rule can fail.
  */
 @Timeout(120)
+@FullTier
 class FeatureContractTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -151,6 +154,7 @@ class FeatureContractTest {
 
   /** The upper bound fails if the measurement follows a reference from a document into the node. */
   @Test
+  @QuickTier
   void everyDocumentIsChargedUntilItIsDeleted() {
     BuiltMemory memory = site.a.context().secrets().builtMemory();
     Uri realm = Uri.of(Site.REALM);
@@ -169,6 +173,7 @@ class FeatureContractTest {
   }
 
   @Test
+  @QuickTier
   void everyStoredKindIsDeclared() {
     features()
         .forEach(
@@ -209,6 +214,7 @@ class FeatureContractTest {
   }
 
   @Test
+  @QuickTier
   void thePageListsEveryRule() throws IOException {
     String page = Files.readString(Path.of("../../docs/internals/feature-contract.md"));
 
@@ -225,6 +231,7 @@ class FeatureContractTest {
   }
 
   @Test
+  @QuickTier
   void everyFeatureHasADriverForTheTrafficRules() {
     try (Drivers drivers = new Drivers()) {
       Set<String> covered = new HashSet<>(Drivers.WITHOUT_DRIVER.keySet());
@@ -284,6 +291,7 @@ class FeatureContractTest {
   // feature
 
   @Test
+  @QuickTier
   void oneNodePublishesAHeartbeatAndEveryNodeReportsIt() {
     Queue<List<?>> beats = new ConcurrentLinkedQueue<>();
     try (WampClient admin = site.join(Site.OTHER_REALM, "admin")) {

@@ -12,6 +12,7 @@ import io.starling.kit.document.ParsedDocuments;
 import io.starling.settings.KeySpec;
 import io.starling.settings.Schema;
 import io.starling.settings.TextForm;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tries other spellings for every key that a kind declares in the objects of its example. */
+@FullTier
 class ValueRulesTest {
 
   private static final Object OMITTED = new Object();

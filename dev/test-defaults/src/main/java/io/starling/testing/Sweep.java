@@ -7,7 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Marks a simulation that uses {@link Seeds#sweep}. It runs in its own tier, and again in each later tier, with more seeds. */
+/**
+ * Marks a test whose size depends on the {@link Tier}, usually through {@link Seeds#sweep}. It runs
+ * in its own tier, and again in each later tier.
+ */
 @Tag(TierGuard.SWEEP)
 @Inherited
 @Target({ElementType.TYPE, ElementType.METHOD})

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** MCP's tasks extension. Tools are called on node a, and their tasks are read on node b. */
+@FullTier
 class AgentTasksTest extends TaskCluster {
 
   private static final String META = "io.modelcontextprotocol/";

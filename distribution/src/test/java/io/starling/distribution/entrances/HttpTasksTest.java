@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gateway action {@code wamp_task}. Tasks start on node a, and are read on node b. */
+@FullTier
 class HttpTasksTest extends TaskCluster {
 
   private static final String API =

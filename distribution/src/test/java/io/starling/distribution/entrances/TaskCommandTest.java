@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
 import io.starling.node.testing.Commands;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** {@code starling task} and {@code starling why task}. */
+@FullTier
 class TaskCommandTest extends TaskCluster {
 
   private String run(String line) {

@@ -11,6 +11,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.events.testing.RealmPerTest;
 import io.starling.router.history.api.Place;
+import io.starling.testing.FullTier;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Readers that keep their own position learn of the events that were deleted with a history. */
 @Timeout(120)
+@FullTier
 class DeletedEventsTest extends RealmPerTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -11,6 +11,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.NodeInternals;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What consumers and bridges lose when their history changes, and how the loss is reported. */
 @Timeout(120)
+@FullTier
 class HistoryDependentsTest {
 
   private static final String TOPIC = "com.shop.sold";

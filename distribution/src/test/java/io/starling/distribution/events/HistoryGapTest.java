@@ -8,6 +8,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Bridges count each event that a history deletes too early once, however often they restart. */
 @Timeout(120)
+@FullTier
 class HistoryGapTest {
 
   /** Each history keeps one event. The realm {@code centre} lets its users publish nothing. */

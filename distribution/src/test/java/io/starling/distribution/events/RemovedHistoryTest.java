@@ -9,6 +9,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Events that consumers and bridges lose with a history are counted, and raise an alarm. */
 @Timeout(180)
+@FullTier
 class RemovedHistoryTest {
 
   private static final String TOPIC = "com.shop.sold";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.simulator.SimulatingClassLoader;
 import io.starling.simulator.Simulation;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
  * <p>{@code -Dseeds=10000} runs more seeds, and {@code -Dseed=7} replays one with its log. {@code
  * -Doperations=REGEX} selects operations by name, and {@code -Dnodes=3} sets the size of the site.
  */
+@FullTier
 class AdministrationUnderLoadTest {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdministrationUnderLoadTest.class);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.simulator.SimulatingClassLoader;
 import io.starling.simulator.Simulation;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link ChatRooms} in a {@link Simulation}, for {@code -Dseeds} from {@code -Dseed} on. */
+@FullTier
 class ChatRoomsTest {
 
   private static final ClassLoader SIMULATED = new SimulatingClassLoader();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.simulator.SimulatingClassLoader;
 import io.starling.simulator.Simulation;
+import io.starling.testing.LongTier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -13,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs {@link LargeCluster} in a {@link Simulation}, with {@code -Dnodes} and {@code -Dseed}. */
+@LongTier
 class LargeClusterTest {
 
   private static final Logger LOG = LoggerFactory.getLogger(LargeClusterTest.class);

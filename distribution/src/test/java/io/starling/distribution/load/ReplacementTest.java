@@ -2,6 +2,7 @@ package io.starling.distribution.load;
 
 import io.starling.simulator.SimulatingClassLoader;
 import io.starling.simulator.Simulation;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>{@code -Dseeds=2000} runs more seeds, and {@code -Dseed=7} replays one with its log.
  */
 @Sweep
+@FullTier
 class ReplacementTest {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplacementTest.class);

@@ -13,6 +13,7 @@ import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.CutLine;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
 import java.io.IOException;
@@ -54,6 +55,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * the keys in its single sign-on realm {@code com.sso}.
  */
 @Timeout(120)
+@FullTier
 class EndedLoginsTest {
 
   private static final String REALM =

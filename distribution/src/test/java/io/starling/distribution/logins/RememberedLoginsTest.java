@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a page can do with the login that the browser of its visitor remembers. */
 @Timeout(60)
+@QuickTier
 class RememberedLoginsTest {
 
   private static final String SHOP = "Origin: https://shop.example";

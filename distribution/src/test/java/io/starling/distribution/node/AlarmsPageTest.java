@@ -7,6 +7,7 @@ import io.starling.node.Node;
 import io.starling.node.NodeInternals;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares what can be wrong with a node with the manual and with the rules for Prometheus. */
+@QuickTier
 class AlarmsPageTest {
 
   private static final Pattern ROW =

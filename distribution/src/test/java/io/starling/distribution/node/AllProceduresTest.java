@@ -8,6 +8,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.NodeInternals;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rules for the administration procedures of all features. */
 @Timeout(120)
+@FullTier
 class AllProceduresTest {
   private static final String MASTER = "starling.master";
   private static final String PASSWORD = "open sesame";

@@ -11,6 +11,7 @@ import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The procedures and the login that the console uses, on two nodes. Requests go to node a. */
 @Timeout(120)
+@FullTier
 class ConsoleProceduresTest {
 
   private static final String MASTER = "starling.master";

@@ -6,6 +6,7 @@ import io.starling.client.CallRequest;
 import io.starling.events.testing.RealmPerTest;
 import io.starling.node.NodeInternals;
 import io.starling.store.Commit;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A forced change and the count of what it discards are one commit, which no crash can split. */
 @Timeout(120)
+@FullTier
 class ForcedChangeTest extends RealmPerTest {
 
   private final List<Commit> commits = new CopyOnWriteArrayList<>();

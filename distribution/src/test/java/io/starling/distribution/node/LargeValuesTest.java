@@ -11,6 +11,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a node reads values itself, gets an error that names the limit, and a client beside goes on.
  */
 @Timeout(120)
+@FullTier
 class LargeValuesTest {
 
   private static final String REALMS =

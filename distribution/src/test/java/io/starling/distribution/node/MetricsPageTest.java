@@ -9,6 +9,7 @@ import io.starling.node.config.FeatureSettings;
 import io.starling.node.testing.HttpGet;
 import io.starling.node.testing.TestNode;
 import io.starling.settings.Schema;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares {@code docs/metrics.md} with what is exposed. */
+@QuickTier
 class MetricsPageTest {
   private static final Path PAGE = Path.of("../docs/metrics.md");
   private static final Pattern ROW = Pattern.compile("\\| `(starling_\\w+)` \\|(.*?)\\| .* \\|");

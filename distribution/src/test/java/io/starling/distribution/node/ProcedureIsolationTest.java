@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.testing.FullTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * procedure, not even whether it exists, and change nothing in it. They call every administrative
  * procedure of the node, and every other URI that the sources name in the router's namespaces.
  */
+@FullTier
 class ProcedureIsolationTest extends TwoTenants {
 
   /** Procedures after which our realm need not be restored. */

@@ -3,6 +3,7 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares the tables of {@code docs/administration.md} with the procedures and paths that are
  * served. After a wanted change, {@code -Dpage=write} writes the paths.
  */
+@QuickTier
 class ProceduresPageTest {
   private static final Path PAGE = Path.of("../docs/administration.md");
   private static final Pattern ROW =

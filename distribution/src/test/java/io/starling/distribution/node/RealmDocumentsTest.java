@@ -11,6 +11,7 @@ import io.starling.kit.document.DocumentKind;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
 import io.starling.settings.Key;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Documents in a realm's configuration, and in {@code export}, {@code diff} and {@code apply}. */
+@FullTier
 class RealmDocumentsTest {
 
   private static final String REALM =

@@ -13,6 +13,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.gateway.admin.AdminApi;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.NodeInternals;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Clients of one realm learn nothing about another realm from HTTP paths, events or logins. {@link
  * ProcedureIsolationTest} covers procedures.
  */
+@FullTier
 class RealmIsolationTest extends TwoTenants {
 
   /** The bodies of requests; the first is none. */

@@ -7,6 +7,7 @@ import io.starling.client.WampClient;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a whole node adds to its features, which have the tests of their own in their modules. */
 @Timeout(60)
+@QuickTier
 class ServedFeaturesTest {
 
   @TempDir private static Path directory;

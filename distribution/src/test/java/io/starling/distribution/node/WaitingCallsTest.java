@@ -8,6 +8,7 @@ import io.starling.client.RegisterRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Calls that wait under a policy, while their HTTP client leaves or their policy is deleted. */
 @Timeout(120)
+@FullTier
 class WaitingCallsTest {
 
   private static final String REALM = "shop";

@@ -6,6 +6,7 @@ import io.starling.cli.CommandListing;
 import io.starling.client.WampClient;
 import io.starling.distribution.config.KeyListing;
 import io.starling.distribution.node.NodeListing;
+import io.starling.testing.FullTier;
 import io.starling.testkit.EmbeddedRouter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is still there. New things may come. At a release, {@code ./mvnw -pl distribution -am test
  * -Dtest=ReleasedTest -Dreleased=write} regenerates the files.
  */
+@FullTier
 class ReleasedTest {
   private static final Path FOLDER = Path.of("src/test/resources/released");
 

@@ -9,6 +9,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Positions that clients have saved, used after the logs on disk have changed. */
+@FullTier
 class SavedPositionsTest {
 
   private static final String TOPIC = "com.shop.orders";

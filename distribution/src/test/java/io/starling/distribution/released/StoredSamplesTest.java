@@ -13,6 +13,7 @@ import io.starling.distribution.cli.AllCommands;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * dev/scripts/store-sample} has had nodes of them make the samples.
  */
 @Timeout(120)
+@FullTier
 class StoredSamplesTest {
 
   private static final Path SAMPLES = Path.of("src/test/resources/stored");

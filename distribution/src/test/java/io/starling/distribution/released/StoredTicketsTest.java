@@ -11,6 +11,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tickets of a node that is started again. */
 @Timeout(60)
+@FullTier
 class StoredTicketsTest {
 
   private static final String CONFIGURATION =

@@ -12,6 +12,7 @@ import io.starling.kit.http.OutboundPolicy;
 import io.starling.security.model.OAuthIssuer;
 import io.starling.security.oauth.Issuers;
 import io.starling.security.oauth.OAuthSettings;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Servers that have the keys of issuers, or tokens for the node itself. */
 @Timeout(60)
+@FullTier
 class UnrulyIssuerTest {
 
   /** Only a timeout ends these requests. It also applies to the honest requests of the test. */

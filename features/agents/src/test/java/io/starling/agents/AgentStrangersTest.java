@@ -7,6 +7,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,6 +146,7 @@ class AgentStrangersTest {
   }
 
   @Test
+  @FullTier
   void itsCallsGoOnWhileOthersHaveSlowSchemasChecked() throws Exception {
     register("com.other", SLOW);
     String session = begin("com.other");

@@ -7,6 +7,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Agents that speak a version of the protocol with sessions. */
 @Timeout(60)
+@FullTier
 class SessionRequestsTest {
 
   private static final HttpClient CLIENT =

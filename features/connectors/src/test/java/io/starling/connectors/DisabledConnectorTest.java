@@ -3,12 +3,14 @@ package io.starling.connectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@FullTier
 class DisabledConnectorTest {
 
   private static final String REALMS = "realms: [{uri: shop}]\n";

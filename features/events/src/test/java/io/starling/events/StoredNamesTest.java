@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The names of publications, by which a repetition is recognised after their node was lost. */
+@FullTier
 class StoredNamesTest {
 
   @TempDir Path folder;

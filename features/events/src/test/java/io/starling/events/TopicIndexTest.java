@@ -17,6 +17,7 @@ import io.starling.router.port.TopicPattern;
 import io.starling.store.disk.DiskFile;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedFolder;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A reader of few topics gets all of its events, and is given hardly any others. */
+@FullTier
 class TopicIndexTest {
 
   private static final int EVENTS = 3_000;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.util.Collections;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small schemas, queries and events that would take a node's processors or its heap. */
+@FullTier
 class AmplificationTest {
 
   private static final String PRICE = "type Query {a: Int @call(procedure: \"com.shop.a\")}";

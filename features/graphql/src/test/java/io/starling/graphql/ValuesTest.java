@@ -3,11 +3,13 @@ package io.starling.graphql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Values of procedures and events as GraphQL scalars. */
+@FullTier
 class ValuesTest {
 
   @Test

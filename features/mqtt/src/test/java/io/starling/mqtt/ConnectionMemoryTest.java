@@ -12,6 +12,7 @@ import io.starling.mqtt.session.MqttSettings;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
+import io.starling.testing.FullTier;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What a connection keeps is charged while it is open, and is free once it has been closed. */
+@FullTier
 class ConnectionMemoryTest {
 
   private static final String LONG = "x".repeat(60_000);

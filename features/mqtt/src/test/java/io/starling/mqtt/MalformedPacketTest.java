@@ -27,6 +27,7 @@ import static io.starling.mqtt.Wire.sized;
 import static io.starling.mqtt.Wire.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -35,6 +36,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class MalformedPacketTest {
 
   private static final String MALFORMED = "DISCONNECT 0x81";

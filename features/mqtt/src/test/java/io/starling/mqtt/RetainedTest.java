@@ -15,6 +15,7 @@ import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.session.MqttSettings;
 import io.starling.router.port.Limits;
 import io.starling.router.port.SlowReceiverPolicy;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class RetainedTest {
 
   @AutoClose private final TestBroker broker = new TestBroker();

@@ -3,11 +3,13 @@ package io.starling.openid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.testing.FullTier;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@FullTier
 class OlderNodesTest {
 
   private static final List<String> B = List.of("b");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Large, incomplete and unusual responses. A comment names another product's bug report. */
+@FullTier
 class ProviderResponsesTest {
 
   @RegisterExtension final Site site = new Site();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@FullTier
 class RememberedLoginsTest {
 
   private static final String HOME = "com.home";

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.settings.Secret;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A provider controls the size of what a login stores. */
+@FullTier
 class StoredLoginsTest {
 
   private static final String GRANT = "unarchived_login_grant";

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.node.testing.TestNode;
 import io.starling.postgres.testing.PostgresServer;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf(
     value = "io.starling.postgres.testing.PostgresServer#isInstalled",
     disabledReason = "PostgreSQL is missing; run dev/e2e/setup.sh")
+@FullTier
 class IsolatedNodeTest {
 
   @AutoClose private final PostgresServer database = new PostgresServer();

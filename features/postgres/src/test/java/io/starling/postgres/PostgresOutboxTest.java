@@ -11,6 +11,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.documents.DocumentText;
 import io.starling.node.testing.TestNode;
 import io.starling.postgres.testing.PostgresServer;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledIf(
     value = "io.starling.postgres.testing.PostgresServer#isInstalled",
     disabledReason = "PostgreSQL is missing; run dev/e2e/setup.sh")
+@FullTier
 class PostgresOutboxTest {
 
   private static final String TENANT =

@@ -12,6 +12,7 @@ import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.SerializerFormat;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Size limits, rate limits and broken connections: what fails does so alone, and is counted. */
 @Timeout(120)
+@FullTier
 class BridgeLimitsTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);

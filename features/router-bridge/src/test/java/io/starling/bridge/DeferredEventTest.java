@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.ErrorDetails;
 import io.starling.wamp.message.Message;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How often a bridge sends an event that the receiver answers with {@code deferred}. */
 @Timeout(120)
+@FullTier
 class DeferredEventTest {
 
   private static final String REALMS =

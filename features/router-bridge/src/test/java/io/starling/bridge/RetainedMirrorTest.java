@@ -10,6 +10,7 @@ import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** A retained event that ends at its source also ends where a bridge has copied it. */
 @Timeout(120)
+@FullTier
 class RetainedMirrorTest {
 
   /** Grants no calls: mirroring must work with the grants that the topics need anyway. */

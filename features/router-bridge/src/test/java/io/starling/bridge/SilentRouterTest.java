@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.outbox.Outbox;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Subscribe;
 import io.starling.wamp.message.Subscribed;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The status shows when a connected router leaves requests unanswered. */
 @Timeout(90)
+@FullTier
 class SilentRouterTest {
 
   private static final String INCOMING =

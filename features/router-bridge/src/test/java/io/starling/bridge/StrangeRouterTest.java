@@ -11,6 +11,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Cancel;
 import io.starling.wamp.message.CancelMode;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Bridges to a router that is not ours, and that answers late, twice or never. */
 @Timeout(60)
+@FullTier
 class StrangeRouterTest {
 
   private static final String SHARED =

@@ -13,6 +13,8 @@ import io.starling.settings.Secret;
 import io.starling.telemetry.TestCollector.Received;
 import io.starling.telemetry.TraceExport.Collector;
 import io.starling.telemetry.library.OtlpExport;
+import io.starling.testing.FullTier;
+import io.starling.testing.QuickTier;
 import io.starling.wamp.message.TraceContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a node records, and what of it reaches a collector. */
 @Timeout(120)
+@FullTier
 class TelemetryTest {
 
   private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
@@ -90,6 +93,7 @@ class TelemetryTest {
   }
 
   @Test
+  @QuickTier
   void workArrivesWithWhatItBelongsTo() {
     try (Feature telemetry = open(0)) {
       Span span = tracer(telemetry).begin(Kind.CLIENT, "GET", SAMPLED);

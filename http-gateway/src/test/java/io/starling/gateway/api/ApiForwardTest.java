@@ -8,6 +8,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node in front of an HTTP service and of files. */
 @Timeout(60)
+@FullTier
 class ApiForwardTest {
 
   private static final String REALMS =

@@ -10,6 +10,7 @@ import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.Feature;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What operations of an API can do, and how they answer to requests that do not fit. */
 @Timeout(60)
+@FullTier
 class ApiOperationsTest {
 
   private static final String REALMS =

@@ -9,6 +9,7 @@ import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Realms that share the paths of a node, each with an administrator and an ordinary user. */
 @Timeout(60)
+@FullTier
 class ApiOwnersTest {
 
   private static final String REALM =

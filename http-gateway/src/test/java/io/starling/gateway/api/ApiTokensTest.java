@@ -7,6 +7,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
 import java.net.http.HttpResponse;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Clients that get, renew and revoke tokens of a realm, and use its API with them. */
 @Timeout(60)
+@FullTier
 class ApiTokensTest {
 
   private static final String REALMS =

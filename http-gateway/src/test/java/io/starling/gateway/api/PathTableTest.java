@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.kit.document.ParsedDocuments;
+import io.starling.testing.FullTier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,7 @@ class PathTableTest {
   }
 
   @Test
+  @FullTier
   void crossingPathsOfOneRealmAreNotCompared() {
     Specification named = api("named", "r", "_", many("/x/:name/w%d"));
     Specification worded = api("worded", "r", "_", many("/x/w%d/:name"));
@@ -110,6 +112,7 @@ class PathTableTest {
   }
 
   @Test
+  @FullTier
   void pathsThatCrossTooManyOfOtherRealmsAreRefused() {
     Specification worded = api("worded", "r", "_", many("/x/w%d/a"));
     Specification named = api("named", "other", "_", many("/x/:name/b%d"));

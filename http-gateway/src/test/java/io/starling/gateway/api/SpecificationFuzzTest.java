@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Specifications in which something was changed at random are served, or refused with a reason. */
+@FullTier
 class SpecificationFuzzTest {
 
   private static final String DOCUMENT =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.json.Json;
 import io.starling.kit.document.ParsedDocuments;
+import io.starling.testing.FullTier;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What a specification can become is bounded by what it is. */
+@FullTier
 class SpecificationLimitsTest {
 
   private static ParsedDocuments<Specification> read(

@@ -11,6 +11,7 @@ import io.starling.gateway.testing.SmallNode;
 import io.starling.gateway.unruly.Asked;
 import io.starling.gateway.unruly.Page;
 import io.starling.gateway.unruly.UnrulyService;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is between a client and a service behind the gateway: nothing that either would notice. */
 @Timeout(60)
+@FullTier
 class TransparentForwardTest {
 
   private static final String CONFIGURATION =

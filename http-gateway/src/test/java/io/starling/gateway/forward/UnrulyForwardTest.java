@@ -12,6 +12,7 @@ import io.starling.gateway.unruly.Line;
 import io.starling.gateway.unruly.Manner;
 import io.starling.gateway.unruly.Page;
 import io.starling.gateway.unruly.UnrulyService;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Many users behind a gateway, and a service that misbehaves. */
 @Timeout(120)
+@FullTier
 class UnrulyForwardTest {
 
   private static final int USERS = 200;

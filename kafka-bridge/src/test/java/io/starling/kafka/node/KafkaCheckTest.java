@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.cli.ExitCode;
 import io.starling.cli.testing.CommandRun;
 import io.starling.node.testing.Commands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code starling kafka check}, which needs neither a node nor Kafka. */
+@FullTier
 class KafkaCheckTest {
 
   /** Which realms, connections and names of topics a node has is not known. */

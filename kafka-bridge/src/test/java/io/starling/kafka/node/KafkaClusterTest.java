@@ -9,6 +9,7 @@ import io.starling.kafka.TestBroker;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.LongTier;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes of a cluster, of which one reads the only partition that has records. */
 @Timeout(240)
+@LongTier
 class KafkaClusterTest {
 
   private static final int RECORDS = 100;

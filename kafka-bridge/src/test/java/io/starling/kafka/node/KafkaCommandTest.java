@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.cli.ExitCode;
 import io.starling.cli.testing.CommandRun;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The commands of the bridge to Kafka, at a node whose broker never answers. */
 @Timeout(120)
+@FullTier
 class KafkaCommandTest extends NodeCommands {
 
   private static final String RULES =

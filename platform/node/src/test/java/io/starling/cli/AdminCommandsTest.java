@@ -8,6 +8,7 @@ import io.starling.client.WampClient;
 import io.starling.documents.json.Json;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The commands of administration at a node that nobody has administered before. */
 @Timeout(60)
+@FullTier
 class AdminCommandsTest extends NodeCommands {
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.cli.testing.CommandRun;
 import io.starling.node.cli.InstalledCommands;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Saved logins. */
+@FullTier
 class ContextCommandTest extends NodeCommands {
   private Contexts contexts = new Contexts(Path.of(""));
   private Path password = Path.of("");

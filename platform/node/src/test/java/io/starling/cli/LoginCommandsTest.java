@@ -7,6 +7,7 @@ import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.testing.Commands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands whose user proves who he is. */
 @Timeout(60)
+@FullTier
 class LoginCommandsTest {
 
   private static final String CONFIGURATION =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cli.testing.CommandRun;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** {@code apply}, {@code diff} and {@code export} with realms that depend on each other. */
+@FullTier
 class MultiRealmFilesTest extends NodeCommands {
 
   private static final String SSO =

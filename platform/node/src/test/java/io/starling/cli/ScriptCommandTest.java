@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.cli.testing.CommandRun;
 import io.starling.node.cli.InstalledCommands;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Commands from standard input. */
+@FullTier
 class ScriptCommandTest extends NodeCommands {
 
   private CommandRun script(String text) {

@@ -23,6 +23,7 @@ import io.starling.node.host.NodeException;
 import io.starling.node.testing.CutLine;
 import io.starling.node.testing.HttpGet;
 import io.starling.security.durable.DurableDirectory;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -51,6 +52,7 @@ import org.slf4j.LoggerFactory;
 
 /** Nodes of one process that are a cluster. */
 @Timeout(120)
+@FullTier
 class ClusterTest {
   private static final String SECRET = "0123456789abcdef";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.data.DataReport;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@QuickTier
 class DownMembersTest {
 
   private final List<ClusterMember> members = new ArrayList<>();

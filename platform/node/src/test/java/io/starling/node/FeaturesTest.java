@@ -10,6 +10,7 @@ import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.host.NodeException;
 import io.starling.router.port.Services;
+import io.starling.testing.FullTier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@FullTier
 class FeaturesTest {
   private final List<String> seen = new ArrayList<>();
 

@@ -3,6 +3,7 @@ package io.starling.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@FullTier
 class FrontPagesTest {
   @TempDir private static Path directory;
   private static TestNode node;

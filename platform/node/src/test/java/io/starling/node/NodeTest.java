@@ -14,6 +14,7 @@ import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.host.DataDirectory;
 import io.starling.node.host.NodeException;
 import io.starling.node.testing.HttpGet;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@QuickTier
 class NodeTest {
   @TempDir private Path directory;
   private final List<Node> nodes = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Security events reach the subscribers that may read the audit log, on any node, and no others.
  */
+@FullTier
 class OperatorEventsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -12,6 +12,7 @@ import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.host.NodeException;
 import io.starling.node.testing.HttpGet;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a node with keys leaves on disk, and who can read it. */
 @Timeout(60)
+@FullTier
 class StoreKeysTest {
 
   private static final String CANARY = "canary-of-the-store";

@@ -13,6 +13,7 @@ import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
+import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Payload;
@@ -405,6 +406,7 @@ class RetainedInMemoryTest {
   }
 
   @Test
+  @LongTier
   void theBudgetOfAHeapOf256MiBHoldsTheDefaultNumberOfValues() {
     RetainedInMemory realm = charged(new MemoryBudget((256 << 20) / 8 * 3, 1 << 20), "shop");
     for (int i = 0; i < 100_000; i++) {

@@ -2,6 +2,7 @@ package io.starling.router.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -16,6 +17,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Holds the table against a list of patterns that are all compared, by the words of the rules. */
+@FullTier
 class PatternTableModelTest {
 
   private static final int ENTRIES_MAX = 100;

@@ -6,6 +6,7 @@ import static io.starling.wamp.uri.MatchPolicy.WILDCARD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -120,6 +121,7 @@ class PatternTableTest {
   }
 
   @Test
+  @FullTier
   void branchesAtEachByteDoNotOverflowTheStack() {
     for (int length = 0; length < 2_000; length++) {
       put(PREFIX, "a".repeat(length));

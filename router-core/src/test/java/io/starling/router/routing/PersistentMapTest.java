@@ -3,6 +3,7 @@ package io.starling.router.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -122,6 +123,7 @@ class PersistentMapTest {
   }
 
   @Test
+  @FullTier
   void manyUrisWithEqualHashesStayFast() {
     PersistentMap<Uri, Integer> map = PersistentMap.empty();
     int bits = 17;

@@ -7,6 +7,7 @@ import io.starling.router.port.Counter;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RealmSettings.Disclosure;
 import io.starling.router.port.RoutingSettings.UriStrictness;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -238,6 +239,7 @@ class AuthorizationScenarioTest extends ScenarioTest {
   }
 
   @Test
+  @FullTier
   void sweepReachesAllSessionsHoweverMuchThereIs() {
     play("A joins lenient\nB joins lenient\nC joins lenient\nD joins lenient");
     for (String name : List.of("A", "B", "C", "D")) {

@@ -13,6 +13,7 @@ import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.Reservation;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -317,6 +318,7 @@ class PositionScenarioTest extends ScenarioTest {
   }
 
   @Test
+  @FullTier
   void aBacklogIsNotRequestedFromNodesThatHaveNoneOfIt() {
     keep(WIDE);
     for (int i = 1; i <= 15; i++) {

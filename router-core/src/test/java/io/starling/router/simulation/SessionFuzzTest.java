@@ -2,6 +2,7 @@ package io.starling.router.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@link SessionFuzz} with the inputs of the corpus, and with each cut short. */
+@FullTier
 class SessionFuzzTest {
 
   @Test

@@ -15,6 +15,7 @@ import io.starling.security.authentication.Logins.Client;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.ticket.TicketRequest;
 import io.starling.security.ticket.TicketScope;
+import io.starling.testing.FullTier;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Logins that come while others keep the one thread busy that checks passwords. */
 @Timeout(60)
+@FullTier
 class ManyLoginsTest {
 
   /** As many as may wait, of each kind. */

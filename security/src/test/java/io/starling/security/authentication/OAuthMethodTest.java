@@ -34,6 +34,7 @@ import io.starling.security.model.User;
 import io.starling.security.oauth.Issuers;
 import io.starling.security.oauth.OAuthSettings;
 import io.starling.security.token.VerifyingKey;
+import io.starling.testing.FullTier;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Logins by tokens of an issuer that is really asked for its keys, over TLS. */
 @Timeout(60)
+@FullTier
 class OAuthMethodTest {
 
   private static final String DENIED = "wamp.error.authentication_denied";

@@ -19,6 +19,7 @@ import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
  * Clients cannot find out who exists: all that they can see is compared for users in every state,
  * by every choice of methods.
  */
+@FullTier
 class UnknownUsersTest {
 
   private static final Uri SSO = Uri.of("com.sso");

@@ -12,6 +12,7 @@ import io.starling.security.model.GrantPrecedence;
 import io.starling.security.model.Permission;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Routing, permissions and histories against one model of topic filters: a regular expression. */
+@FullTier
 class FilterModelTest {
 
   private static final List<Uri> URIS =

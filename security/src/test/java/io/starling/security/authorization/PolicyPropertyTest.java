@@ -7,6 +7,7 @@ import io.starling.security.model.Grant.Effect;
 import io.starling.security.model.Group;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
+import io.starling.testing.FullTier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * The policy beside the reference, in random realms: {@value #CASES} questions, or {@code
  * -Dcases=1000000}; a failure names the seed of its realm, which {@code -Dseed=} replays.
  */
+@FullTier
 class PolicyPropertyTest {
 
   private static final int CASES = 100_000;

@@ -27,6 +27,8 @@ import io.starling.store.Store;
 import io.starling.store.StoreException;
 import io.starling.store.StoreSettings;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import io.starling.wamp.message.SerializerFormat;
@@ -494,6 +496,7 @@ class DurableDirectoryTest {
   }
 
   @Test
+  @LongTier
   void manyRealmsNeedFewTransactions() throws IOException {
     List<RealmContent> realms = new ArrayList<>();
     for (int i = 0; i < 2_000; i++) {
@@ -519,6 +522,7 @@ class DurableDirectoryTest {
   }
 
   @Test
+  @FullTier
   void manyUsersNeedNoLargeTransaction() throws IOException {
     List<User> users = new ArrayList<>();
     for (int i = 0; i < 1_200; i++) {

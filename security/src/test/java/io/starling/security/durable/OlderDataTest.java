@@ -27,6 +27,7 @@ import io.starling.store.StoreException;
 import io.starling.store.StoreSettings;
 import io.starling.store.Transaction;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import io.starling.wamp.uri.Uri;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the first version stored opens, whole. Its folders are in {@code resources/stored}: one in
  * clear, and one that was encrypted.
  */
+@FullTier
 class OlderDataTest {
 
   private static final Uri SHOP = Uri.of("com.shop");

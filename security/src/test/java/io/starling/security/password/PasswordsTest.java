@@ -7,6 +7,7 @@ import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Kdf;
 import io.starling.security.model.PasswordRecord;
 import io.starling.security.password.PasswordSettings.ScramKdf;
+import io.starling.testing.FullTier;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -67,6 +68,7 @@ class PasswordsTest {
 
   /** {@code foreign_dialects} of the vectors. */
   @Test
+  @FullTier
   void theKeysOfAutobahnsScramAreThoseThatItDerives() {
     HexFormat hex = HexFormat.of();
     Base64.Encoder base64 = Base64.getEncoder();

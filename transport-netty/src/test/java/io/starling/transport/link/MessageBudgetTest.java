@@ -3,6 +3,7 @@ package io.starling.transport.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.starling.testing.FullTier;
 import io.starling.transport.link.MessageMeter.Load;
 import io.starling.transport.link.MessageMeter.Transport;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * allocations, and the files in {@code target/message-costs} list the bytecodes by method. Raise a
  * budget only for something that every message needs, and say why in the commit.
  */
+@FullTier
 class MessageBudgetTest {
 
   /** Less than the smallest object, so that one more object per message fails the test. */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.starling.testing.FullTier;
 import io.starling.transport.limits.ReceiveLimits;
 import io.starling.transport.link.WebSocketCases.Case;
 import io.starling.transport.link.WebSocketCases.Reply;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The link in front of a router that echoes, in each of the {@link WebSocketCases}. */
+@FullTier
 class WebSocketConformanceTest {
 
   private static int count;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedDisk.PowerLost;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import java.io.IOException;
 import java.time.Duration;
@@ -233,6 +234,7 @@ class JournalTest {
   }
 
   @Test
+  @FullTier
   void whatIsEncryptedOutlivesThemAsWell() {
     checkLives(new SimpleKeys());
   }

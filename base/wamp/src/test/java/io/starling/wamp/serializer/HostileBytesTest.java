@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Payload;
@@ -48,6 +49,7 @@ class HostileBytesTest {
 
   @ParameterizedTest
   @EnumSource
+  @FullTier
   void mutatedMessages(SerializerFormat format) {
     Seeds.run(
         ROUNDS,

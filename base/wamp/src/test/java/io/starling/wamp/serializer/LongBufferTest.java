@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Message;
@@ -46,6 +47,7 @@ class LongBufferTest {
 
   @ParameterizedTest
   @EnumSource
+  @FullTier
   void mutatedMessages(SerializerFormat format) {
     Seeds.run(
         5,

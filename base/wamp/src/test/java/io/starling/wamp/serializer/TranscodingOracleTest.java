@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Event;
@@ -27,6 +28,7 @@ class TranscodingOracleTest {
   private final Serializers serializers = new Serializers();
 
   @Test
+  @FullTier
   void valuesPassBetweenAllFormats() {
     Seeds.run(
         EVENTS,

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** With a duration of 0, a run lasts until its first operation has succeeded. */
 @EnabledOnOs(OS.LINUX)
+@FullTier
 class LoadGeneratorTest {
 
   private static final String BRIEFLY = " --warmup 0 --duration 0";
@@ -107,6 +110,7 @@ class LoadGeneratorTest {
     "pubsub --topics 3 --window 200 --payload 83 --ser msgpack",
     "pubsub --topics 3 --window 200 --payload 83 --ser cbor"
   })
+  @LongTier
   void behavesLikeStarlingsClients(String scenario) throws IOException {
     String defaults = " --resumable --heartbeat 9 --acknowledge --positions";
     assertMeasures(scenario + defaults + logins("open-sesame") + " --url " + url("ws"));

@@ -17,6 +17,7 @@ import io.starling.contract.node.Tenant;
 import io.starling.contract.node.Testbed;
 import io.starling.contract.wire.MqttSocket;
 import io.starling.contract.wire.WebSocket;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Receivers;
 import java.io.EOFException;
 import java.io.IOException;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * route or protocol fails until it has an {@link Entrance}.
  */
 @Timeout(600)
+@FullTier
 class AccessTableIT extends WithDrivers {
 
   /** A consumer has no session that an authorizer could be asked about. */

@@ -10,6 +10,7 @@ import com.sun.management.ThreadMXBean;
 import io.starling.documents.json.Json;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.ParsedDocuments;
+import io.starling.testing.FullTier;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.TestFactory;
  * Puts a large value in the place of every part of every example document. The random search in
  * {@link AmplificationIT} reaches a given part only rarely.
  */
+@FullTier
 class DocumentCostTest {
 
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();

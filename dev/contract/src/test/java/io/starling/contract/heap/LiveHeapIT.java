@@ -9,6 +9,10 @@ import io.starling.contract.node.NodeProcess;
 import io.starling.contract.node.Tenant;
 import io.starling.contract.node.Testbed;
 import io.starling.contract.wire.Partner;
+import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
+import io.starling.testing.Sweep;
+import io.starling.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,9 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that kept memory is charged memory. It repeats each load, and compares the live heap with
  * the bytes in the node's pools. Then it deletes the realm, and the heap must return to its level.
  *
- * <p>The build runs a sample. {@code dev/run live-heap} runs all loads.
+ * <p>The full and long tiers run samples. {@code dev/run live-heap} runs all loads.
  */
+@FullTier
 class LiveHeapIT {
+
+  private static final String SMALL_SAMPLE =
+      "challenged HELLO .*authExtra|mqtt routed Publish payload|document contract /procedures";
 
   private static final String SAMPLE =
       String.join(
@@ -100,8 +108,10 @@ class LiveHeapIT {
   }
 
   @TestFactory
+  @Sweep
   Stream<DynamicTest> liveHeapFollowsTheChargedBytes() {
-    return loads(System.getProperty("loads", SAMPLE)).stream()
+    String sample = Tier.current() == Tier.LONG ? SAMPLE : SMALL_SAMPLE;
+    return loads(System.getProperty("loads", sample)).stream()
         .map(
             load ->
                 DynamicTest.dynamicTest(
@@ -198,6 +208,7 @@ class LiveHeapIT {
 
   /** The testbed checks that another realm is served throughout. */
   @Test
+  @LongTier
   void aNodeWithFullPoolsKeepsServingAndStartsAgain() throws Exception {
     testbed.run(
         tenant -> {

@@ -5,6 +5,9 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.WithDrivers;
+import io.starling.testing.FullTier;
+import io.starling.testing.Sweep;
+import io.starling.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,19 +19,22 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the traffic rules with every driver, on a packaged node with little memory. */
 @Timeout(600)
+@FullTier
+@Sweep
 class TrafficContractIT extends WithDrivers {
 
   /** A regular expression that selects trials by their names, such as {@code mqtt backlog.*}. */
   private static final String ONLY = System.getProperty("only");
 
-  /** All heavy trials take several minutes, so the build runs a selection. */
-  private static final Set<String> HEAVY_IN_THE_BUILD =
+  /** The heavy trials move gigabytes. {@code dev/run traffic-contract} runs all of them. */
+  private static final Set<String> HEAVY_IN_FULL_TIER = Set.of("wamp_msgpack stalled_receiver");
+
+  private static final Set<String> HEAVY_IN_LONG_TIER =
       Set.of(
           "mqtt backlog_of_many_clients",
           "mqtt_groups backlog_of_one_client",
           "graphql fan_out_to_one_client",
           "gateway fan_out_to_many_clients",
-          "wamp_msgpack stalled_receiver",
           "consumers stalled_receiver",
           "mqtt stalled_receiver");
 
@@ -46,7 +52,12 @@ class TrafficContractIT extends WithDrivers {
 
   private static boolean isSelected(Driver driver, TrafficRule rule) {
     String name = name(driver, rule);
-    return ONLY == null ? !rule.isHeavy() || HEAVY_IN_THE_BUILD.contains(name) : name.matches(ONLY);
+    if (ONLY != null) {
+      return name.matches(ONLY);
+    }
+    return Tier.current() == Tier.LONG
+        ? HEAVY_IN_LONG_TIER.contains(name)
+        : !rule.isHeavy() || HEAVY_IN_FULL_TIER.contains(name);
   }
 
   private static String name(Driver driver, TrafficRule rule) {

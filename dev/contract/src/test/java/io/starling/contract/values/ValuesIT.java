@@ -11,6 +11,7 @@ import io.starling.contract.driver.WampDriver;
 import io.starling.contract.node.Tenant;
 import io.starling.contract.node.Testbed;
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.SerializerFormat;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sends each value of the manual's conversion table from every protocol to every protocol. */
 @Timeout(600)
+@FullTier
 class ValuesIT {
 
   /** The manual says that these receivers get no events from RabbitMQ. */

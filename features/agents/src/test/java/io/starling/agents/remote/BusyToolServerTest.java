@@ -11,6 +11,7 @@ import io.starling.gateway.testing.SmallNode;
 import io.starling.gateway.unruly.Asked;
 import io.starling.gateway.unruly.Page;
 import io.starling.gateway.unruly.UnrulyService;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server of tools that says that it tells of changes, and refuses questions now and then. */
 @Timeout(120)
+@FullTier
 class BusyToolServerTest {
 
   private static final Page TOOLS =

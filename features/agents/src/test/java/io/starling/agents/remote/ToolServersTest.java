@@ -13,6 +13,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.gateway.unruly.Relay;
+import io.starling.testing.FullTier;
 import io.starling.transport.tls.TlsSettings;
 import io.starling.wamp.message.CancelMode;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose procedures are tools, and another one where these are procedures again. */
 @Timeout(120)
+@FullTier
 class ToolServersTest {
 
   private static final String FORECAST = "mcp.weather.forecast";

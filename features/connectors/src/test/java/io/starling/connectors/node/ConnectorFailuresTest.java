@@ -10,6 +10,7 @@ import io.starling.connectors.node.RecordingService.Response;
 import io.starling.documents.json.Json;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.node.testing.Commands;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What an operator sees when a service fails, and what a failure affects. */
 @Timeout(120)
 @Isolated("a stuck worker raises an alarm on all nodes of the process")
+@FullTier
 class ConnectorFailuresTest {
 
   @TempDir private static Path directory;

@@ -9,6 +9,7 @@ import io.starling.client.WampException;
 import io.starling.connectors.node.RecordingService.Request;
 import io.starling.connectors.node.RecordingService.Response;
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Token requests as Auth0, Microsoft Entra ID and Okta document them. */
 @Timeout(120)
+@FullTier
 class ConnectorOAuthTest {
 
   private static final String TOKEN = "{\"access_token\": \"t0k3n\", \"expires_in\": \"3599\"}";

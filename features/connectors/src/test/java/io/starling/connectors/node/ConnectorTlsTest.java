@@ -15,6 +15,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.transport.tls.SelfSigned;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Connectors against the JDK's HTTPS server, which requires a client certificate. */
 @Timeout(120)
+@FullTier
 class ConnectorTlsTest {
 
   private static final String CA = "ca: {secret: service-certificate}";

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.client.WampException;
 import io.starling.connectors.node.RecordingService.Response;
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a connector sends and returns: values keep their meaning, and secrets stay in. */
 @Timeout(120)
+@FullTier
 class ConnectorValuesTest {
 
   private static final String FORM = "content_type: application/x-www-form-urlencoded";

@@ -13,6 +13,7 @@ import io.starling.connectors.node.RecordingService.Response;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** HTTP services as procedures, on a whole node. Each test has its own connector and path. */
 @Timeout(120)
+@FullTier
 class ConnectorsTest {
 
   @TempDir private static Path directory;

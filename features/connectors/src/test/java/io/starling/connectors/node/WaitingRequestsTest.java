@@ -8,6 +8,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.connectors.node.RecordingService.Response;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls that wait for one realm's service hold only that realm's share of the node's memory. */
 @Timeout(120)
+@FullTier
 class WaitingRequestsTest {
 
   private static final String CONFIGURATION =

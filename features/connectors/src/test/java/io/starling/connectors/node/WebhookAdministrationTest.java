@@ -9,6 +9,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.connectors.node.RecordingService.Request;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Webhooks while their realms, connectors and consumers are edited. */
 @Timeout(120)
+@FullTier
 class WebhookAdministrationTest {
 
   @TempDir private static Path directory;

@@ -9,6 +9,7 @@ import io.starling.connectors.node.RecordingService.Request;
 import io.starling.connectors.node.RecordingService.Response;
 import io.starling.kit.http.WebhookSignature;
 import io.starling.node.testing.Commands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An operator finds out why a webhook fails, and repairs it. */
 @Timeout(120)
+@FullTier
 class WebhookRepairTest {
 
   @TempDir private static Path directory;

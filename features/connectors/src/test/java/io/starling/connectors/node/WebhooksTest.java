@@ -12,6 +12,7 @@ import io.starling.gateway.testing.HttpApi;
 import io.starling.kit.http.WebhookSignature;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Outgoing and incoming webhooks on a whole node. A webhook's name is also its topic and path. */
 @Timeout(120)
+@FullTier
 class WebhooksTest {
 
   /** The key of the example in the Standard Webhooks specification's libraries. */

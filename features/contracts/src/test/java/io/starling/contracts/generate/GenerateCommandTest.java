@@ -7,6 +7,7 @@ import io.starling.cli.testing.CommandRun;
 import io.starling.client.mapping.Mapper;
 import io.starling.documents.DocumentText;
 import io.starling.node.testing.Commands;
+import io.starling.testing.FullTier;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles the output of {@code starling generate java}. */
+@FullTier
 class GenerateCommandTest {
 
   private static final Path CONTRACTS = Path.of("src/test/resources");

@@ -11,6 +11,8 @@ import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
+import io.starling.testing.QuickTier;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Contracts on a running node. */
+@FullTier
 class ContractsTest {
 
   private static final String REALM = "com.shop";
@@ -140,6 +143,7 @@ class ContractsTest {
   }
 
   @Test
+  @QuickTier
   void aRefusalNamesTheFieldAndWhatWasExpected() {
     CallRequest call = CallRequest.to("shop.echo").withArgs(1);
 

@@ -9,6 +9,7 @@ import io.starling.security.model.Grant;
 import io.starling.security.model.GrantPrecedence;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Compares the router's decisions on converted permissions with a model of Crossbar.io's matching.
  * Replay a failure with {@code -Dseed=N}.
  */
+@FullTier
 class PermissionsModelTest {
 
   private static final int ROLES = 1500;

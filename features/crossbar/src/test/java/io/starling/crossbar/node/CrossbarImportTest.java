@@ -14,6 +14,8 @@ import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
+import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports a Crossbar.io configuration with the command, and runs a node with the output. */
+@FullTier
 class CrossbarImportTest {
 
   private static final String ORIGINAL =
@@ -80,6 +83,7 @@ class CrossbarImportTest {
   }
 
   @Test
+  @QuickTier
   void clientsKeepTheirLoginsPermissionsAndPaths() throws IOException {
     Node node = startImported();
     String address = node.listeners().get("web-8080").getFirst();

@@ -10,6 +10,7 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.documents.json.Json;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.TraceContext;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
+@FullTier
 class ConsumerCommandTest extends NodeCommands {
 
   private static final Duration PATIENCE = Duration.ofSeconds(40);

@@ -7,6 +7,7 @@ import io.starling.cli.testing.CommandRun;
 import io.starling.documents.json.Json;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Histories of the realm that a node in development mode has, by commands. */
 @Timeout(60)
+@FullTier
 class HistoryCommandTest extends NodeCommands {
 
   private static final String TOPIC = "com.example.log";

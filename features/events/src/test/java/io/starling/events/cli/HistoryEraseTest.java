@@ -7,6 +7,7 @@ import io.starling.cli.testing.CommandRun;
 import io.starling.client.PublishRequest;
 import io.starling.events.testing.EventNode;
 import io.starling.node.testing.Commands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
+@FullTier
 class HistoryEraseTest {
 
   private static final String ORDERS = "com.shop.orders";

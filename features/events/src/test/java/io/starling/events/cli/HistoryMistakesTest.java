@@ -11,6 +11,7 @@ import io.starling.node.config.Configurations;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.NodeCommands;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Histories that would store nothing, or less than their author meant. */
+@FullTier
 class HistoryMistakesTest extends NodeCommands {
 
   private static final String STAR = "{uri: com.shop.*, durable: true}";

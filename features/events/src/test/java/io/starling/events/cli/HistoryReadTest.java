@@ -9,6 +9,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.events.testing.EventNode;
 import io.starling.node.testing.Commands;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Receivers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code history read} and {@code subscribe --after}. Each test has its own topics. */
 @Timeout(120)
+@FullTier
 class HistoryReadTest {
 
   private static EventNode node;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.PublishRequest;
 import io.starling.events.testing.EventNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
+@FullTier
 class RetainedCommandTest {
 
   private static List<?> topics(EventNode node) {

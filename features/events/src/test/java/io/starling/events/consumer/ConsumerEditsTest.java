@@ -12,6 +12,7 @@ import io.starling.documents.json.Json;
 import io.starling.events.consumer.definition.Definition;
 import io.starling.events.consumer.progress.Missed;
 import io.starling.security.token.SecretStore.Entry;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Creating, editing and moving consumers. */
 @Timeout(90)
+@FullTier
 class ConsumerEditsTest {
 
   private static final String KEY = "{{event.kwargs.customer}}";

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Reservation;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Collections;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Consumers on a node whose budget gives them 6 MiB in each realm. */
 @Timeout(90)
+@FullTier
 class ConsumerMemoryTest {
 
   private static final String KEY = "{{event.kwargs.customer}}";

@@ -12,6 +12,7 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A consumer can do what its creator can do, and no more. */
 @Timeout(90)
+@FullTier
 class ConsumerPermissionsTest {
 
   private final ConsumerNode shop = new ConsumerNode();

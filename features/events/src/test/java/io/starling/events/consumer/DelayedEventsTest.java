@@ -4,6 +4,7 @@ import static io.starling.events.consumer.ConsumerNode.DEAD_LETTERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(90)
+@FullTier
 class DelayedEventsTest {
 
   private static final String DUE = "{{event.kwargs.due}}";

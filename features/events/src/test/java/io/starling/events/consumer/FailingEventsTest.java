@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.Invocation;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Attempts, dead letters and worker errors. */
 @Timeout(90)
+@FullTier
 class FailingEventsTest {
 
   private final ConsumerNode shop = new ConsumerNode();

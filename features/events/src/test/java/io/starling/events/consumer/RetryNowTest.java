@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampException;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Ending the delay of failed events. Each test's schedule would wait for a day. */
 @Timeout(90)
+@FullTier
 class RetryNowTest {
 
   private final ConsumerNode shop = new ConsumerNode();

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampException;
 import io.starling.events.consumer.window.Verdict;
 import io.starling.router.port.CallOutcome.Failure;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Retry schedules, and the errors with which a worker overrides them. */
 @Timeout(90)
+@FullTier
 class WorkerVerdictTest {
 
   private final ConsumerNode shop = new ConsumerNode();

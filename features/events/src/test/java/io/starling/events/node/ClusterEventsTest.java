@@ -11,6 +11,7 @@ import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Retained events and histories in a cluster. */
 @Timeout(120)
+@FullTier
 class ClusterEventsTest {
 
   @TempDir private Path directory;

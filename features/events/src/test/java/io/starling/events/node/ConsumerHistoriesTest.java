@@ -8,6 +8,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A consumer of a whole node with real histories. */
 @Timeout(120)
+@FullTier
 class ConsumerHistoriesTest {
 
   private static final String TOPIC = "com.shop.sold";

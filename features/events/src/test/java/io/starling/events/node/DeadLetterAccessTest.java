@@ -11,6 +11,7 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.events.testing.RealmPerTest;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Receivers;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A dead letter reaches only those who could have received its event. */
 @Timeout(120)
+@FullTier
 class DeadLetterAccessTest extends RealmPerTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final String FAILED = "com.shop.failed";

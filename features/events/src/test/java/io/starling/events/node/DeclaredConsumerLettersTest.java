@@ -9,6 +9,7 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The dead letters of a consumer that the node's configuration declares. */
 @Timeout(240)
+@FullTier
 class DeclaredConsumerLettersTest {
 
   private static final String REALMS =

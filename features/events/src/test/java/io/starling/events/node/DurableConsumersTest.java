@@ -10,6 +10,7 @@ import io.starling.client.RegisterRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.InvocationPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Durable consumers of whole nodes. */
 @Timeout(90)
+@FullTier
 class DurableConsumersTest {
 
   private static final String REALMS =

@@ -7,6 +7,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampException;
 import io.starling.events.testing.RealmPerTest;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** An event that is erased while it waits in a consumer is not a loss. */
 @Timeout(120)
+@FullTier
 class ErasedBacklogTest extends RealmPerTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

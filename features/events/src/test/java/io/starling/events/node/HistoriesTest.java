@@ -8,6 +8,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Histories of a configured realm that its own administrator changes over HTTP and by calls. */
 @Timeout(60)
+@FullTier
 class HistoriesTest {
 
   private static final String CONFIGURATION =

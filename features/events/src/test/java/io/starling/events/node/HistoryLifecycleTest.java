@@ -10,6 +10,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
 import io.starling.simulator.InVirtualTime;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What deleting a history and removing a node do to durable events, on whole nodes. */
 @InVirtualTime
+@FullTier
 class HistoryLifecycleTest {
 
   private static final String TOPIC = "com.shop.sold";

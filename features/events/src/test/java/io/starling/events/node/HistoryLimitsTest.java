@@ -7,6 +7,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The number of histories is limited, and the memory budget limits their size. */
 @Timeout(60)
+@FullTier
 class HistoryLimitsTest {
 
   private static final String REALMS =

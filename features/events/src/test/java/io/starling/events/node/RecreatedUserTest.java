@@ -9,6 +9,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Receivers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new user does not inherit the stored events of a deleted user with the same name. */
+@FullTier
 class RecreatedUserTest {
 
   private static final String REALMS =

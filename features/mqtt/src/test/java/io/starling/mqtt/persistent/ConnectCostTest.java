@@ -2,6 +2,7 @@ package io.starling.mqtt.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.LongTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +34,7 @@ final class ConnectCostTest {
   }
 
   @Test
+  @LongTier
   void cleanSessionCostsAtMostTwoMessagesInAnyCluster() {
     for (int size : List.of(3, 16, 50)) {
       assertThat(messagesPerConnect(stable(size), 300)).as("%d nodes", size).isBetween(1.2, 2.0);

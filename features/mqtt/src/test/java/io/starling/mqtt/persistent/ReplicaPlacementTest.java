@@ -7,6 +7,7 @@ import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.persistent.SimulatedCluster.Node;
 import io.starling.mqtt.persistent.replica.SessionBackup;
 import io.starling.mqtt.topic.Topic;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Receivers;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Which nodes store a message, and how the others deliver it. */
+@FullTier
 final class ReplicaPlacementTest extends EightNodes {
 
   @Test

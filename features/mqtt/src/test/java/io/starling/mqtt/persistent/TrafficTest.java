@@ -2,10 +2,12 @@ package io.starling.mqtt.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** The bytes that three session stores send to each other, which they also write to their disks. */
+@FullTier
 final class TrafficTest {
 
   private final SimulatedCluster cluster = new SimulatedCluster(new Random(1), 3, 2);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code starling why} reports about a call under a policy, on two nodes. */
 @Timeout(60)
+@FullTier
 class PolicyExplanationTest {
 
   private static final String REALMS =

@@ -17,6 +17,8 @@ import io.starling.client.auth.Authentication;
 import io.starling.gateway.unruly.Relay;
 import io.starling.node.testing.HttpGet;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
+import io.starling.testing.QuickTier;
 import io.starling.wamp.uri.MatchPolicy;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -47,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Presence on three nodes, with the Java client and an MQTT client. Each test has its own room. */
 @Timeout(180)
+@FullTier
 class PresenceTest {
 
   private static final String REALMS =
@@ -338,6 +341,7 @@ class PresenceTest {
   }
 
   @Test
+  @QuickTier
   void aResumedSessionStaysAMemberAndMissesNothing() throws Exception {
     try (Relay network = Relay.ofBytes(port(a, "http"));
         WampClient alice = connect(network, ClientConfig.Builder::resumable)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The files in {@code rabbitmq.rules}. The node has no connection, so no rule runs. */
 @Timeout(120)
+@FullTier
 class RabbitRuleFilesTest {
 
   private static final String RULE =

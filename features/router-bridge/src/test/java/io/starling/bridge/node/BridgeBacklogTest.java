@@ -9,6 +9,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A bridge keeps its durable backlog through refusals and edits. Each test has its own bridge. */
 @Timeout(120)
+@FullTier
 class BridgeBacklogTest {
 
   private static final String REALMS =

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The remote side cannot forge a consumer's events by calling its procedure through a bridge. */
 @Timeout(120)
+@FullTier
 class BridgeConsumerGuardTest {
 
   private static final String REALMS =

@@ -9,6 +9,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Entries that do not fit the local histories or each other. The bridge never connects. */
 @Timeout(120)
+@FullTier
 class BridgeEditsTest {
 
   private static final String REALMS =

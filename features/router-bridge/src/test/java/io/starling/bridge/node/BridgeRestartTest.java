@@ -6,6 +6,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A bridge between two realms of one node, which restarts. Its password is a named secret. */
 @Timeout(180)
+@FullTier
 class BridgeRestartTest {
 
   private static final String CONFIGURATION =

@@ -7,6 +7,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster of two nodes that shares a topic with another cluster. */
 @Timeout(120)
+@FullTier
 class ClusterBridgeTest {
 
   private static final String REALM = "realms: [{uri: shop, security_enabled: false}]\n";

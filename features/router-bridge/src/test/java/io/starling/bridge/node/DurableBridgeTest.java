@@ -11,6 +11,7 @@ import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.SerializerFormat;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Events that wait on disk until the other side is back. */
 @Timeout(120)
+@FullTier
 class DurableBridgeTest {
 
   private static final String REALMS =

@@ -8,6 +8,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * configuration again. When the stores merge, the cluster's positions and pauses must win.
  */
 @Timeout(180)
+@FullTier
 class EmptyNodeTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -8,6 +8,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A bridge reports that the backlog of its {@code in} entry was deleted with the remote realm. */
 @Timeout(120)
+@FullTier
 class RemoteRealmTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);

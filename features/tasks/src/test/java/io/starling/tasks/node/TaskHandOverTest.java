@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.node.testing.HttpGet;
 import io.starling.node.testing.TestNode;
 import io.starling.tasks.node.Client.Job;
+import io.starling.testing.FullTier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
+@FullTier
 class TaskHandOverTest {
 
   @Test

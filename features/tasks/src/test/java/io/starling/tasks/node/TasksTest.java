@@ -11,6 +11,7 @@ import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
 import io.starling.tasks.node.Client.Job;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tasks on two nodes. Each test has its own procedure. */
 @Timeout(180)
+@FullTier
 class TasksTest {
 
   /** The dynamic authorizer's answers, by procedure. */

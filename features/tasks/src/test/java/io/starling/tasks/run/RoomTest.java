@@ -9,12 +9,14 @@ import io.starling.router.policy.TaskPolicy;
 import io.starling.router.port.MemoryHolder;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Phase;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tasks that are small when they are accepted, and grow when they run. */
+@FullTier
 class RoomTest {
 
   private static final String LARGE = "x".repeat(20_000);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.router.port.RemoteNode;
 import io.starling.store.disk.SimulatedFolder;
 import io.starling.store.log.JournalEntry;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the messages that a log sends while no entries are appended. */
+@FullTier
 class ReplicaTrafficTest {
 
   private static final LogPolicy POLICY = new LogPolicy(0, 1 << 20, Duration.ZERO, 2, false);

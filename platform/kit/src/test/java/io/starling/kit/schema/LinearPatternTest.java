@@ -3,6 +3,7 @@ package io.starling.kit.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
@@ -69,6 +70,7 @@ class LinearPatternTest {
 
   /** Where Java errs when a group may be empty. */
   @Test
+  @FullTier
   void whatIsRepeatedIsThereSoOften() {
     for (int number = 0; number < EXPRESSIONS; number++) {
       String group = "(" + expression(1) + ")";
@@ -162,6 +164,7 @@ class LinearPatternTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"^(a+)+$", "^(a|a?)+$", "^(?!b)(a*)*$", "(|a|aa){30}b", "^((?!b).)*$", "(a|b)*!b"})
+  @FullTier
   void aLongTextTakesAsLongAsItIs(String pattern) {
     String text = "a".repeat(100_000) + "!";
 
@@ -174,6 +177,7 @@ class LinearPatternTest {
   }
 
   @Test
+  @FullTier
   void whatWouldTakeLongerIsRefused() {
     assertThatThrownBy(() -> isIn("(?=.*b)", "a".repeat(100_000)))
         .hasMessageContaining("agents.check-size");

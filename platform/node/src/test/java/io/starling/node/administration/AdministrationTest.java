@@ -15,6 +15,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that is administered over real sockets, and started again. */
 @Timeout(60)
+@FullTier
 class AdministrationTest {
 
   private static final String MASTER = "starling.master";

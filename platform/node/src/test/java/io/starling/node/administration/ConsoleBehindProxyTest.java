@@ -6,6 +6,7 @@ import io.starling.gateway.testing.HttpApi;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the reverse proxy recipe of {@code docs/console.md}. */
 @Timeout(60)
+@FullTier
 class ConsoleBehindProxyTest {
 
   private static final Pattern ADDRESS_HEADER =

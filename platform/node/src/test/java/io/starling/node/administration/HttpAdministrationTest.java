@@ -11,6 +11,7 @@ import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.net.URI;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that is administered by HTTP. */
 @Timeout(60)
+@FullTier
 class HttpAdministrationTest {
 
   private static final String CONFIGURATION =

@@ -12,6 +12,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
 import io.starling.node.testing.WatchedClient;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * test has realms of its own in the same cluster.
  */
 @Timeout(60)
+@FullTier
 class LiveSessionsTest {
 
   /** A realm in which Ann and Bob have all rights by their group. */

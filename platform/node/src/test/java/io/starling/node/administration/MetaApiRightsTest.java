@@ -9,6 +9,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * granted it by name, over real sockets.
  */
 @Timeout(60)
+@FullTier
 class MetaApiRightsTest {
 
   private static final String SHOP = "com.shop";

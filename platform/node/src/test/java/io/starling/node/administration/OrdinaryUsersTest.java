@@ -7,6 +7,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * password, and to have tickets.
  */
 @Timeout(60)
+@FullTier
 class OrdinaryUsersTest {
 
   private static final String SHOP = "com.shop";

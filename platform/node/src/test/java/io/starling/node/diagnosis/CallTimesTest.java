@@ -12,6 +12,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
 import io.starling.router.diagnostics.traffic.SlowCalls;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.slf4j.event.KeyValuePair;
 
 /** What operators find of the time that calls take. */
 @Timeout(60)
+@FullTier
 class CallTimesTest {
 
   private static final String REALM = "com.shop";

@@ -8,6 +8,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Diagnosis for users whose groups come from a token or a dynamic authenticator. */
+@FullTier
 class ExternalUserDiagnosisTest {
 
   private static final String REALMS =

@@ -10,6 +10,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Traces are limited per realm, and follow their owner's permissions. */
 @Timeout(60)
+@FullTier
 class TraceLimitsTest {
 
   private static final String REALMS =

@@ -16,6 +16,7 @@ import io.starling.gateway.unruly.Relay;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Logins that are bound to their TLS connection, over real sockets, with somebody in between. */
 @Timeout(60)
+@FullTier
 class BoundLoginTest {
 
   private static final String EXPORTER = "tls-exporter";

@@ -7,6 +7,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Receivers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The authrole of an open session follows its user's groups, on every node. */
+@FullTier
 class ChangedRolesTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

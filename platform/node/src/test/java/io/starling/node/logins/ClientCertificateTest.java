@@ -11,6 +11,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * for development, whose subject has the common name {@code localhost}.
  */
 @Timeout(60)
+@FullTier
 class ClientCertificateTest {
 
   private static final String CONFIGURATION =

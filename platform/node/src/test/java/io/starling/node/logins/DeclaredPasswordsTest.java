@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.node.testing.TestNode;
 import io.starling.settings.ConfigException;
+import io.starling.testing.FullTier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@FullTier
 class DeclaredPasswordsTest {
 
   @Test

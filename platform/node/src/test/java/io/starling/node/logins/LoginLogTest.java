@@ -10,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
 import io.starling.security.authentication.RealmAuthenticator;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /** The operator is told why a login was refused; who tries it is not. */
 @Timeout(60)
+@FullTier
 class LoginLogTest {
 
   private static final String CONFIGURATION =

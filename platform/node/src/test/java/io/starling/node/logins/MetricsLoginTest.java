@@ -7,6 +7,7 @@ import io.starling.gateway.testing.HttpApi;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code metrics.require-login}. */
 @Timeout(60)
+@FullTier
 class MetricsLoginTest {
 
   private static final String USERS = "/realms/starling.master/users";

@@ -8,6 +8,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * in two realms, and somebody else of her name has a password of her own in the second.
  */
 @Timeout(60)
+@FullTier
 class SingleSignOnTest {
 
   private static final String SSO = "com.sso";

@@ -9,6 +9,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a ticket that is good for a second opens, and for how long, over real sockets. */
 @Timeout(60)
+@FullTier
 class TicketExpiryTest {
 
   private static final String CONFIGURATION =

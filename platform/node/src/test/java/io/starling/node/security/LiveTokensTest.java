@@ -18,6 +18,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
 import io.starling.security.token.MemorySecrets;
 import io.starling.security.token.RealmKeys;
+import io.starling.testing.FullTier;
 import io.starling.testkit.EmbeddedRouter;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Sessions by tokens of an issuer, over real sockets. */
 @Timeout(60)
+@FullTier
 class LiveTokensTest {
 
   private static final Uri SHOP = Uri.of("com.shop");

@@ -6,6 +6,7 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One session that calls for all items of a long list at once, as programs do. */
 @Timeout(120)
+@FullTier
 class ManyCallsTest {
 
   private static final Authentication ANYBODY = Authentication.anonymous();

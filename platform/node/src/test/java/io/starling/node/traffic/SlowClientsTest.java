@@ -10,6 +10,7 @@ import io.starling.client.WampClient;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that hold connections and get on by a byte now and then, and one that is honest. */
 @Timeout(120)
+@FullTier
 class SlowClientsTest {
 
   private static final int CLIENTS = 2_000;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What scripts of web pages get from a node on the machine of whoever looks at them. */
 @Timeout(60)
+@FullTier
 class WebPagesTest {
 
   private static final String SHOP = "https://shop.example";

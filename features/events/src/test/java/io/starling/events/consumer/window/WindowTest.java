@@ -11,6 +11,7 @@ import io.starling.events.consumer.window.EventRef.Origin;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -214,6 +215,7 @@ public class WindowTest {
   }
 
   @Test
+  @FullTier
   void manyDelayedEventsTakeLittleMemoryAndSurviveAFailover() {
     int events = 100_000;
     Run first = new Run(100, NOTHING);

@@ -2,6 +2,7 @@ package io.starling.mqtt.persistent.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -10,6 +11,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the positions that share a floor with plain arrays, for random positions. */
+@FullTier
 final class FloorTest {
 
   private static final int ORIGINS = 6;
