@@ -55,6 +55,19 @@ class GuardsPageTest {
                     .allSatisfy(test -> assertExists(test, sources)));
   }
 
+  @Test
+  void noGuaranteeIsLeftToTheLongTier() throws IOException {
+    Map<String, String> sources = testSources();
+    assertThat(TEST.matcher(Files.readString(Path.of("../docs/guarantees.md"))).results())
+        .isNotEmpty()
+        .allSatisfy(
+            test ->
+                assertThat(sources.get(test.group(1)))
+                    .as(test.group())
+                    .doesNotContain("\n@LongTier")
+                    .doesNotContainPattern("@LongTier\n(.+\n)*  void " + test.group(2) + "\\("));
+  }
+
   private static void assertExists(MatchResult test, Map<String, String> sources) {
     assertThat(sources.getOrDefault(test.group(1), ""))
         .as(test.group())

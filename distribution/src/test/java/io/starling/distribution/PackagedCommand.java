@@ -1,5 +1,6 @@
 package io.starling.distribution;
 
+import io.starling.testing.TierGuard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ final class PackagedCommand implements AutoCloseable {
   /** Starts the command by another path to its launcher. */
   static PackagedCommand start(Path launcher, Path directory, String... arguments)
       throws IOException {
+    TierGuard.requireTier("the packaged command");
     Path out = Files.createTempFile(directory, "out", ".txt");
     Path err = Files.createTempFile(directory, "err", ".txt");
     List<String> line = new ArrayList<>();

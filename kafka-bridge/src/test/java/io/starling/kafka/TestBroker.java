@@ -1,5 +1,6 @@
 package io.starling.kafka;
 
+import io.starling.testing.TierGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -214,6 +215,7 @@ public final class TestBroker implements AutoCloseable {
 
   /** Starts it, and returns when it takes connections. */
   public TestBroker start() {
+    TierGuard.requireTier("a Kafka broker");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);

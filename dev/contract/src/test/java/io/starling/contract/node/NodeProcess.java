@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
+import io.starling.testing.TierGuard;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,6 +67,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   void start() throws IOException {
+    TierGuard.requireTier("a packaged node");
     Path ready = directory.resolve("ready.json");
     Files.deleteIfExists(ready);
     String launcher = HOME.resolve("bin/starling").toString();

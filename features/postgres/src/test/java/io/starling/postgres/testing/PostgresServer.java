@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.postgres.TableName;
+import io.starling.testing.TierGuard;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +41,7 @@ public final class PostgresServer implements AutoCloseable {
 
   /** Chooses the port. The server starts with the first statement. */
   public PostgresServer() {
+    TierGuard.requireTier("PostgreSQL");
     try {
       reservation.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     } catch (IOException e) {

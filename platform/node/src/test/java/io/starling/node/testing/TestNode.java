@@ -8,6 +8,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.testing.TierGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ public final class TestNode implements AutoCloseable {
    */
   public static TestNode start(Path directory, String realms, String... settings)
       throws IOException {
+    TierGuard.requireTier("a whole node");
     Path file = directory.resolve("starling.yaml");
     Files.writeString(
         file,
