@@ -105,6 +105,7 @@
 
     <starling.java>${java.home}/bin/java</starling.java>
     <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <starling.compiles-tests>true</starling.compiles-tests>
 
     <!-- The quick tier. The profiles full and long select the other tests. -->
@@ -113,8 +114,9 @@
     <!-- The console shows only failures and totals. Each class's log is in target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
-    <!-- Class caches speed up a node's start, but take longer to create than they save in the quick tier. -->
-    <starling.class-caches>${skipTests}</starling.class-caches>
+    <!-- The quick tier packages the node without class caches and without the list of components. -->
+    <starling.class-caches>false</starling.class-caches>
+    <cyclonedx.skip>true</cyclonedx.skip>
 
     <!-- Most tests end before the optimizing JIT pays off. Long runs set it to 4. -->
     <starling.jit-level>1</starling.jit-level>
@@ -713,8 +715,6 @@
             <statelessTestsetInfoReporter>
               <disable>${maven.test.redirectTestOutputToFile}</disable>
             </statelessTestsetInfoReporter>
-            <!-- By itself it knows skipITs only. -->
-            <skipTests>${skipTests}</skipTests>
             <useModulePath>false</useModulePath>
           </configuration>
         </plugin>
@@ -775,6 +775,25 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For dev/analysis, which can then run after any tier. -->
+            <id>class-path</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/analysis.classpath</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
   <profiles>
     <profile>
@@ -955,6 +974,7 @@
         <groups>((full &amp; !quick) | sweep) &amp; !long</groups>
         <surefire.reportNameSuffix>full</surefire.reportNameSuffix>
         <starling.class-caches>true</starling.class-caches>
+        <cyclonedx.skip>false</cyclonedx.skip>
       </properties>
       <build>
         <plugins>
@@ -996,17 +1016,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
-              <execution>
-                <!-- For dev/analysis. -->
-                <id>class-path</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>build-classpath</goal>
-                </goals>
-                <configuration>
-                  <outputFile>${project.build.directory}/analysis.classpath</outputFile>
-                </configuration>
-              </execution>
               <execution>
                 <id>analyze</id>
                 <phase>verify</phase>
@@ -1082,6 +1091,20 @@
       </properties>
     </profile>
     <profile>
+      <!-- A build without tests is for running the node. This is apart from minimal, so that it also holds with -P-minimal. -->
+      <id>complete-package</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <starling.class-caches>true</starling.class-caches>
+        <cyclonedx.skip>false</cyclonedx.skip>
+      </properties>
+    </profile>
+    <profile>
       <!--
         -DskipTests builds only the product, so that a new user does not wait for test classes, benchmarks and the list
         of components. -P-minimal brings them back.
@@ -1099,6 +1122,16 @@
       <build>
         <plugins>
           <!-- A skipped goal would still download the libraries of the tests. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-path</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>

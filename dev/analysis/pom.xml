@@ -65,7 +65,7 @@
 
   <profiles>
     <profile>
-      <!-- Makes Maven build this module last. After such a build, it also runs alone: ./mvnw -f dev/analysis verify -->
+      <!-- Makes Maven build this module last. After any verify, it also runs alone: ./mvnw -f dev/analysis verify -->
       <id>full</id>
       <dependencies>
         <dependency>

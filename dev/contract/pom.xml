@@ -14,11 +14,6 @@
   <name>Starling :: feature contract</name>
   <description>Tests every feature against the feature contract; never shipped</description>
 
-  <properties>
-    <!-- It has only tests, and so no jar. -->
-    <maven.install.skip>true</maven.install.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>
@@ -138,13 +133,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
-      </plugin>
       <plugin>
         <!-- The traffic tests need the packaged node. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -17,8 +17,6 @@
 
   <properties>
     <argLine>${starling.test.jvm-flags} ${starling.test.simulator-flags}</argLine>
-    <!-- Lets Maven install a module that has only a test jar. -->
-    <allowIncompleteProjects>true</allowIncompleteProjects>
   </properties>
 
   <dependencies>
@@ -109,12 +107,6 @@
               <includes>
                 <include>io/starling/simulator/*.class</include>
               </includes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-jar</id>
-            <configuration>
-              <skipIfEmpty>true</skipIfEmpty>
             </configuration>
           </execution>
         </executions>
