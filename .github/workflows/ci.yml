@@ -16,7 +16,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 75
     # .ci/run needs root on Debian 12. Its suites create network namespaces and containers.
     container:
       image: debian:12
@@ -59,4 +59,4 @@ jobs:
           starling register com.example.echo --echo >callee.txt 2>&1 &
           until grep -q '"registered"' callee.txt; do kill -0 $!; sleep 1; done
           test "$(starling call com.example.echo 2 hello)" = '{"args":[2,"hello"],"kwargs":{}}'
-      - run: ./mvnw -B -Dquick -pl features/events -am test -Dtest=HistoryFoldersTest
+      - run: ./mvnw -B -pl features/events -am test -Dtest=HistoryFoldersTest
