@@ -15,6 +15,7 @@
 
   <properties>
     <argLine>${starling.test.jvm-flags} ${starling.test.simulator-flags}</argLine>
+    <starling.concurrent-tests>true</starling.concurrent-tests>
     <starling.tree>${project.build.directory}/starling</starling.tree>
     <!--
       java.naming, java.xml: logback. jdk.net: socket options of NIO channels. jdk.unsupported: Unsafe in Netty.

@@ -3,6 +3,7 @@ package io.starling.distribution.released;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.cli.testing.CommandRun;
 import io.starling.client.CallRequest;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -66,6 +68,7 @@ class StoredSamplesTest {
         "mqtt3/sealed",
         "mqtt3/clustered"
       })
+  @Execution(CONCURRENT)
   void allOfItIsThere(String name) throws IOException {
     Path sample = SAMPLES.resolve(name);
     copy(sample.resolve("data"), directory.resolve("data"));
@@ -74,6 +77,7 @@ class StoredSamplesTest {
 
   /** Only three of the nodes hold each message. */
   @Test
+  @Execution(CONCURRENT)
   void mqttQueuesOfFiveNodesAreDelivered() throws IOException {
     List<TestNode> nodes = new ArrayList<>();
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -96,6 +100,7 @@ class StoredSamplesTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aBrowserLoginContinues() throws IOException {
     Path sample = SAMPLES.resolve("mqtt3/alone");
     Map<?, ?> portal = (Map<?, ?>) told(sample).get("portal");
@@ -115,6 +120,7 @@ class StoredSamplesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"mqtt2/alone", "mqtt3/alone"})
+  @Execution(CONCURRENT)
   void aBackupRestoresAllOfIt(String name) throws IOException {
     Path sample = SAMPLES.resolve(name);
     String backup = sample.resolve("data/backups/sample").toString();
