@@ -8,7 +8,6 @@ import io.starling.documents.json.Json;
 import io.starling.node.testing.HttpGet;
 import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
-import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.file.CopyOption;
 import java.nio.file.DirectoryStream;
@@ -44,7 +43,6 @@ class StarlingIT {
   }
 
   @Test
-  @QuickTier
   void callsAndEventsOfTheTerminalGoThroughADaemonThatStopsCleanly() throws Exception {
     PackagedCommand daemon = daemon();
     Map<?, ?> listeners = readyListeners(daemon);

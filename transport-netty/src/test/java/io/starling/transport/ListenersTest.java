@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.router.port.Limits;
 import io.starling.settings.ByteSize;
+import io.starling.testing.FullTier;
 import io.starling.transport.limits.MessageLimits;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.SerializerFormat;
@@ -53,6 +54,7 @@ class ListenersTest extends ListenerFixture {
 
   /** With Netty 4.2.21, a few of these stops corrupted the native heap and aborted the JVM. */
   @Test
+  @FullTier
   void ioUringCanBeStoppedRepeatedly(@TempDir Path directory) throws IOException {
     for (int i = 0; i < 50; i++) {
       everyBackendServes(IoBackend.IO_URING, directory);

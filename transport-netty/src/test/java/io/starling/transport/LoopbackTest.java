@@ -94,6 +94,7 @@ class LoopbackTest {
 
   @ParameterizedTest
   @MethodSource("kinds")
+  @FullTier
   void callIsAnsweredAcrossTransports(Kind kind) throws IOException {
     try (TestClient callee = join(new Kind(Transport.RAW_TCP, SerializerFormat.MSGPACK));
         TestClient caller = join(kind)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.testing.FullTier;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.transport.tls.TlsSettings;
 import io.starling.wamp.message.Event;
@@ -72,6 +73,7 @@ class TlsSessionsTest extends ListenerFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+  @FullTier
   void callsAndEventsComeEncrypted(String protocol, @TempDir Path directory) throws Exception {
     TlsSettings tls = TlsSettings.development(directory);
     SocketAddress raw = node.open(Listener.rawTcp("raw-tls", ANY).withTls(tls));

@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.starling.router.port.Limits;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.SentEvents;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTP responses that clients do not read count towards {@code limits.outbound-size}. */
 @Timeout(120)
+@FullTier
 class UnreadResponsesTest {
 
   private static final String LARGE = "x".repeat(16 << 20);

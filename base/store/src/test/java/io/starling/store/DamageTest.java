@@ -7,6 +7,7 @@ import io.starling.store.DiskSettings.OnDamage;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.DiskFile;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import java.io.IOException;
 import java.util.List;
@@ -54,6 +55,7 @@ class DamageTest {
   }
 
   @Test
+  @FullTier
   void anyDamageIsReportedOrHarmless() {
     Seeds.check(
         random -> {

@@ -20,6 +20,7 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.Passthru;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The client and the router, both real, over all transports and serializers. */
 @StarlingTest
 @Timeout(60)
+@FullTier
 class ClientAgainstRouterTest {
 
   private static <T> T get(CompletableFuture<T> future) throws Exception {

@@ -13,6 +13,7 @@ import io.starling.client.Procedure;
 import io.starling.client.Topic;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.ResultDetails;
 import io.starling.wamp.message.SerializerFormat;
 import java.math.BigDecimal;
@@ -118,6 +119,7 @@ class TypedClientTest {
 
   @ParameterizedTest
   @EnumSource(SerializerFormat.class)
+  @FullTier
   void aRecordCrossesBetweenAllSerializers(SerializerFormat ofCallee) {
     connect(config -> config.serializers(ofCallee))
         .register("com.order", Order.class, order -> List.of(order))

@@ -3,6 +3,7 @@ package io.starling.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.auth.Authentication;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.EventDetails;
@@ -280,6 +281,7 @@ class RecoveryTest extends ClientCoreFixture {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @FullTier
   void slowHandlersOfOneTopicSeeEachEventOnceThroughLostSessions(long seed) {
     var random = new Random(seed);
     holdHandlers(3);

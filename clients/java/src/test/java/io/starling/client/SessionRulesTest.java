@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.starling.testing.FullTier;
 import org.junit.jupiter.api.Test;
 
 /** What the state machine of a session must not know. */
@@ -36,6 +37,7 @@ class SessionRulesTest {
   }
 
   @Test
+  @FullTier
   void noClock() {
     noClasses()
         .should()

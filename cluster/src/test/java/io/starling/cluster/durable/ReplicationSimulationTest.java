@@ -16,6 +16,7 @@ import io.starling.store.Span;
 import io.starling.store.StoreCounter;
 import io.starling.store.Transaction;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
@@ -138,6 +139,7 @@ class ReplicationSimulationTest {
   }
 
   @Test
+  @FullTier
   void aNodeThatNumbersOnFromAnOldDiskIsFound() {
     assertThatThrownBy(
             () -> {
@@ -154,6 +156,7 @@ class ReplicationSimulationTest {
   }
 
   @Test
+  @FullTier
   void removalsThatAreForgottenBeforeAllKnowOfThemAreFound() {
     assertThatThrownBy(
             () -> {

@@ -12,6 +12,7 @@ import io.starling.store.Span;
 import io.starling.store.Transaction;
 import io.starling.store.WireForm;
 import io.starling.store.Write;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * after they meet again, for little more than what each side was missing. {@code -Dnodes=20
  * -Dchanges=5000 -Droutes=50000} has more of all than the build; {@code -Dseed=} replays a run.
  */
+@FullTier
 class SplitSimulationTest {
 
   private static final int NODES = Integer.getInteger("nodes", 6);

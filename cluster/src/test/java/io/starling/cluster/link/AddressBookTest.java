@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +66,7 @@ class AddressBookTest {
   }
 
   @Test
+  @FullTier
   void attemptsAreFrequentInTheFirstMinuteAndGoOnForEver() {
     book.found("join", List.of(ONE), null, 0);
 

@@ -13,6 +13,7 @@ import io.starling.router.port.NodeMessage.Accepted;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -58,6 +59,7 @@ class CompressionTest {
   }
 
   @Test
+  @FullTier
   void telemetryForAnotherZoneTakesAThirdOfTheBytes() throws Exception {
     try (TestNode a = TestNode.named("a").loops(1).zone("eu").compression().start();
         TestNode near = TestNode.named("near").loops(1).zone("eu").join(a).start();

@@ -10,6 +10,7 @@ import io.starling.store.Store;
 import io.starling.store.StoreSettings;
 import io.starling.store.Transaction;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -147,6 +148,7 @@ class DurableStateTest {
 
   @Test
   @Execution(CONCURRENT)
+  @FullTier
   void anotherNodeIsAskedWhenOneHangs() throws Exception {
     TestNode hung = start(TestNode.named("hung").id(new UUID(0, 1)).replicating(Hampered::mute));
     TestNode good = start(TestNode.named("good").id(new UUID(0, 2)).join(hung));
@@ -165,6 +167,7 @@ class DurableStateTest {
 
   @Test
   @Execution(CONCURRENT)
+  @FullTier
   void aNodeGivesUpWhenAllHangAndIsReadyWhenTheyAreGone() throws Exception {
     TestNode hung = start(TestNode.named("hung").replicating(Hampered::mute));
     put(hung, ADA, "lovelace");

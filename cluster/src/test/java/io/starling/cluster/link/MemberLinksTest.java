@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 import io.starling.cluster.link.TestNode.SavedMembers;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.cluster.port.Workers;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 
+@FullTier
 class MemberLinksTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

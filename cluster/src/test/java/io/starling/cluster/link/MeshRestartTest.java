@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Counts the threads and sockets of the whole process, so no other test may run concurrently. */
+@FullTier
 class MeshRestartTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

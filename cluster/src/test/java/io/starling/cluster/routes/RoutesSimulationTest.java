@@ -14,6 +14,7 @@ import io.starling.router.port.NodeListener;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayDeque;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * Nodes whose routes and realms come and go, with links that are slow and break at any moment. When
  * all has come to rest, each node's tables have what the others offer in the realms that it uses.
  */
+@FullTier
 class RoutesSimulationTest {
 
   private static final int REALMS = 4;

@@ -3,6 +3,7 @@ package io.starling.cluster.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cluster.simulation.SimulatedNode.End;
+import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ class DetectionTest {
   }
 
   @Test
+  @FullTier
   void aSilentNodeIsKnownEverywhereInFourAndAHalfSeconds() {
     assertThat(detection(End.POWER_LOST)).isLessThanOrEqualTo(Duration.ofMillis(4500));
   }

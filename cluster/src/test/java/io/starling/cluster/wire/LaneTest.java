@@ -15,6 +15,7 @@ import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.NodeMessage.Yielded;
 import io.starling.router.port.Told;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.message.DeferredPayload;
 import io.starling.wamp.message.EncodedPayload;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class LaneTest {
 
   private static final Uri REALM = Uri.of("realm1");

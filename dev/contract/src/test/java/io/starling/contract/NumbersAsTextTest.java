@@ -7,6 +7,7 @@ import io.starling.documents.DocumentText;
 import io.starling.kit.RealmFormat;
 import io.starling.kit.document.DocumentKind;
 import io.starling.node.config.Configurations;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ class NumbersAsTextTest {
   }
 
   @Test
+  @FullTier
   void theConfigurationKeepsLeadingZeros() {
     String yaml = "realms: [{uri: a, policies: [{name: 007}]}]";
 

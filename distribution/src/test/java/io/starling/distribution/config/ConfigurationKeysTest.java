@@ -9,6 +9,7 @@ import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.KeySpec;
 import io.starling.settings.binding.Layers;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ class ConfigurationKeysTest {
 
   @ParameterizedTest
   @MethodSource("valuesOutOfBounds")
+  @FullTier
   void everyBoundIsCheckedUnderTheNameOfItsKey(KeyListing.Row row, String value) {
     KeySpec spec = row.spec();
     Layers layers = new Layers(false).document("test.yaml", spec.name() + ": " + value);

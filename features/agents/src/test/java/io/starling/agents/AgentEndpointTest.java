@@ -10,6 +10,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Agents that act for users of a shop. */
 @Timeout(60)
+@FullTier
 class AgentEndpointTest {
 
   private static final String VERSION = "2026-07-28";

@@ -171,6 +171,7 @@ class AgentStrangersTest {
   }
 
   @Test
+  @FullTier
   void itsCallsGoOnWhileOthersWatchLongUris() throws Exception {
     List<Runnable> strangers = new ArrayList<>();
     AtomicInteger number = new AtomicInteger();

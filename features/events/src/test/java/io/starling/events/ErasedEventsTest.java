@@ -6,6 +6,7 @@ import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.Place;
 import io.starling.router.memory.KeptEvent;
 import io.starling.store.log.JournalEntry;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class ErasedEventsTest {
 
   private final EventWriter writer = new EventWriter(Uri.of("r"));

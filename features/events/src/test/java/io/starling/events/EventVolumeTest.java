@@ -12,6 +12,7 @@ import io.starling.router.port.RemoteRoutes;
 import io.starling.store.disk.InUseException;
 import io.starling.store.disk.OpenFiles;
 import io.starling.store.log.JournalKeys;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
@@ -76,6 +77,7 @@ class EventVolumeTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @FullTier
   void openFilesDoNotGrowWithTheNumberOfHistories() throws IOException {
     List<EventHistory> histories = IntStream.range(0, 200).mapToObj(this::history).toList();
 

@@ -16,6 +16,7 @@ import io.starling.store.disk.FileFolder;
 import io.starling.store.log.Journal;
 import io.starling.store.log.JournalKeys;
 import io.starling.store.log.JournalSettings;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Discloser;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
@@ -281,6 +282,7 @@ class RetainedOnDiskTest {
   }
 
   @Test
+  @FullTier
   void theFileStaysSmallThoughTopicsComeAndGo() throws IOException {
     Payload long100K = Payload.of("x".repeat(100_000));
     put(1, "com.rare");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.InvocationHandler;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
+import io.starling.testing.FullTier;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -298,6 +299,7 @@ class QueryTest {
   }
 
   @Test
+  @FullTier
   void aHugeResultFailsAlone() {
     assertThat(shop.query("{long}")).hasSizeGreaterThan(500_000);
     assertThat(shop.query("{" + aliases(10, "long") + "}")).contains("limits.values-per-request");

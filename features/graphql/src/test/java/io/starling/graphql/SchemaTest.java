@@ -7,6 +7,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.InvocationHandler;
 import io.starling.documents.DocumentText;
 import io.starling.kit.document.ParsedDocuments;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +59,7 @@ class SchemaTest {
   }
 
   @Test
+  @FullTier
   void refusesHugeSchemas() {
     assertThatThrownBy(
             () -> new SchemaKind().check("type Query {" + "a: Int ".repeat(20_000) + "}"))

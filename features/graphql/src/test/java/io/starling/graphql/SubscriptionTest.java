@@ -7,6 +7,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.Invocation;
 import io.starling.client.auth.Authentication;
 import io.starling.graphql.Shop.Socket;
+import io.starling.testing.FullTier;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The protocol {@code graphql-transport-ws}. {@code dev/e2e/graphql} covers durable topics. */
+@FullTier
 class SubscriptionTest {
 
   private static final String SCHEMA =

@@ -10,6 +10,7 @@ import io.starling.mqtt.persistent.state.SessionTable;
 import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.VersionVector;
 import io.starling.router.port.MemoryHolder;
+import io.starling.testing.FullTier;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,6 +88,7 @@ class BacklogTest {
   }
 
   @Test
+  @FullTier
   void memberOfManyGroupsLoadsOnlyWhatItsSocketTakes() {
     int groups = 60;
     TestClient worker = broker.resume("worker");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.mqtt.Wire.Reply;
 import io.starling.mqtt.persistent.SessionSettings.GroupOrder;
 import io.starling.router.port.Limits;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,6 +90,7 @@ class OrderedGroupTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @FullTier
   void topicsKeepTheirOrderWhileMembersComeAndGo(int seed) {
     Random random = new Random(seed);
     try (TestBroker broker = broker(GroupOrder.TOPIC, 1 + random.nextInt(3))) {

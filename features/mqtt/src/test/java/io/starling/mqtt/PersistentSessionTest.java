@@ -26,6 +26,7 @@ import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.persistent.SessionSettings;
 import io.starling.router.port.Limits;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -380,6 +381,7 @@ class PersistentSessionTest {
   }
 
   @Test
+  @FullTier
   void oneOldMessageDoesNotKeepTheJournalFromShrinking() {
     subscribed(5, "a", 1).drop();
     publish(1, "a", "old");

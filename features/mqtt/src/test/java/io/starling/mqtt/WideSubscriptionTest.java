@@ -23,6 +23,7 @@ import io.starling.security.model.Grant;
 import io.starling.security.model.Permission;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -395,6 +396,7 @@ class WideSubscriptionTest {
   }
 
   @Test
+  @FullTier
   void memberCannotPushOutTheBacklogThatItMayNotRead() {
     broker.grant(OWN, allow("boss", "other"));
     subscribed("boss", 0, "$share/g/#").drop();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -27,6 +28,7 @@ class IdTokenHintTest {
   }
 
   @Test
+  @FullTier
   void aFormIsRedirectedWithTheNewestIdToken() {
     Browser browser = site.loggedIn();
     site.advance(FakeProvider.TOKEN_LIFETIME.minusMinutes(1));

@@ -8,6 +8,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.rabbitmq.ScriptedBroker.Got;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Live events, and a broker that answers when and how the test says. */
 @Timeout(120)
+@FullTier
 class SenderTest {
 
   private final ScriptedBroker broker = new ScriptedBroker();

@@ -18,6 +18,7 @@ import io.starling.gateway.testing.Section;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.message.SerializerFormat;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What crosses a bridge between two routers, and what does not. */
 @Timeout(60)
+@FullTier
 class BridgeTest {
 
   private static final String REALM =

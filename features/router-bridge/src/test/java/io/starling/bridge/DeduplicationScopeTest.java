@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** All events of a bridge arrive under one user, but no publisher can suppress another's. */
 @Timeout(120)
+@FullTier
 class DeduplicationScopeTest {
 
   private static final String REALM =

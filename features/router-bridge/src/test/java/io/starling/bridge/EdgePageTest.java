@@ -7,6 +7,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Does what {@code docs/edge.md} says, with its own documents. */
 @Timeout(60)
+@FullTier
 class EdgePageTest {
 
   private static final String OPEN = "realms: [{uri: realm1, security_enabled: false}]";

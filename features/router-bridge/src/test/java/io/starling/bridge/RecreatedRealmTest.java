@@ -8,6 +8,7 @@ import io.starling.documents.DocumentText;
 import io.starling.documents.Packed;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.security.token.SecretStore.Entry;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ class RecreatedRealmTest {
   }
 
   @Test
+  @FullTier
   void aBridgeIsBlockedUntilItIsResumedEvenIfItsFileIsLoadedAgain(@TempDir Path directory)
       throws IOException {
     try (SmallNode centre = SmallNode.start(TwoSites.OPEN, BridgeTest::feature)) {

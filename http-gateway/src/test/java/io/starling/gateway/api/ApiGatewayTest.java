@@ -8,6 +8,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A marketplace whose procedures are called by HTTP. */
 @Timeout(60)
+@FullTier
 class ApiGatewayTest {
 
   private static final String REALMS =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * Whatever a client sends, it gets an answer, and none that blames the gateway. {@code dev/run
  * fuzz-gateway} does this for longer.
  */
+@FullTier
 class ApiRequestFuzzTest {
 
   private static final String REALMS =

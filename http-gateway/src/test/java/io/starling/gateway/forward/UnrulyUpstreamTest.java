@@ -10,6 +10,7 @@ import io.starling.gateway.unruly.Asked;
 import io.starling.gateway.unruly.Manner;
 import io.starling.gateway.unruly.Page;
 import io.starling.gateway.unruly.UnrulyService;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -114,6 +115,7 @@ class UnrulyUpstreamTest {
   /** An answer without an end goes on to the client for as long as the client wants it. */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ENDLESS_BODY")
+  @FullTier
   void theNextOneGetsTheirOwnPage(Manner manner) {
     service.behave(asked -> path(asked).equals("/odd") ? manner : Manner.HONEST);
     assertThat(told("/before")).isEqualTo("200 for /before");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedDisk.PowerLost;
 import io.starling.store.log.JournalSettings;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class QueueTest {
 
   private static final int LIVES = 400;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cli.testing.CommandRun;
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import io.starling.testkit.RouterTransport;
 import io.starling.testkit.RouterUrl;
 import io.starling.testkit.StarlingTest;
@@ -144,6 +145,7 @@ class BenchCommandTest {
   }
 
   @Test
+  @FullTier
   void progressIsPrintedOnStandardError() {
     CommandRun run =
         CommandRun.of(

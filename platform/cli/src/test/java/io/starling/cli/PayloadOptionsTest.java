@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.cli.launch.CommandLines;
 import io.starling.cli.launch.CommandSet;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.ValuePayload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +61,7 @@ class PayloadOptionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "null", "{\"arg\": [1]}", "{\"args\": 1}", "[1"})
+  @FullTier
   void aFileWithSomethingElseIsRefused(String text) throws IOException {
     Path file = Files.writeString(directory.resolve("wrong"), text);
 

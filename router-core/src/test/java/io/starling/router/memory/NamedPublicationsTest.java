@@ -9,6 +9,7 @@ import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RoutingSettings;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
@@ -112,6 +113,7 @@ class NamedPublicationsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"order ", "bridge:"})
+  @FullTier
   void aFloodStaysWithinTheBudgetAndEvictsOnlyItsOwnIds(String prefix) {
     NamedPublications ids = new NamedPublications(EventLimits.DEFAULT, account);
     Name honest = new Name("ann", TOPIC, "order 1");

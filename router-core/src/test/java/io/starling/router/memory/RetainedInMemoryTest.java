@@ -13,6 +13,7 @@ import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
+import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.message.EncodedPayload;
@@ -105,6 +106,7 @@ class RetainedInMemoryTest {
   }
 
   @Test
+  @FullTier
   void patternsFindExactlyTheirTopicsWhileTopicsComeAndGo() {
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
@@ -181,6 +183,7 @@ class RetainedInMemoryTest {
   }
 
   @Test
+  @FullTier
   void nodesThatHeardOfDifferentEventsAgreeWhenEachHasAskedTheOther() {
     Seeds.check(
         random -> {
@@ -202,6 +205,7 @@ class RetainedInMemoryTest {
   }
 
   @Test
+  @FullTier
   void aLargeMemoryIsTakenOverInPartsAndOnceOnly() {
     RetainedInMemory one = node(1, EventLimits.DEFAULT);
     RetainedInMemory other = node(2, EventLimits.DEFAULT);

@@ -2,6 +2,7 @@ package io.starling.router.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -37,6 +38,7 @@ class HistoryListTest {
 
   /** "Aa" and "BB" have the same hash code, so the names also collide. */
   @Test
+  @FullTier
   void theChangesBetweenAnyTwoVersionsTurnOneIntoTheOther() {
     Random random = new Random(Long.getLong("seed", 1));
     List<HistoryList> versions = new ArrayList<>(List.of(HistoryList.EMPTY));

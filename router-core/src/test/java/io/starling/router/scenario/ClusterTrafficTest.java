@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Limits;
 import io.starling.router.port.NodeMessage;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -35,6 +36,7 @@ class ClusterTrafficTest {
 
   @ParameterizedTest
   @ValueSource(ints = {5, 18})
+  @FullTier
   void newRealmFetchesRetainedEventsFromFourNodes(int nodes) {
     try (Scenario scenario = cluster(nodes)) {
       scenario.play("P connects to node 1\nP joins realm1");

@@ -3,6 +3,7 @@ package io.starling.router.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.Limits;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * Nodes that lose each other, while clients publish on all of them and readers come and go: each
  * reader gets each event once, and those of a publisher in their order.
  */
+@FullTier
 class FollowInSplitsTest {
 
   private static final int NODES = 3;

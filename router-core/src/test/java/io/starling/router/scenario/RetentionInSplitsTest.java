@@ -3,6 +3,7 @@ package io.starling.router.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.Limits;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Retained events of nodes that lose each other, die and start: in the end all have the same. */
+@FullTier
 class RetentionInSplitsTest {
 
   private static final int NODES = 3;

@@ -115,6 +115,7 @@ class PolicyTrafficTest {
   }
 
   @Test
+  @FullTier
   void atTwiceTheCapacityCalleesStayBusyWithCallsThatSucceed() {
     waiting = new Waiting(Duration.ofSeconds(10), 10_000);
     load();
@@ -232,6 +233,7 @@ class PolicyTrafficTest {
   }
 
   @Test
+  @FullTier
   void oneBadCalleeOfFiveFailsUnderOnePercentOfAMinutesCalls() {
     ejection = EJECTION;
     load();

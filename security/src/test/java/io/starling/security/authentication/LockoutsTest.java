@@ -6,6 +6,7 @@ import io.starling.security.authentication.Lockouts.By;
 import io.starling.security.authentication.Lockouts.Lock;
 import io.starling.security.authentication.Lockouts.Who;
 import io.starling.security.model.Cidr;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -200,6 +201,7 @@ class LockoutsTest {
   private record Event(long time, boolean success, String name, String address) {}
 
   @Test
+  @FullTier
   void locksAreWhatTheHistorySays() {
     long given = Long.getLong("seed", 0);
     long first = given != 0 ? given : System.nanoTime();

@@ -23,6 +23,7 @@ import io.starling.store.StoreSettings;
 import io.starling.store.Transaction;
 import io.starling.store.Write;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import io.starling.wamp.uri.Uri;
@@ -237,6 +238,7 @@ class DeclarationsTest {
   }
 
   @Test
+  @FullTier
   void anEditCountsOnceWhenAllNodesGetItOneAfterTheOther() {
     Node first = new Node().declare(FILE);
     Node second = new Node().meet().declare(FILE);
@@ -300,6 +302,7 @@ class DeclarationsTest {
   }
 
   @Test
+  @FullTier
   void aNodeThatEndsWhileItDeclaresUndoesNothingWhenItGoesOn() {
     String large =
         FILE.replace(

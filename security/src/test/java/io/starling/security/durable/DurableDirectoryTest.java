@@ -178,6 +178,7 @@ class DurableDirectoryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+  @FullTier
   void whatCannotBeKeptWasNeverThere(long seed) throws IOException {
     Random random = new Random(seed);
     Map<String, Object> before = Map.of();

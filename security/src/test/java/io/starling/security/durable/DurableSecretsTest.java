@@ -23,6 +23,7 @@ import io.starling.store.StoreException;
 import io.starling.store.StoreSettings;
 import io.starling.store.Transaction;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import io.starling.wamp.uri.Uri;
@@ -150,6 +151,7 @@ class DurableSecretsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+  @FullTier
   void whatCannotBeKeptIsTakenBackTogether(long seed) {
     Random random = new Random(seed);
     addRealms();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.store.Key;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Base64;
@@ -36,6 +37,7 @@ class SealingCodecTest {
   }
 
   @Test
+  @FullTier
   void noncesAreNotRepeated() {
     SealingCodec codec = codec(FIRST);
     Set<String> nonces = new HashSet<>();

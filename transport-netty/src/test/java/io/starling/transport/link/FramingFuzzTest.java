@@ -2,6 +2,7 @@ package io.starling.transport.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link FramingFuzz} with the inputs of the corpus, each cut in several ways. */
+@FullTier
 class FramingFuzzTest {
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.expression.Compiler.Definition;
+import io.starling.testing.FullTier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -127,6 +128,7 @@ class CompilerTest {
   }
 
   @Test
+  @FullTier
   void manyMembersAreChosenAmongManyNames() {
     Map<String, Object> members = new LinkedHashMap<>();
     List<String> names = new ArrayList<>();

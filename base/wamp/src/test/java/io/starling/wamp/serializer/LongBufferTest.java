@@ -33,6 +33,7 @@ class LongBufferTest {
 
   @ParameterizedTest
   @EnumSource
+  @FullTier
   void wholeMessagesAndTheirBeginnings(SerializerFormat format) {
     Seeds.run(
         20,

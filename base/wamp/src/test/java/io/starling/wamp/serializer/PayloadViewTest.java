@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.SerializerFormat;
 import java.util.Arrays;
@@ -27,6 +28,7 @@ class PayloadViewTest {
 
   @ParameterizedTest
   @EnumSource(SerializerFormat.class)
+  @FullTier
   void aLargePayloadIsEqualToItsValuesAndTakesLessMemoryThanItsBytes(SerializerFormat format) {
     Object rows =
         LongStream.range(0, 20_000)

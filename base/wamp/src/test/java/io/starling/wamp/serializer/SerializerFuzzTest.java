@@ -2,6 +2,7 @@ package io.starling.wamp.serializer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.SerializerFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs {@link SerializerFuzz} with the inputs of the corpus, and with each cut short. */
+@FullTier
 class SerializerFuzzTest {
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package io.starling.client.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Cancel;
 import io.starling.wamp.message.CancelMode;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * ends once and says nothing after that ({@link Script} checks these at once), and no request is
  * left waiting. Run with {@code -Dseed=...} to replay a failure.
  */
+@FullTier
 class ClientSessionRandomTest {
 
   private static final Uri URI = Uri.of("com.x");

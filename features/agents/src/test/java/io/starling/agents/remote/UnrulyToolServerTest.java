@@ -13,6 +13,7 @@ import io.starling.gateway.unruly.Asked;
 import io.starling.gateway.unruly.Manner;
 import io.starling.gateway.unruly.Page;
 import io.starling.gateway.unruly.UnrulyService;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A server of tools that misbehaves. */
 @Timeout(120)
+@FullTier
 class UnrulyToolServerTest {
 
   private UnrulyService server;

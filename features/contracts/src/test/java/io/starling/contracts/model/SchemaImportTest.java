@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.CheckBudget;
 import io.starling.kit.schema.WampSchema;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ class SchemaImportTest {
    */
   @Test
   @EnabledIfSystemProperty(named = "schema.suite", matches = ".+")
+  @FullTier
   void theOfficialTestsPassUnlessTheyNeedARemoteDocument(TestReporter reporter) throws IOException {
     Map<String, Integer> outcomes = new TreeMap<>();
     try (var files =

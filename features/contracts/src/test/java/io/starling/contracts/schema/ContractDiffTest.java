@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.contracts.Shop;
 import io.starling.contracts.model.Contract;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,7 @@ class ContractDiffTest {
           {properties: {a: {}%s}, if: {required: [a]}, then: {required: [c]}} | '' | ', b: {type: string}' | safe | safe | safe
           {if: {required: [a]}, then: {properties: {%s: {}}}} | 'b' | 'c' | breaking | breaking | breaking
           """)
+  @FullTier
   void aChangeIsSafeOnlyIfValuesKeepTheirMeaning(
       String schema, String before, String after, String arguments, String result, String event) {
     argumentsResultsAndEventsVaryInDifferentDirections(

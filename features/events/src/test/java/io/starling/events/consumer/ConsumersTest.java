@@ -10,6 +10,7 @@ import io.starling.client.RegisterRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.SerializerFormat;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Consumers of a history in memory, with clients that do the events. */
 @Timeout(60)
+@FullTier
 class ConsumersTest {
 
   private final ConsumerNode shop = new ConsumerNode();

@@ -3,6 +3,7 @@ package io.starling.mqtt.persistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.mqtt.persistent.SimulatedCluster.Node;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,6 +82,7 @@ final class HolderFailureTest extends EightNodes {
   }
 
   @Test
+  @FullTier
   void longRunOfLostMessagesCostsNoRoundTripsForEach() {
     int lost = 1000;
     start(Map.of());

@@ -12,6 +12,7 @@ import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.persistent.state.SubscriptionSet;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.FullTier;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Random;
@@ -78,6 +79,7 @@ class StoreLimitsTest {
   }
 
   @Test
+  @FullTier
   void filtersNeverTakeTheMemoryOfQueues() {
     IntStream.range(0, 10).forEach(i -> fillWithSessions("realm" + i));
 
@@ -98,6 +100,7 @@ class StoreLimitsTest {
 
   /** Compares CPU times, because a search through all filters allocates next to nothing. */
   @Test
+  @FullTier
   void leavingSomeGroupsCostsNoMoreThanJoiningAll() {
     List<String> all = IntStream.range(0, 30_000).mapToObj(i -> "$share/g/t" + i).toList();
     SessionRecord joined = session("a", "device", all);

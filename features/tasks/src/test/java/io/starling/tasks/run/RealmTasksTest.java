@@ -10,6 +10,7 @@ import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedFolder;
 import io.starling.tasks.run.SimulatedApplication.Call;
 import io.starling.tasks.state.Caller;
+import io.starling.testing.FullTier;
 import io.starling.wamp.message.WampUris;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,6 +68,7 @@ class RealmTasksTest {
   }
 
   @Test
+  @FullTier
   void aDelayedTaskSurvivesCompactionsAndRestartsAndBlocksNoEviction() {
     cluster.startNodes(2);
     application.worker = call -> call.complete("");

@@ -3,6 +3,7 @@ package io.starling.tasks.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.tasks.state.LogEntry.Update;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class TaskMergeTest {
 
   private static final TaskState FIRST =

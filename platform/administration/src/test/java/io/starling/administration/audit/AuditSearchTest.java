@@ -2,6 +2,7 @@ package io.starling.administration.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ class AuditSearchTest {
   }
 
   @Test
+  @FullTier
   void aSearchStopsAtItsBudgetAndSaysSo() throws IOException {
     write(1, line(1, "needle") + line(2, "x".repeat(4_000)).repeat(AuditSearch.SCAN_BYTES / 4_000));
 

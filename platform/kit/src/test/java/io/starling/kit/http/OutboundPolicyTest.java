@@ -18,6 +18,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.starling.router.port.Tracer;
 import io.starling.security.model.Cidr;
 import io.starling.settings.Secret;
+import io.starling.testing.FullTier;
 import io.starling.transport.tls.SelfSigned;
 import java.io.IOException;
 import java.io.InputStream;
@@ -210,6 +211,7 @@ class OutboundPolicyTest {
   }
 
   @Test
+  @FullTier
   void anOpenBreakerRefusesWithoutConnectingUntilAProbeSucceeds() {
     Upstreams client = client(proxied("").unrestricted());
     proxyStatus = "407 Proxy Authentication Required";

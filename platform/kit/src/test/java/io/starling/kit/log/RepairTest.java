@@ -3,6 +3,7 @@ package io.starling.kit.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.store.log.JournalEntry;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,6 +86,7 @@ class RepairTest {
   }
 
   @Test
+  @FullTier
   void aRepairKeepsToItsRate() throws IOException {
     List<SimulatedNode> pair = new ArrayList<>();
     LogPolicy large = new LogPolicy(0, 1 << 30, Duration.ZERO, 2, false);

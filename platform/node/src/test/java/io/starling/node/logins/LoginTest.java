@@ -15,7 +15,7 @@ import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.testing.HttpGet;
-import io.starling.testing.QuickTier;
+import io.starling.testing.FullTier;
 import io.starling.wamp.auth.ChannelBinding;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients with an identity at a configured node, over real sockets. */
-@QuickTier
+@FullTier
 class LoginTest {
 
   private static final String KEY =

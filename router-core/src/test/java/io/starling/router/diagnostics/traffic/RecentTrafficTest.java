@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.router.diagnostics.traffic.Traffic.Measure;
 import io.starling.router.diagnostics.traffic.Traffic.Subject;
 import io.starling.router.port.Passage.Party;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.Map;
@@ -127,6 +128,7 @@ class RecentTrafficTest {
   }
 
   @Test
+  @FullTier
   void longTopicsTakeBoundedMemoryAndHideNoBusyOne() {
     String prefix = "x".repeat(1_000);
     for (int i = 10_000; i < 30_000; i++) {

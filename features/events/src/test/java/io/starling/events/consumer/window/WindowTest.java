@@ -272,6 +272,7 @@ public class WindowTest {
    */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+  @FullTier
   void eachEventIsProcessedInKeyOrderAndNeverEarly(long seed) {
     Random random = new Random(seed);
     List<PlacedEvent> history = new ArrayList<>();
