@@ -1,5 +1,7 @@
 """A site and a centre are administered at random while events flow, and no acknowledged event is lost silently."""
 
+import pytest
+
 from load import trial
 from load.operations import OPERATIONS
 
@@ -7,5 +9,6 @@ from load.operations import OPERATIONS
 SLOW = {'skew_clock', 'stop_node'}
 
 
+@pytest.mark.long
 def test_no_acknowledged_event_is_lost_silently():
     assert trial.run(seed=1, site_size=1, names=sorted(OPERATIONS.keys() - SLOW)) > 0

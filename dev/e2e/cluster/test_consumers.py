@@ -4,6 +4,8 @@ import concurrent.futures
 import json
 import time
 
+import pytest
+
 from consumers import CUSTOMERS, PROCEDURE, REALM, REALMS, TOPIC, WORKERS, Workers
 from nodes import Home, Node, cluster_port
 from wire import PUBLISH, PUBLISHED, RawSocket, Session
@@ -22,6 +24,7 @@ def publish(node, numbers):
             session.expect(PUBLISHED)
 
 
+@pytest.mark.long
 def test_each_event_is_done_whoever_is_killed():
     home, port = Home(), cluster_port()
     first = f'localhost:{port}'

@@ -2,9 +2,12 @@
 
 import contextlib
 
+import pytest
+
 from dead_letters import Shop, repair_failed_orders
 
 
+@pytest.mark.long
 def test_failed_orders_are_found_and_replayed_through_a_failover():
     with contextlib.ExitStack() as stack:
         repair_failed_orders(Shop(stack), 210)

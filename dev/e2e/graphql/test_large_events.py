@@ -55,6 +55,7 @@ def next_event(socket):
 
 
 @pytest.mark.parametrize(('sockets', 'each', 'fields'), [(1, 100, 'id text'), (10, 10, 'id')])
+@pytest.mark.long
 def test_a_large_event_reaches_every_subscription(node, sockets, each, fields):
     with contextlib.ExitStack() as opened:
         clients = [opened.enter_context(subscribe(node, each, f'live {{ {fields} }}')) for _ in range(sockets)]
@@ -66,6 +67,7 @@ def test_a_large_event_reaches_every_subscription(node, sockets, each, fields):
     assert 'OutOfMemory' not in node.log()
 
 
+@pytest.mark.long
 def test_many_clients_resume_large_backlogs_together(node):
     count = 150
     node.call('history.set', 'shop', {'uri': 'com.shop.own.', 'match': 'prefix', 'durable': True})

@@ -6,6 +6,7 @@ import fleet_trial
 from hosts import unavailable
 
 
+@pytest.mark.long
 def test_persistent_sessions_survive_a_partition_and_a_wiped_disk():
     if reason := unavailable():
         pytest.skip(reason)

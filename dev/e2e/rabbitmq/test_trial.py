@@ -1,8 +1,11 @@
 """A short run of dev/run rabbitmq-trial."""
 
+import pytest
+
 import trial
 
 
+@pytest.mark.long
 def test_nothing_is_lost_through_a_restart_a_memory_alarm_and_a_killed_node(broker):
     def restart():
         broker.control('eval', 'rabbit:stop(), rabbit:start().')  # Much cheaper than a new process.

@@ -125,6 +125,7 @@ class Doorkeeper:
 
 
 @pytest.mark.parametrize('name', CLIENTS)
+@pytest.mark.long
 def test_clients_come_back_before_the_service_that_lets_them_in(name):
     with Daemon(realms=DECIDED) as daemon:
         Doorkeeper(daemon)

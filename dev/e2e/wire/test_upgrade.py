@@ -34,6 +34,7 @@ def node():
         yield node
 
 
+@pytest.mark.long
 def test_data_and_configuration_are_taken_over_and_a_backup_brings_them_back(node, tmp_path):
     (tmp_path / 'secret').write_text('ada-later')
     login = ('--realm', 'com.shop', '--authid', 'ada', '--secret-file', tmp_path / 'secret')
