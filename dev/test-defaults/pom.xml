@@ -13,7 +13,7 @@
   <!-- It must have no src/test/java, or the parent's profile test-defaults makes it depend on itself. -->
   <artifactId>starling-test-defaults</artifactId>
   <name>Starling :: test defaults</name>
-  <description>JUnit and Awaitility settings for the tests of all modules; never shipped</description>
+  <description>Tiers, seeds, the leak check and other defaults for the tests of all modules; never shipped</description>
 
   <dependencies>
     <dependency>
