@@ -1,6 +1,5 @@
 package io.starling.router.scenario;
 
-
 import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
 import org.junit.jupiter.api.Test;
