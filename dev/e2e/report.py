@@ -66,7 +66,7 @@ def results(path):
 def fail_unlisted_skips(found: list[Result]) -> None:
     allowed = [line for line in ALLOWED_SKIPS.read_text(encoding='utf-8').splitlines() if line and not line.startswith('#')]
     for result in found:
-        if result.outcome == 'skipped' and not any(re.search(pattern, f'{result.name}: {result.message}') for pattern in allowed):
+        if result.outcome == 'skipped' and not any(re.search(pattern, f'{result.name}: {result.message}', re.DOTALL) for pattern in allowed):
             result.outcome, result.message = 'failed', f'skipped, but not listed in .ci/allowed-skips.txt: {result.message}'
 
 

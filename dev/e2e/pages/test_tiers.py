@@ -63,7 +63,7 @@ def test_every_test_file_belongs_to_a_tier():
 
 @pytest.mark.parametrize('ci,reason,totals', [
     ('true', 'no disks can be made here', '0 passed, 1 failed'),
-    ('true', 'io_uring is not available', '0 passed, 0 failed, 1 skipped'),
+    ('true', 'TestAbortedException:&#10;io_uring is not available', '0 passed, 0 failed, 1 skipped'),
     ('', 'no disks can be made here', '0 passed, 0 failed, 1 skipped'),
 ])
 def test_ci_fails_on_an_unlisted_skip(tmp_path, ci, reason, totals):
