@@ -80,7 +80,8 @@ class TracesTest {
                   python.toString(),
                   Files.writeString(scripts.resolve("service.py"), SERVICE).toString(),
                   "ws://" + other.node().listeners().get("http").getFirst() + "/ws")
-              .inheritIO()
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
       try {
         HttpApi browser = new HttpApi(one.node().listeners());
