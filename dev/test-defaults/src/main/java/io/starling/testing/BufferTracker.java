@@ -38,9 +38,12 @@ public final class BufferTracker<T> extends ResourceLeakDetector<T> {
 
     @Override
     public boolean close(T buffer) {
-      allocation.release();
-      Reference.reachabilityFence(buffer);
-      return true;
+      try {
+        allocation.release();
+        return true;
+      } finally {
+        Reference.reachabilityFence(buffer);
+      }
     }
   }
 }
