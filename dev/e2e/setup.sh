@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the linters and the end-to-end suites need: Debian packages (as root, where apt is), tools from conda-forge, and the npm packages of js/, the site, the console and the TypeScript client.
-# `setup.sh programs` omits what a build that runs at the same time would also download: Maven libraries, and the npm packages of the console and the client.
+# `setup.sh full` installs only what the full tier needs.
+# `setup.sh programs` does that too, and omits what a build that runs at the same time would also download: Maven libraries, and the npm packages of the console and the client.
 # `setup.sh release` adds what `dev/run release` needs.
 # `setup.sh long` adds what `dev/run long` needs, which includes `release` and `engines`. Outside a container, Debian starts nginx, NATS and Redis as services, which no test uses.
 # `setup.sh engines` brings Docker and Kubernetes, too. Safe to run again. What cannot be installed is said here, and the suites that need it say so again when they run.
@@ -8,28 +9,19 @@ set -euo pipefail
 cd "$(dirname "$0")"
 
 debian_packages=(
-  aardvark-dns
-  binutils
-  buildah
   chromium
   chromium-headless-shell
   curl
   e2fsprogs
-  gcc
   iproute2
   iptables
   jq
   kcat
-  libc6-dev
-  lintian
   mosquitto
   mosquitto-clients
-  netavark
   openssl
   pgbouncer
-  podman
   postgresql
-  prometheus
   python3
   python3-argon2
   python3-autobahn
@@ -44,11 +36,15 @@ debian_packages=(
   python3-requests-oauthlib
   python3-twisted
   python3-yaml
-  runc
   shellcheck
   unzip
 )
 
+case ${1:-} in
+  full | programs) for_all_suites=false ;;
+  *) for_all_suites=true ;;
+esac
+! $for_all_suites || debian_packages+=(aardvark-dns binutils buildah gcc libc6-dev lintian netavark podman prometheus runc)
 [[ ${1:-} != release ]] || debian_packages+=(pydoctor)
 [[ ${1:-} != long ]] || debian_packages+=(debootstrap gnuplot-nox libfaketime nats-server nginx pydoctor python3-cryptography redis-server wrk)
 
@@ -96,7 +92,7 @@ from_conda_forge linters "dev/scripts/lint and lint-packaged skip these linters"
 from_conda_forge actionlint "dev/scripts/lint skips the workflows" actionlint
 from_conda_forge python-client "the Python client and the client scenarios cannot be tested" python=3.11 pip flit-core=4 websockets=16 \
   autobahn=25.12 cbor2 cryptography fastapi httpx msgpack-python opentelemetry-sdk pydantic=2 pytest=9 pytest-asyncio=1 pytest-timeout pyyaml types-pyyaml uvloop
-from_conda_forge python-frameworks "the Python client is not tried in frameworks" python=3.11 pip websockets=16 \
+! $for_all_suites || from_conda_forge python-frameworks "the Python client is not tried in frameworks" python=3.11 pip websockets=16 \
   celery=5.6 django=5.2 eventlet fastapi gevent gunicorn=25.3 tornado uvicorn=0.48 uvloop
 
 if [[ ${1:-} == engines || ${1:-} == long ]]; then
@@ -136,7 +132,9 @@ for example in ../../examples/{delivery,workspace}; do
 done
 
 # The official SDK for agents in Java, HiveMQ's MQTT client, and Testcontainers.
-for project in java-agent mqtt testcontainers; do
+projects=(java-agent mqtt)
+! $for_all_suites || projects+=(testcontainers)
+for project in "${projects[@]}"; do
   if [[ ! $project/pom.xml -ot target/$project ]]; then
     ../../mvnw -B -q -ntp -f "$project/pom.xml" dependency:copy-dependencies </dev/null && touch "target/$project"
   fi
