@@ -1,5 +1,7 @@
 """The tutorial in docs/edge.md works as written. Only its ports are replaced, with free ones."""
 
+import pytest
+
 from snippets import find
 from terminal import READY, is_free
 
@@ -13,6 +15,7 @@ def free_range():
             yield first
 
 
+@pytest.mark.long
 def test_an_order_crosses_after_an_outage(terminal):
     ports = free_range()
     plant_port, centre_port = next(ports), next(ports)

@@ -211,6 +211,7 @@ def start_broker(terminal):
     return port
 
 
+@pytest.mark.long
 def test_rules_for_kafka(terminal):
     port = start_broker(terminal)
 

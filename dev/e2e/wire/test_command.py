@@ -34,6 +34,7 @@ def test_ready_file_names_the_process_and_open_listeners():
         assert daemon.ready['listeners']['http'] in output, 'the chosen address is printed too'
 
 
+@pytest.mark.long
 def test_several_daemons_side_by_side():
     with concurrent.futures.ThreadPoolExecutor() as pool:
         daemons = [Daemon(), Daemon()]
@@ -67,6 +68,7 @@ def test_a_node_finds_the_others_when_their_name_is_known_a_moment_late(tmp_path
             late.__exit__()
 
 
+@pytest.mark.long
 def test_port_in_use_ends_with_code_1():
     with socket.create_server(('127.0.0.1', 0)) as taken:
         port = taken.getsockname()[1]
@@ -150,6 +152,7 @@ def test_signal_answers_open_calls_and_ends_without_goodbye(signal_number):
 
 
 @SIGNALS
+@pytest.mark.long
 def test_signal_drains_with_goodbye_where_it_is_set(signal_number):
     with Daemon(limits__drain_goodbye='true') as daemon:
         sessions = [Session(flavour.connect(daemon)) for flavour in FLAVOURS]
@@ -211,6 +214,7 @@ def test_killed_daemon_comes_back_on_its_ports_with_its_data():
             again.close()
 
 
+@pytest.mark.long
 def test_second_daemon_on_the_same_data_is_refused():
     with Daemon() as first:
         second = Daemon(data=first.data)
@@ -235,6 +239,7 @@ def url(daemon, scheme='ws'):
 
 
 @pytest.mark.parametrize('serializer', ['json', 'msgpack', 'cbor'])
+@pytest.mark.long
 def test_call_command(serializer, running):
     with RawSocket(running.address('raw-tcp')) as connection, concurrent.futures.ThreadPoolExecutor() as pool:
         callee = Session(connection)
@@ -255,6 +260,7 @@ def test_failing_call_command_ends_with_code_1(running):
     assert 'wamp.error.no_such_procedure' in finished.stderr
 
 
+@pytest.mark.long
 def test_publish_command(running):
     with RawSocket(running.address('raw-tcp')) as connection:
         subscriber = Session(connection)

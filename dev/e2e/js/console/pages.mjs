@@ -21,6 +21,8 @@ export async function inspect({ page, faults }, name) {
       await page.screenshot({ path: join(pictures, `${name}-${colorScheme}-${width}.png`), fullPage: true });
     }
   }
+  // The audit takes most of the time, so the full tier audits a selection of pages.
+  if (process.env.STARLING_E2E_SMALL && !WITH_ALL_COLOURS.includes(name)) return;
   // Themes differ in their colours only. The menu is the same everywhere.
   const part = name === 'overview' ? 'html' : 'main';
   const dark = WITH_ALL_COLOURS.includes(name) ? [['dark', { runOnly: 'color-contrast' }]] : [];
