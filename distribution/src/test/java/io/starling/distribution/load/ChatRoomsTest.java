@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.simulator.SimulatingClassLoader;
 import io.starling.simulator.Simulation;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ class ChatRoomsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {15, 16})
+  @LongTier
   void fixedSeedsPass(long seed) throws Exception {
     run(seed);
   }

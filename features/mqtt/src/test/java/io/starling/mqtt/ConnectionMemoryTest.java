@@ -13,6 +13,7 @@ import io.starling.router.port.Limits;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,6 +71,7 @@ class ConnectionMemoryTest {
   }
 
   @Test
+  @LongTier
   void filtersAreNotKept() {
     List<String> filters =
         IntStream.range(0, 2000).mapToObj(i -> i + "x".repeat(1000) + "/+").toList();

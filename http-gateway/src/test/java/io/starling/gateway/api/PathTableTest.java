@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,7 @@ class PathTableTest {
   }
 
   @Test
-  @FullTier
+  @LongTier
   void crossingPathsOfOneRealmAreNotCompared() {
     Specification named = api("named", "r", "_", many("/x/:name/w%d"));
     Specification worded = api("worded", "r", "_", many("/x/w%d/:name"));

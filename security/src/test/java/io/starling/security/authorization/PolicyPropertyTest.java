@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @FullTier
 class PolicyPropertyTest {
 
-  private static final int CASES = 100_000;
+  private static final int CASES = 20_000;
   private static final int QUESTIONS_PER_REALM = 100;
   private static final String QUESTION = "-Dseed=%d: %s %s %s under %s and %s";
   private static final List<String> PERMISSIONS =

@@ -13,7 +13,7 @@ import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.WithDrivers;
 import io.starling.contract.node.Cost;
 import io.starling.contract.node.Tenant;
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,10 +29,11 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Searches for input whose cost grows faster than the input. Each entry point gets a shape at scale
- * 1 and at scale 10. The build tries three fixed shapes, and compares only allocated bytes. With
- * {@code -Dseconds=N}, the search tries random shapes for that time, and compares CPU time too.
+ * 1 and at scale 10. The long tier tries three fixed shapes, and compares only allocated bytes.
+ * With {@code -Dseconds=N}, the search tries random shapes for that time, and compares CPU time
+ * too.
  */
-@FullTier
+@LongTier
 class AmplificationIT extends WithDrivers {
 
   /** Ten times the input may cost this many times as much. A quadratic cost is 100. */
