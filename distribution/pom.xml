@@ -15,6 +15,8 @@
 
   <properties>
     <argLine>${starling.test.jvm-flags} ${starling.test.simulator-flags}</argLine>
+    <!-- These tests run after those of all features, when a core is free. -->
+    <forkCount>2</forkCount>
     <starling.concurrent-tests>true</starling.concurrent-tests>
     <starling.tree>${project.build.directory}/starling</starling.tree>
     <!--

@@ -18,6 +18,8 @@
     <starling.indirect-dependency>io.netty:netty-common</starling.indirect-dependency>
     <!-- Starts the long simulations first, so that both forks finish at about the same time. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
+    <!-- Nearly all other modules wait for these tests. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

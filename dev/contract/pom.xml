@@ -14,6 +14,11 @@
   <name>Starling :: feature contract</name>
   <description>Tests every feature against the feature contract; never shipped</description>
 
+  <properties>
+    <!-- These tests run last, when a core is free. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>
