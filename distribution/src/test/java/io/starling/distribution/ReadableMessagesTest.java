@@ -89,6 +89,7 @@ class ReadableMessagesTest {
     new ClassFileImporter()
         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
         .withImportOption(location -> !location.contains("-tests.jar"))
+        .withImportOption(location -> !location.contains("io/starling/testing/"))
         .withImportOption(
             location -> {
               files.add(location.asURI());
