@@ -293,7 +293,6 @@
               <excludeClassifiers>osx-aarch_64,osx-x86_64,windows-x86_64</excludeClassifiers>
               <excludeArtifactIds>${graphql.artifacts},${kafka.artifacts},${oauth2.artifacts},${postgres.artifacts},${rabbitmq.artifacts},${telemetry.artifacts},${signed.artifacts}</excludeArtifactIds>
               <outputDirectory>${starling.tree}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
           <execution>
@@ -313,7 +312,6 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${kafka.artifacts}</includeArtifactIds>
               <outputDirectory>${starling.tree}/lib/kafka</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
           <execution>
@@ -326,7 +324,6 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${graphql.artifacts}</includeArtifactIds>
               <outputDirectory>${starling.tree}/lib/graphql</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
           <execution>
@@ -339,7 +336,6 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${oauth2.artifacts}</includeArtifactIds>
               <outputDirectory>${starling.tree}/lib/oauth2</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
           <execution>
@@ -352,7 +348,6 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${postgres.artifacts}</includeArtifactIds>
               <outputDirectory>${starling.tree}/lib/postgres</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
           <execution>
@@ -365,7 +360,6 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${rabbitmq.artifacts}</includeArtifactIds>
               <outputDirectory>${starling.tree}/lib/rabbitmq</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
           <execution>
@@ -378,7 +372,6 @@
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${telemetry.artifacts}</includeArtifactIds>
               <outputDirectory>${starling.tree}/lib/telemetry</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
         </executions>
