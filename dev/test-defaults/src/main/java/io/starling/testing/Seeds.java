@@ -44,7 +44,10 @@ public final class Seeds {
     runRange(first(), count(inFullTier), simulation);
   }
 
-  /** Returns the seeds of a sweep, for a parameterized test that needs a new fixture for each. */
+  /**
+   * Returns the seeds of a sweep, for a parameterized test that needs a new fixture for each. The
+   * test needs {@link Sweep}, which this method cannot check, because it runs before the test.
+   */
   public static LongStream stream(int inFullTier) {
     return LongStream.range(first(), first() + count(inFullTier));
   }

@@ -8,13 +8,19 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 
 /**
  * Lets an expensive fixture refuse a test that has not chosen its tier, so that the quick tier
  * cannot grow by accident. Outside JUnit, for example in a benchmark, it refuses nothing.
  */
 public final class TierGuard
-    implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+    implements TestInstancePreConstructCallback,
+        BeforeAllCallback,
+        BeforeEachCallback,
+        AfterEachCallback,
+        AfterAllCallback {
 
   // The root pom selects tests by these tags.
   static final String QUICK = "quick";
@@ -45,6 +51,13 @@ public final class TierGuard
         && RUNNING.stream().allMatch(test -> Collections.disjoint(test.getTags(), anyOfTags))) {
       throw new IllegalStateException(message + " See 'Test tiers' in CONTRIBUTING.md.");
     }
+  }
+
+  /** With one instance per class, the constructor runs before {@link #beforeAll}. */
+  @Override
+  public void preConstructTestInstance(
+      TestInstanceFactoryContext factory, ExtensionContext context) {
+    RUNNING.add(context);
   }
 
   @Override
