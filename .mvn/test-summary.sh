@@ -35,7 +35,8 @@ check_names() {
   tests=$(list_tests)
   status=0
   set -f
-  for name in $(printf '%s' "$1" | sed 's/%regex\[[^]]*\]//g' | tr , ' '); do
+  # Java's regular expressions differ from grep's, so for one of them, any test counts as a match.
+  for name in $(printf '%s' "$1" | sed 's/%regex\[[^]]*\]/*/g' | tr , ' '); do
     case $name in
     none | '!'*) continue ;;
     *'#'*) methods=$(printf '%s' "${name#*#}" | tr + ' ') ;;
@@ -44,7 +45,7 @@ check_names() {
     class=${name%%#*}
     for method in $methods; do
       if ! printf '%s\n' "$tests" | grep -q "/$(to_regex "${class:-*}")\([$].*\)*#$(to_regex "$method")\$"; then
-        echo "[ERROR] No test has matched '$class#$method'. Check its name and its module. -Dit.test needs verify and -Dtest=none." >&2
+        echo "[ERROR] BUILD FAILURE: No test has matched '$name'. Check its name, and the modules and the phase of the build." >&2
         status=1
       fi
     done

@@ -39,6 +39,12 @@ def test_verify_ends_with_its_own_totals_and_the_next_tier(build):
     assert '.ci/run' in advice
 
 
+def test_a_regular_expression_fails_if_no_test_has_run(build, tmp_path):
+    assert build('test', '-Dtest=%regex[.*Rpc.*]').returncode == 0
+    (tmp_path / 'core/target/surefire-reports/TEST-new.xml').write_text('')
+    assert build('test', '-Dtest=%regex[.*Typo.*]').returncode == 1
+
+
 def test_a_failure_of_maven_stays_a_failure(build):
     assert build('verify', status=3).returncode == 3
 
