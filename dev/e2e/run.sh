@@ -38,12 +38,13 @@ summarize() {
 mapfile -t all < <(select_suites)
 mapfile -t isolated < <(select_suites full own)
 mapfile -t on_host < <(select_suites full host)
+(($#)) || export STARLING_E2E_SMALL=true
+markers=${STARLING_E2E_SMALL:+not long}
 with_daemon=(js python java wire) # the others start their own nodes, or need none
 claims=${STARLING_E2E_CLAIMS:-} # in a lane, the folder with an entry for each claimed suite
 
 suites=("$@")
 if ((${#suites[@]} == 0)); then
-  export STARLING_E2E_SMALL=true
   if [[ $(id -u) == 0 ]] && unshare --net ip link set lo up 2>/dev/null; then
     export STARLING_E2E_CLAIMS=$here/target/claims
     rm -rf "$results" "$STARLING_E2E_CLAIMS"
@@ -64,13 +65,13 @@ if ((${#suites[@]} == 0)); then
   suites=("${isolated[@]}" "${on_host[@]}")
 fi
 for suite in "${suites[@]}"; do
-  if [[ " ${all[*]} " != *" $suite "* ]]; then
+  if [[ $suite == *" "* || " ${all[*]} " != *" $suite "* ]]; then
     echo "unknown suite: $suite (there are ${all[*]})" >&2
     exit 2
   fi
 done
 if [[ ! -x $STARLING_HOME/bin/starling ]]; then
-  echo "no $STARLING_HOME/bin/starling: build it with ./mvnw -B package -DskipTests" >&2
+  echo "no $STARLING_HOME/bin/starling: build it with ./mvnw -B package -DskipTests -P-minimal" >&2
   exit 2
 fi
 
@@ -165,7 +166,7 @@ run_pytest() { # [REPORT FILE]
   local report=${1:-$suite} selected=("${files[@]}")
   (($# == 0)) || selected=("$2")
   PYTHONDONTWRITEBYTECODE=1 limited "$report" "$python" -m pytest -q --no-header --no-summary -p no:cacheprovider -W ignore \
-    -m "not slow${STARLING_E2E_SMALL:+ and not long}" --junitxml="$results/$report.xml" "${selected[@]}" >"$results/$report.txt" 2>&1
+    -m "$markers" --junitxml="$results/$report.xml" "${selected[@]}" >"$results/$report.txt" 2>&1
 }
 
 run_pytest_per_file() {
@@ -205,7 +206,7 @@ run_scenarios() {
 run_frameworks() {
   local python=$here/target/python-client/bin/python
   [[ -x $python && -x $here/target/python-frameworks/bin/python ]] || { missing frameworks "no environment for the Python frameworks"; return; }
-  run_pytest
+  markers='not slow' run_pytest # dev/run frameworks runs the slow ones
 }
 
 run_java() {
