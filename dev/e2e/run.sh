@@ -170,10 +170,10 @@ run_pytest() { # [REPORT FILE]
 }
 
 run_pytest_per_file() {
-  local status=0 file name
+  local status=0 file name no_test_selected=5
   for file in "${files[@]}"; do
     name=${file#test_}
-    run_pytest "$suite-${name%.py}" "$file" || status=1
+    run_pytest "$suite-${name%.py}" "$file" || [[ $? == "$no_test_selected" && -n $markers ]] || status=1
   done
   return "$status"
 }
