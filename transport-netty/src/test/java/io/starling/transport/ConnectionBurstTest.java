@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.router.port.Limits;
 import io.starling.router.port.Services;
+import io.starling.testing.FullTier;
 import io.starling.transport.link.NettyLoop;
 import io.starling.wamp.message.SerializerFormat;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Many clients connect to or leave a node with one loop, which has other deferred work. */
+@FullTier
 class ConnectionBurstTest {
 
   private static final int CLIENTS = 100;

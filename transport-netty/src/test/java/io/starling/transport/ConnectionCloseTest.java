@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.testing.FullTier;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.message.Goodbye;
 import io.starling.wamp.message.SerializerFormat;
@@ -15,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** How a connection closes after an error, a half-close or a shutdown. */
+@FullTier
 class ConnectionCloseTest extends ListenerFixture {
 
   @Test

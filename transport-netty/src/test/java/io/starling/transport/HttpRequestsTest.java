@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HealthRoutes;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpSettings;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plain HTTP requests: routing, malformed and oversized requests, and suspended listeners. */
+@FullTier
 class HttpRequestsTest extends ListenerFixture {
 
   @Test

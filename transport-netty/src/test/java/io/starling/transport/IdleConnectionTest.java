@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpSettings;
 import io.starling.transport.metrics.TransportCounter;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** How long connections of HTTP stay open between requests. */
 @Timeout(120)
+@FullTier
 class IdleConnectionTest {
   private static final Duration IDLE = Duration.ofMinutes(2);
   private static final String REQUEST = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";

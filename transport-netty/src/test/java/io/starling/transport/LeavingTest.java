@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import java.io.BufferedReader;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Connections of HTTP when the node stops, with more patience than the test has. */
 @Timeout(120)
+@FullTier
 class LeavingTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(5);

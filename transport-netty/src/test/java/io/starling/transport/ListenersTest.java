@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Opening listeners: I/O backends, Unix sockets, and addresses that are in use. */
+@FullTier
 class ListenersTest extends ListenerFixture {
 
   @ParameterizedTest
@@ -54,7 +55,6 @@ class ListenersTest extends ListenerFixture {
 
   /** With Netty 4.2.21, a few of these stops corrupted the native heap and aborted the JVM. */
   @Test
-  @FullTier
   void ioUringCanBeStoppedRepeatedly(@TempDir Path directory) throws IOException {
     for (int i = 0; i < 50; i++) {
       everyBackendServes(IoBackend.IO_URING, directory);

@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.Limits;
 import io.starling.router.port.SlowReceiverPolicy;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpSettings;
 import io.starling.transport.http.HttpSettings.LongPoll;
 import io.starling.transport.limits.ConnectionLimits;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * WAMP over HTTP requests (WAMP, "HTTP Longpoll Transport"), with an HTTP client that has several
  * connections, so that the requests of one transport come in on different loops.
  */
+@FullTier
 class LongPollTest {
 
   private static final Duration LONG = Duration.ofMinutes(5);

@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.starling.router.port.Limits;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.SentEvents;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Responses that come in pieces. */
 @Timeout(60)
+@FullTier
 class LongResponseTest {
   private static final int PIECES = 32;
   private static final String PIECE = "x".repeat(1 << 20);

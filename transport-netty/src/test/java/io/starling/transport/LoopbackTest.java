@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Calls and events between clients of every transport and serializer, over real sockets. */
+@FullTier
 class LoopbackTest {
 
   private enum Transport {
@@ -94,7 +95,6 @@ class LoopbackTest {
 
   @ParameterizedTest
   @MethodSource("kinds")
-  @FullTier
   void callIsAnsweredAcrossTransports(Kind kind) throws IOException {
     try (TestClient callee = join(new Kind(Transport.RAW_TCP, SerializerFormat.MSGPACK));
         TestClient caller = join(kind)) {
@@ -109,7 +109,6 @@ class LoopbackTest {
 
   @ParameterizedTest
   @MethodSource("kinds")
-  @FullTier
   void eventsComeInOrderAndWhole(Kind kind) throws IOException {
     try (TestClient one = join(kind);
         TestClient two = join(kind);

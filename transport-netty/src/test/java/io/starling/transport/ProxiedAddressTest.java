@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.message.SerializerFormat;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which proxies and headers a listener trusts to report the address of a client. */
+@FullTier
 class ProxiedAddressTest extends ListenerFixture {
 
   private static ProxySettings trusting(String block, boolean proxyProtocol) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.starling.router.port.Limits;
+import io.starling.testing.FullTier;
 import io.starling.transport.ProxySettings.Header;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.limits.ConnectionLimits;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Headers of the PROXY protocol, from proxies that are trusted and from others. */
+@FullTier
 class ProxyListenersTest {
 
   private static final InetSocketAddress ANY = (InetSocketAddress) TestNode.ANY_PORT;

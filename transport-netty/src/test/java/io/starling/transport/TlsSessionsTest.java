@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** WAMP sessions over TLS, including while the certificate is reloaded. */
+@FullTier
 class TlsSessionsTest extends ListenerFixture {
 
   private static SSLContext trustAll(AtomicReference<X509Certificate> seen) throws Exception {
@@ -73,7 +74,6 @@ class TlsSessionsTest extends ListenerFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-  @FullTier
   void callsAndEventsComeEncrypted(String protocol, @TempDir Path directory) throws Exception {
     TlsSettings tls = TlsSettings.development(directory);
     SocketAddress raw = node.open(Listener.rawTcp("raw-tls", ANY).withTls(tls));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.starling.router.port.Limits;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.limits.ReceiveLimits;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What requests of HTTP can cost whose bodies come in pieces. */
+@FullTier
 class UnfinishedRequestTest {
 
   private static final String OPEN = "{\"protocols\":[\"wamp.2.json\"]}";

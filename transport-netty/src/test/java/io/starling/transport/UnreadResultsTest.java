@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.router.port.Limits;
 import io.starling.router.port.Services;
+import io.starling.testing.FullTier;
 import io.starling.transport.limits.SendLimits;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.message.SerializerFormat;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Large results of the router's own procedures count towards {@code limits.outbound-size}. */
 @Timeout(120)
+@FullTier
 class UnreadResultsTest {
 
   private static final long MIB = 1 << 20;

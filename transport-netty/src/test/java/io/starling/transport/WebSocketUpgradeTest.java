@@ -2,6 +2,7 @@ package io.starling.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpSettings;
 import java.io.IOException;
 import java.net.SocketAddress;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The HTTP request that opens a WebSocket: its headers, subprotocols and origin. */
+@FullTier
 class WebSocketUpgradeTest extends ListenerFixture {
 
   private static final String UPGRADE =

@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class CompressionTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -59,7 +60,6 @@ class CompressionTest {
   }
 
   @Test
-  @FullTier
   void telemetryForAnotherZoneTakesAThirdOfTheBytes() throws Exception {
     try (TestNode a = TestNode.named("a").loops(1).zone("eu").compression().start();
         TestNode near = TestNode.named("near").loops(1).zone("eu").join(a).start();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.Execution;
  * The stores of nodes with real links. {@code -Dentries=1000000} tells how long an empty node takes
  * to fetch so many, and the processor time of the threads of both nodes.
  */
+@FullTier
 class DurableStateTest {
 
   private static final int ENTRIES = Integer.getInteger("entries", 20_000);
@@ -148,7 +149,6 @@ class DurableStateTest {
 
   @Test
   @Execution(CONCURRENT)
-  @FullTier
   void anotherNodeIsAskedWhenOneHangs() throws Exception {
     TestNode hung = start(TestNode.named("hung").id(new UUID(0, 1)).replicating(Hampered::mute));
     TestNode good = start(TestNode.named("good").id(new UUID(0, 2)).join(hung));
@@ -167,7 +167,6 @@ class DurableStateTest {
 
   @Test
   @Execution(CONCURRENT)
-  @FullTier
   void aNodeGivesUpWhenAllHangAndIsReadyWhenTheyAreGone() throws Exception {
     TestNode hung = start(TestNode.named("hung").replicating(Hampered::mute));
     put(hung, ADA, "lovelace");

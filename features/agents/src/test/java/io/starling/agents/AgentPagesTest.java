@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpSettings.Strangers;
 import java.io.IOException;
 import java.net.URI;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Agents that are web pages, of this machine and of strangers. */
 @Timeout(60)
+@FullTier
 class AgentPagesTest {
 
   private static final String SHOP = "https://shop.example";

@@ -11,6 +11,7 @@ import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.port.HistorySettings;
 import io.starling.store.log.JournalKeys;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@FullTier
 class HistoryLossesTest {
 
   private static final Uri SHOP = Uri.of("shop");

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Queries and mutations over HTTP. */
+@FullTier
 class QueryTest {
 
   private static final String SCHEMA =
@@ -299,7 +300,6 @@ class QueryTest {
   }
 
   @Test
-  @FullTier
   void aHugeResultFailsAlone() {
     assertThat(shop.query("{long}")).hasSizeGreaterThan(500_000);
     assertThat(shop.query("{" + aliases(10, "long") + "}")).contains("limits.values-per-request");

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Loading schemas, their paths, and {@code init}. */
+@FullTier
 class SchemaTest {
 
   private static final String PRICE =
@@ -59,7 +60,6 @@ class SchemaTest {
   }
 
   @Test
-  @FullTier
   void refusesHugeSchemas() {
     assertThatThrownBy(
             () -> new SchemaKind().check("type Query {" + "a: Int ".repeat(20_000) + "}"))

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The ID token reaches the provider's logout page, but no script. */
+@FullTier
 class IdTokenHintTest {
 
   private static final String LOGOUT = Site.PATH + "logout";
@@ -28,7 +29,6 @@ class IdTokenHintTest {
   }
 
   @Test
-  @FullTier
   void aFormIsRedirectedWithTheNewestIdToken() {
     Browser browser = site.loggedIn();
     site.advance(FakeProvider.TOKEN_LIFETIME.minusMinutes(1));

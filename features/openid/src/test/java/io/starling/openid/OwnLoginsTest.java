@@ -3,6 +3,7 @@ package io.starling.openid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.documents.json.Json;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@FullTier
 class OwnLoginsTest {
 
   @RegisterExtension final Site site = new Site();

@@ -2,6 +2,7 @@ package io.starling.openid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A login that has ended stays ended, whatever an administrator restores. */
+@FullTier
 class RevivedLoginsTest {
 
   @RegisterExtension final Site site = new Site();

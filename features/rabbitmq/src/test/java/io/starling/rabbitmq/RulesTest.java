@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Rules that consume queues, while rules and realms are edited. */
 @Timeout(120)
+@FullTier
 class RulesTest {
 
   private final ScriptedBroker broker = new ScriptedBroker();

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What a bridge may do on its own side, and what it shows of its secrets. */
 @Timeout(120)
+@FullTier
 class BridgeAccessTest {
 
   private static final String GUARDED =

@@ -8,6 +8,7 @@ import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Schema;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files in {@code bridges.files}. Their bridges are disabled, so they connect nowhere. */
+@FullTier
 class BridgeFilesTest {
 
   @TempDir private Path directory;

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Sites that were cloned from one disk image have the same realm id. */
 @Timeout(120)
+@FullTier
 class ClonedRealmTest {
 
   private static void publishVia(WampClient client, Object value, List<?> via) {

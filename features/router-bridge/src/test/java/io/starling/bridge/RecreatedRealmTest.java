@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A realm that is created under the name of a deleted one does not inherit its bridge. */
 @Timeout(120)
+@FullTier
 class RecreatedRealmTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -42,7 +43,6 @@ class RecreatedRealmTest {
   }
 
   @Test
-  @FullTier
   void aBridgeIsBlockedUntilItIsResumedEvenIfItsFileIsLoadedAgain(@TempDir Path directory)
       throws IOException {
     try (SmallNode centre = SmallNode.start(TwoSites.OPEN, BridgeTest::feature)) {

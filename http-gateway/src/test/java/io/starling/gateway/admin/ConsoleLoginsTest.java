@@ -9,12 +9,14 @@ import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.Credential;
 import io.starling.security.authentication.LoginSecret;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class ConsoleLoginsTest {
 
   private static final String KEY = "1".repeat(64);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.gateway.testing.SmallNode;
 import io.starling.security.model.Cidr;
+import io.starling.testing.FullTier;
 import io.starling.transport.ProxySettings;
 import io.starling.transport.ProxySettings.Way;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An API with {@code schemes}, at listeners that trust the proxy in front of them, or do not. */
 @Timeout(60)
+@FullTier
 class ApiSchemesTest {
 
   private static final HttpClient CLIENT =

@@ -8,6 +8,7 @@ import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A specification of Bondy's does what it does there. */
 @Timeout(60)
+@FullTier
 class BondySpecificationTest {
 
   private static final String REALMS =

@@ -9,6 +9,7 @@ import io.starling.gateway.unruly.Asked;
 import io.starling.gateway.unruly.Line;
 import io.starling.gateway.unruly.Page;
 import io.starling.gateway.unruly.UnrulyService;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What an upstream service sends must not reach another realm, or disclose an API's secrets. */
 @Timeout(120)
+@FullTier
 class ForwardIsolationTest {
 
   private final SmallNode node =

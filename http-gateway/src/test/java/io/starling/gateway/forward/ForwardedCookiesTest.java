@@ -8,6 +8,7 @@ import io.starling.gateway.testing.HttpApi;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.gateway.unruly.Asked;
 import io.starling.gateway.unruly.UnrulyService;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The key {@code cookies} of a {@code forward} action. */
 @Timeout(60)
+@FullTier
 class ForwardedCookiesTest {
 
   private static final String REALMS =

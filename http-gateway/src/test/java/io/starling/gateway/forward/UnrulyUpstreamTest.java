@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests that follow each other on one connection to a service behind the gateway. */
 @Timeout(60)
+@FullTier
 class UnrulyUpstreamTest {
 
   /** With one event loop, all requests have the same connections to choose from. */
@@ -115,7 +116,6 @@ class UnrulyUpstreamTest {
   /** An answer without an end goes on to the client for as long as the client wants it. */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ENDLESS_BODY")
-  @FullTier
   void theNextOneGetsTheirOwnPage(Manner manner) {
     service.behave(asked -> path(asked).equals("/odd") ? manner : Manner.HONEST);
     assertThat(told("/before")).isEqualTo("200 for /before");

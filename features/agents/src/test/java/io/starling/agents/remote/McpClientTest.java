@@ -11,6 +11,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.starling.documents.json.Json;
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.testing.FullTier;
 import io.starling.wamp.serializer.ValueBound;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A server that breaks off, and wants to be asked again in a quarter of an hour. */
 @Timeout(60)
+@FullTier
 class McpClientTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.starling.agents.remote.ScriptedServer.Answer;
 import io.starling.agents.remote.ScriptedServer.Asked;
 import io.starling.agents.rpc.RpcException;
+import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server with sessions, which it loses when it is started anew. */
 @Timeout(60)
+@FullTier
 class OlderServerTest {
 
   private static final Map<String, ?> DONE = Map.of("content", "done");

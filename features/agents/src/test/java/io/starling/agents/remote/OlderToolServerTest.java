@@ -7,12 +7,14 @@ import io.starling.agents.AgentNode;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.testing.FullTier;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tools of servers that speak a version of the protocol with sessions. */
 @Timeout(120)
+@FullTier
 class OlderToolServerTest {
 
   @Test

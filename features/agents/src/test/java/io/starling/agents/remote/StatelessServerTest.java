@@ -10,6 +10,7 @@ import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
 import io.starling.router.port.ValueLimits;
 import io.starling.router.port.ValueMemory;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server of the version without sessions, which may put a call off or want it otherwise. */
 @Timeout(60)
+@FullTier
 class StatelessServerTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);

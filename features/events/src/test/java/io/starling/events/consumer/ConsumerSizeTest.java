@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.client.WampClient;
 import io.starling.events.consumer.definition.ConsumerDocument;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Every node keeps all consumers' settings in memory, so their size is limited. */
 @Timeout(90)
+@FullTier
 class ConsumerSizeTest {
 
   private static final String LONG = "a".repeat(3_000);

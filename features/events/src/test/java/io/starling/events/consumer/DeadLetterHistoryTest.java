@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampException;
+import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A dead letter replaces its event only if a durable history stores it. */
 @Timeout(90)
+@FullTier
 class DeadLetterHistoryTest {
 
   private static final String FAILED = "com.billing.failed";

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An HTTPS service and a proxy on loopback, to which every name resolves. */
 @Timeout(60)
+@FullTier
 class OutboundPolicyTest {
 
   private static final InetAddress LOCAL = InetAddress.getLoopbackAddress();
@@ -211,7 +212,6 @@ class OutboundPolicyTest {
   }
 
   @Test
-  @FullTier
   void anOpenBreakerRefusesWithoutConnectingUntilAProbeSucceeds() {
     Upstreams client = client(proxied("").unrestricted());
     proxyStatus = "407 Proxy Authentication Required";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.events.consumer.ConsumerNode;
 import io.starling.events.consumer.progress.ProgressWriter.Update;
 import io.starling.security.token.SecretStore.Entry;
+import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
+@FullTier
 class ProgressWriterTest {
 
   private static final Uri SHOP = Uri.of("shop");
