@@ -131,7 +131,9 @@
     <!-- Modules set it to run the methods of a class that have @Execution(CONCURRENT) at once. Such tests mostly wait for timers. -->
     <starling.concurrent-tests>false</starling.concurrent-tests>
     <starling.test.junit-flags>-Djunit.jupiter.execution.parallel.enabled=${starling.concurrent-tests} -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=5</starling.test.junit-flags>
-    <starling.test.jvm-flags>${starling.test.node-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.customResourceLeakDetector=io.starling.testing.BufferTracker -Dslf4j.internal.verbosity=ERROR</starling.test.jvm-flags>
+    <!-- The quick tier's JVMs mostly load classes, which these options speed up. The other tiers clear them. -->
+    <starling.test.startup-flags>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false</starling.test.startup-flags>
+    <starling.test.jvm-flags>${starling.test.node-flags} ${starling.test.startup-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.customResourceLeakDetector=io.starling.testing.BufferTracker -Dslf4j.internal.verbosity=ERROR</starling.test.jvm-flags>
     <argLine>${starling.test.jvm-flags}</argLine>
   </properties>
 
@@ -874,6 +876,7 @@
       </activation>
       <properties>
         <starling.tier>full</starling.tier>
+        <starling.test.startup-flags/>
         <groups>any() | none()</groups>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
@@ -971,6 +974,7 @@
       </modules>
       <properties>
         <starling.tier>full</starling.tier>
+        <starling.test.startup-flags/>
         <groups>((full &amp; !quick) | sweep) &amp; !long</groups>
         <surefire.reportNameSuffix>full</surefire.reportNameSuffix>
         <starling.class-caches>true</starling.class-caches>
@@ -1085,6 +1089,7 @@
       <id>long</id>
       <properties>
         <starling.tier>long</starling.tier>
+        <starling.test.startup-flags/>
         <groups>(long &amp; !quick) | sweep</groups>
         <surefire.reportNameSuffix>long</surefire.reportNameSuffix>
         <starling.class-caches>true</starling.class-caches>
