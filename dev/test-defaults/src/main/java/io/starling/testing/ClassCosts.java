@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Records the CPU time and wall time of each test class, for the table at the end of a build. The
- * CPU time is that of the whole JVM, which runs one class at a time. On Linux, it includes the
- * child processes that have exited.
+ * CPU time covers the whole JVM, which runs one class at a time. On Linux, it includes the child
+ * processes that have exited.
  */
 public final class ClassCosts implements BeforeAllCallback, AfterAllCallback {
 
