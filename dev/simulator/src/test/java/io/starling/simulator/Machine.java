@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -44,6 +45,18 @@ public final class Machine {
     TimedWaits.pause(Simulation.current().random().nextLong(SYNC_NANOS_MAX));
   }
 
+  @Replaces(FileChannel.class)
+  public static int write(FileChannel file, ByteBuffer bytes, long position) throws IOException {
+    if (freeBytes() == 0 && position + bytes.remaining() > file.size()) {
+      throw new IOException("No space left on device");
+    }
+    return file.write(bytes, position);
+  }
+
+  private static long freeBytes() {
+    return Simulation.current().process().isDiskFull() ? 0 : DISK_BYTES;
+  }
+
   /** The real lookup parses the mount table, which is too slow for every virtual second. */
   @Replaces(Files.class)
   public static FileStore getFileStore(Path path) throws IOException {
@@ -55,7 +68,7 @@ public final class Machine {
 
   @Replaces(FileStore.class)
   public static long getUsableSpace(FileStore store) {
-    return DISK_BYTES;
+    return freeBytes();
   }
 
   @Replaces(FileStore.class)
@@ -65,7 +78,7 @@ public final class Machine {
 
   @Replaces(File.class)
   public static long getUsableSpace(File folder) {
-    return DISK_BYTES;
+    return freeBytes();
   }
 
   @Replaces(File.class)

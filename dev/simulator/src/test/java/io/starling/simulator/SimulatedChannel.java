@@ -10,6 +10,7 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -70,6 +71,11 @@ final class SimulatedChannel extends AbstractChannel {
       close();
       return;
     }
+    if (simulation.network.isCut(process, listener.process())) {
+      promise.tryFailure(new NoRouteToHostException("No route to host"));
+      close();
+      return;
+    }
     SimulatedChannel accepted = listener.accept();
     accepted.attach(remote, this);
     attach(simulation.network.ephemeralAddress(), accepted);
@@ -97,6 +103,10 @@ final class SimulatedChannel extends AbstractChannel {
   }
 
   private void send(Runnable arrival) {
+    if (simulation.network.isCut(process, peer.process)) {
+      simulation.network.whenHealed(() -> send(arrival));
+      return;
+    }
     lastArrival = Math.max(lastArrival, simulation.network.arrivalTime());
     simulation.at(
         lastArrival,

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +24,8 @@ final class SimulatedNetwork {
   private final Simulation simulation;
   private final Map<SocketAddress, SimulatedServerChannel> listeners = new LinkedHashMap<>();
   private final Set<SimulatedChannel> connected = new LinkedHashSet<>();
+  private final Set<List<String>> cuts = new HashSet<>();
+  private final List<Runnable> heldBack = new ArrayList<>();
   private int connections;
   private int nextChosenPort = FIRST_CHOSEN_PORT;
 
@@ -66,6 +69,25 @@ final class SimulatedNetwork {
 
   void remove(SimulatedChannel channel) {
     connected.remove(channel);
+  }
+
+  void cut(String one, String other) {
+    cuts.add(List.of(one, other));
+    cuts.add(List.of(other, one));
+  }
+
+  boolean isCut(SimulatedProcess from, SimulatedProcess to) {
+    return !cuts.isEmpty() && cuts.contains(List.of(from.name(), to.name()));
+  }
+
+  void whenHealed(Runnable retransmission) {
+    heldBack.add(retransmission);
+  }
+
+  void heal() {
+    cuts.clear();
+    heldBack.forEach(Runnable::run);
+    heldBack.clear();
   }
 
   /** Returns when a packet that is sent now arrives. */

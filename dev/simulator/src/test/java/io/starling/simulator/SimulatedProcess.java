@@ -20,8 +20,11 @@ public final class SimulatedProcess {
   private final Simulation simulation;
   private final String name;
   private final List<FileChannel> files = new ArrayList<>();
+  private final List<Runnable> postponed = new ArrayList<>();
   private Duration clockSkew = Duration.ZERO;
   private boolean isAlive = true;
+  private boolean isFrozen;
+  private boolean isDiskFull;
   private long packets;
 
   SimulatedProcess(Simulation simulation, String name) {
@@ -55,12 +58,47 @@ public final class SimulatedProcess {
     clockSkew = skew;
   }
 
+  /** Pauses all threads, as SIGSTOP does. Clocks advance, and sockets stay open. */
+  public void freeze() {
+    isFrozen = true;
+  }
+
+  /** Resumes the threads, as SIGCONT does. */
+  public void thaw() {
+    isFrozen = false;
+    postponed.forEach(Runnable::run);
+    postponed.clear();
+  }
+
+  /** Returns whether the threads are paused. */
+  public boolean isFrozen() {
+    return isFrozen;
+  }
+
+  void whenThawed(Runnable action) {
+    postponed.add(action);
+  }
+
+  /** Sets whether the disk reports no free space, and refuses the writes that extend a file. */
+  public void setDiskFull(boolean isFull) {
+    isDiskFull = isFull;
+  }
+
+  boolean isDiskFull() {
+    return isDiskFull;
+  }
+
+  String name() {
+    return name;
+  }
+
   /** Stops all threads where they are and closes files and sockets, as SIGKILL does. */
   public void kill() {
     if (!isAlive) {
       return;
     }
     isAlive = false;
+    thaw();
     simulation.killed(this);
     try {
       for (FileChannel file : files) {

@@ -158,7 +158,11 @@ public final class Simulation {
       Ready next = ready.remove(random.nextInt(ready.size()));
       now += STEP_NANOS;
       running = next.process;
-      next.continuation.run();
+      if (running.isFrozen()) {
+        running.whenThawed(() -> ready.add(next));
+      } else {
+        next.continuation.run();
+      }
     }
     if (++steps > STEPS_MAX) {
       fail(new AssertionError("the scenario has not ended after " + STEPS_MAX + " steps"));
@@ -172,6 +176,8 @@ public final class Simulation {
     Timer timer = timers.poll();
     if (timer == null) {
       fail(new AssertionError("deadlock: all threads wait, and no timer is set"));
+    } else if (timer.process.isFrozen()) {
+      timer.process.whenThawed(() -> timers.add(timer));
     } else if (timer.action != null && timer.process.isAlive()) {
       now = Math.max(now, timer.due);
       running = timer.process;
@@ -184,6 +190,16 @@ public final class Simulation {
     SimulatedProcess process = new SimulatedProcess(this, name);
     processes.add(process);
     return process;
+  }
+
+  /** Holds back all packets between the processes of two names, including later processes. */
+  public void cutNetwork(String one, String other) {
+    network.cut(one, other);
+  }
+
+  /** Ends all cuts. The connections that are still open deliver what was held back. */
+  public void healNetwork() {
+    network.heal();
   }
 
   /** Returns the virtual time since the start. */
