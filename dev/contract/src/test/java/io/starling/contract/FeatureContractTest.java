@@ -10,6 +10,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.starling.cli.Terminal;
 import io.starling.cli.launch.CommandLines;
 import io.starling.client.WampClient;
+import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.Drivers;
 import io.starling.contract.driver.WampDriver;
 import io.starling.contract.traffic.TrafficRule;
@@ -30,12 +31,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -139,7 +138,7 @@ class FeatureContractTest {
   }
 
   private static boolean isExempt(FeatureProvider<?> provider, Enum<?> rule) {
-    return provider.exemptions().containsKey(name(rule));
+    return Exceptions.in("rule " + name(rule)).contains(provider.name());
   }
 
   private static String name(Enum<?> rule) {
@@ -200,17 +199,28 @@ class FeatureContractTest {
   }
 
   @Test
-  void everyExemptionNamesARuleAndAReason() {
-    features()
-        .forEach(
-            provider ->
-                assertThat(provider.exemptions())
-                    .as(provider.name())
-                    .allSatisfy(
-                        (rule, reason) -> {
-                          assertThat(rule).isIn(ruleNames());
-                          assertThat(reason).isNotBlank();
-                        }));
+  @QuickTier
+  void everyExceptionNamesSomethingThatExists() {
+    assertExceptionsExist("rule ", ruleNames(), features().map(FeatureProvider::name).toList());
+    try (Drivers drivers = new Drivers()) {
+      assertExceptionsExist(
+          "drivers without ",
+          Stream.of(Driver.Trait.values()).map(FeatureContractTest::name).toList(),
+          drivers.all().stream().map(Driver::name).toList());
+    }
+  }
+
+  private static void assertExceptionsExist(
+      String prefix, List<String> checks, List<String> subjects) {
+    assertThat(Exceptions.sectionsAfter(prefix)).isSubsetOf(checks);
+    checks.forEach(
+        check -> assertThat(Exceptions.in(prefix + check)).as(check).isSubsetOf(subjects));
+  }
+
+  @Test
+  void anExceptionNeedsAReason() {
+    assertThatThrownBy(() -> Exceptions.parse("[drivers without user]\ntasks: "))
+        .hasMessageContaining("a reason");
   }
 
   @Test
@@ -234,12 +244,13 @@ class FeatureContractTest {
   @QuickTier
   void everyFeatureHasADriverForTheTrafficRules() {
     try (Drivers drivers = new Drivers()) {
-      Set<String> covered = new HashSet<>(Drivers.WITHOUT_DRIVER.keySet());
-      drivers.all().forEach(driver -> covered.add(driver.feature()));
-      covered.remove(WampDriver.CORE);
-
-      assertThat(features().map(FeatureProvider::name))
-          .containsExactlyInAnyOrderElementsOf(covered);
+      Exceptions.assertCovered(
+          "features without a driver",
+          features().map(FeatureProvider::name).toList(),
+          drivers.all().stream()
+              .map(Driver::feature)
+              .filter(name -> !name.equals(WampDriver.CORE))
+              .toList());
     }
   }
 

@@ -7,7 +7,6 @@ import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.List;
-import java.util.Map;
 
 /** Declares the feature. It is listed in {@code META-INF/services}. */
 @Key(name = "heartbeats", doc = "Events that are published at an interval.")
@@ -39,12 +38,5 @@ public final class HeartbeatProvider implements FeatureProvider<HeartbeatSetting
   @Override
   public Metrics metrics() {
     return Heartbeats.METRICS;
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "counts_losses", "it takes no messages, so it cannot lose any",
-        "has_dashboard", "it is not shipped");
   }
 }

@@ -7,7 +7,6 @@ import io.starling.kit.Metrics;
 import io.starling.router.port.Descriptions;
 import io.starling.settings.Key;
 import java.util.List;
-import java.util.Map;
 
 /** Declares the MCP endpoint for AI agents, and the external tool servers. */
 @Key(name = "agents", doc = "AI agents (MCP).")
@@ -19,12 +18,6 @@ public final class AgentProvider implements FeatureProvider<AgentSettings> {
   @Override
   public Class<AgentSettings> settings() {
     return AgentSettings.class;
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "counts_losses", "it queues no messages: each failed request gets an error response");
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.List;
-import java.util.Map;
 
 /** Declares contracts, descriptions and the validation of messages. */
 @Key(name = "contracts", doc = "Contracts, and the validation of messages against them.")
@@ -40,11 +39,6 @@ public final class ContractProvider implements FeatureProvider<ContractSettings>
   @Override
   public Metrics metrics() {
     return ContractFeature.METRICS;
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of("counts_losses", "the router and the bridges count the messages that it refuses");
   }
 
   @Override

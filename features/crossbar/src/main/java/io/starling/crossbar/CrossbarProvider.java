@@ -8,7 +8,6 @@ import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.settings.Key;
 import java.util.List;
-import java.util.Map;
 
 /** Declares the HTTP bridge and the importer. */
 @Key(name = "http-bridge", doc = "HTTP endpoints that are compatible with Crossbar.io.")
@@ -40,11 +39,5 @@ public final class CrossbarProvider implements FeatureProvider<HttpBridgeSetting
   @Override
   public List<Class<?>> commands() {
     return List.of(ImportCommand.class);
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "counts_losses", "it queues no messages: each failed request gets an error response");
   }
 }

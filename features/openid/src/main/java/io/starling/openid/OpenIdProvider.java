@@ -8,7 +8,6 @@ import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 
 /** Declares browser logins. */
 @Key(name = "openid", doc = "[Browser logins](openid.md) at OpenID providers, and their cookies.")
@@ -45,10 +44,5 @@ public final class OpenIdProvider implements FeatureProvider<OpenIdSettings> {
   @Override
   public Metrics metrics() {
     return ProviderHealth.METRICS;
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of("counts_losses", "it carries no messages, so it cannot lose any");
   }
 }

@@ -7,7 +7,6 @@ import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.List;
-import java.util.Map;
 
 /** Declares call policies. */
 @Key(name = "policies", doc = "Limits for [call policies](call-policies.md).")
@@ -39,12 +38,5 @@ public final class PolicyProvider implements FeatureProvider<PolicySettings> {
   @Override
   public Metrics metrics() {
     return PolicyMetrics.METRICS;
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "counts_losses",
-        "a call that is shed or expires gets an error, which the router counts for `why dropped`");
   }
 }

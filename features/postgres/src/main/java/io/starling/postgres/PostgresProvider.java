@@ -7,7 +7,6 @@ import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.List;
-import java.util.Map;
 
 /** Declares the PostgreSQL outbox. */
 @Key(name = "postgres", doc = "The PostgreSQL outbox.")
@@ -39,12 +38,5 @@ public final class PostgresProvider implements FeatureProvider<PostgresSettings>
   @Override
   public Metrics metrics() {
     return PostgresFeature.METRICS;
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "uses_outbound_policy", "only the node's configuration can name a database",
-        "counts_losses", "a row that cannot be published stays in its table");
   }
 }

@@ -6,7 +6,6 @@ import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.presence.state.PresenceSettings;
 import io.starling.settings.Key;
-import java.util.Map;
 
 /** Declares presence. */
 @Key(name = "presence", doc = "Limits for presence.")
@@ -28,13 +27,5 @@ public final class PresenceProvider implements FeatureProvider<PresenceSettings>
   @Override
   public Metrics metrics() {
     return PresenceFeature.METRICS;
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "counts_losses",
-        "it replicates current state, not messages; a newer state deliberately replaces an older"
-            + " one");
   }
 }

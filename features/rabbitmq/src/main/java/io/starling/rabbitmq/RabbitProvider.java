@@ -8,7 +8,6 @@ import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.List;
-import java.util.Map;
 
 /** Declares the RabbitMQ bridge. */
 @Key(name = "rabbitmq", doc = "The RabbitMQ bridge.")
@@ -43,13 +42,6 @@ public final class RabbitProvider implements FeatureProvider<RabbitSettings> {
   @Override
   public List<Class<?>> commands() {
     return List.of(RabbitCommand.class);
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "uses_outbound_policy",
-        "brokers can be set only in the node's configuration, and have their own TLS settings");
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.List;
-import java.util.Map;
 
 /** Declares bridges to other clusters. */
 @Key(name = "bridges", doc = "Bridges to other clusters.")
@@ -39,14 +38,6 @@ public final class BridgeProvider implements FeatureProvider<BridgeSettings> {
   @Override
   public List<DocumentKind<?>> kinds() {
     return List.of(new BridgeKind());
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "uses_outbound_policy",
-        "only the master realm can load bridges, and each bridge has its own proxy and TLS"
-            + " settings");
   }
 
   @Override

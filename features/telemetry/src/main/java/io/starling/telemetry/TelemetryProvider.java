@@ -35,12 +35,6 @@ public final class TelemetryProvider implements FeatureProvider<TelemetrySetting
   }
 
   @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "counts_losses", "it handles spans, not messages; its own metric counts the lost spans");
-  }
-
-  @Override
   public Feature open(TelemetrySettings settings, FeatureContext node) {
     Map<String, String> variables = new HashMap<>(System.getenv());
     variables

@@ -7,7 +7,6 @@ import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
 import io.starling.settings.Key;
 import java.util.List;
-import java.util.Map;
 
 /** Declares the HTTP API gateway. */
 @Key(name = "gateway", doc = "The HTTP API gateway.")
@@ -19,12 +18,6 @@ public final class GatewayProvider implements FeatureProvider<GatewaySettings> {
   @Override
   public Class<GatewaySettings> settings() {
     return GatewaySettings.class;
-  }
-
-  @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "counts_losses", "it queues no messages: each failed request gets an error response");
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Declares a feature. A node finds all providers with {@link java.util.ServiceLoader}, so a feature
@@ -98,14 +97,6 @@ public interface FeatureProvider<S extends Record> extends SectionProvider<S> {
   /** Returns every metric that {@link Feature#measures} can report. */
   default Metrics metrics() {
     return new Metrics("starling");
-  }
-
-  /**
-   * Returns the rules of the feature contract that do not apply, each with the reason. The keys are
-   * the names in {@code docs/internals/feature-contract.md}.
-   */
-  default Map<String, String> exemptions() {
-    return Map.of();
   }
 
   /** Returns the feature's subcommands of {@code starling}: picocli classes named after them. */

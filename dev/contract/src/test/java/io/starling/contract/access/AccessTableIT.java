@@ -10,6 +10,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.contract.Exceptions;
 import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.Inbox;
 import io.starling.contract.driver.WithDrivers;
@@ -46,9 +47,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(600)
 @FullTier
 class AccessTableIT extends WithDrivers {
-
-  /** A consumer has no session that an authorizer could be asked about. */
-  private static final Set<String> NEED_GRANTS = Set.of("consumers", "webhooks");
 
   /** Selects the receivers and endings. All of them would take too long for the build. */
   private static final String ONLY =
@@ -128,13 +126,13 @@ class AccessTableIT extends WithDrivers {
 
   Stream<Arguments> receivers() {
     return drivers.all().stream()
-        .filter(driver -> !driver.lacks().containsKey(Driver.Trait.USER))
+        .filter(Driver.Trait.USER::appliesTo)
         .flatMap(
             driver ->
                 Stream.of(Ending.values())
                     .filter(
                         ending ->
-                            !(ending.needsAuthorizer() && NEED_GRANTS.contains(driver.name())))
+                            !ending.needsAuthorizer() || Driver.Trait.AUTHORIZER.appliesTo(driver))
                     .filter(ending -> (driver.name() + " " + ending).matches(ONLY))
                     .map(ending -> Arguments.of(Named.of(driver.name(), driver), ending)));
   }
@@ -169,7 +167,7 @@ class AccessTableIT extends WithDrivers {
                 }
                 return !removed.numbers().contains(number);
               };
-          boolean mayHaveOpenCall = driver.lacks().containsKey(Driver.Trait.MULTIPLEXING);
+          boolean mayHaveOpenCall = !Driver.Trait.MULTIPLEXING.appliesTo(driver);
           if (ending == Ending.REAUTHORIZED && !mayHaveOpenCall) {
             assertThat(missesAMessage.call()).as("the very next message is withheld").isTrue();
           } else {
@@ -180,13 +178,10 @@ class AccessTableIT extends WithDrivers {
 
   @Test
   void everyRouteAndProtocolHasARow() throws IOException {
-    assertThat(EntranceScan.all())
-        .as("routes and protocols; add a new one to Entrance")
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.concat(
-                    Stream.of(Entrance.values()).map(it -> it.code),
-                    Entrance.WITHOUT_ROW.keySet().stream())
-                .toList());
+    Exceptions.assertCovered(
+        "routes without an entrance",
+        EntranceScan.all(),
+        Stream.of(Entrance.values()).map(it -> it.code).toList());
   }
 
   @ParameterizedTest

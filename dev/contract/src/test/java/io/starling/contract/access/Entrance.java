@@ -2,7 +2,6 @@ package io.starling.contract.access;
 
 import io.starling.contract.node.Tenant;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Set;
 
 /** The routes and protocols through which a client can reach a {@link Vault}. */
@@ -18,17 +17,6 @@ enum Entrance {
   GRAPHQL_SOCKET(HttpVisits::graphQlSocket, "SocketProtocol"),
   AGENT(HttpVisits::agent, "AgentEndpoint:3"),
   MQTT(MqttVisit::read, "MqttRealm");
-
-  /** The results of {@link EntranceScan} that need no row, each with the reason. */
-  static final Map<String, String> WITHOUT_ROW =
-      Map.of(
-          "OpenListeners:1", "it passes WebSockets to MqttRealm",
-          "OpenIdFeature:3", "it logs browsers in, and opens no session",
-          "AdminRoutes:2", "it serves the node's health and metrics",
-          "HealthRoutes:4", "it serves an embedded router's health",
-          "ConsoleFiles:1", "it serves public files",
-          "ManualFiles:1", "it serves public files",
-          "FileDirectory:1", "it serves public files");
 
   /** Tries to read the vault, and returns everything that the node has sent. */
   @FunctionalInterface

@@ -2,6 +2,7 @@ package io.starling.contract.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.contract.Exceptions;
 import io.starling.contract.wire.WebSocket;
 import java.io.EOFException;
 import java.io.IOException;
@@ -37,7 +38,7 @@ final class ProcedureSweep {
     this.vault = vault;
     this.login = login;
     procedures.add(Vault.PROCEDURE);
-    procedures.remove("starling.retained.clear"); // Its grant allows emptying the vault.
+    procedures.removeAll(Exceptions.in("procedures outside the sweep"));
   }
 
   /**

@@ -36,7 +36,7 @@ final class Messages {
     all.add(new EntryPoint(name + " value", it -> new Messages(driver, it)::value));
     all.add(
         new EntryPoint(name + " fan-out", Set.of(COUNT), it -> new Messages(driver, it)::fanOut));
-    if (!driver.lacks().containsKey(Trait.MULTIPLEXING)) {
+    if (Trait.MULTIPLEXING.appliesTo(driver)) {
       all.add(
           new EntryPoint(
               name + " overlap", Set.of(REPETITION), it -> new Messages(driver, it)::overlap));

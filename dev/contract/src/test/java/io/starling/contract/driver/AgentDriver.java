@@ -33,11 +33,6 @@ public final class AgentDriver implements Driver {
   }
 
   @Override
-  public Map<Trait, String> lacks() {
-    return Poller.LACKS;
-  }
-
-  @Override
   public String configuration() {
     return """
     agents:

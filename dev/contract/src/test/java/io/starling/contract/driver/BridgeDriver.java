@@ -63,13 +63,6 @@ final class BridgeDriver implements Driver {
     return "WAMP";
   }
 
-  @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.MULTIPLEXING, "overlapping entries of one bridge are a mistake that load warns of",
-        Trait.DEAD_LETTERS, "an event that the remote router refuses is retried");
-  }
-
   private static Partner router(Tenant tenant, Partner.Conversation conversation) {
     Partner router = new Partner(conversation);
     tenant.onEnd(router::close);

@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** HTTP services behind connectors. A WAMP client calls each of them with every message. */
+/** HTTP services behind connectors. The inbox's user calls each of them with every message. */
 class ConnectorDriver implements Driver {
 
   private static final String CONNECTOR =
@@ -64,16 +64,6 @@ class ConnectorDriver implements Driver {
     return "plain JSON";
   }
 
-  @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.BACKLOG, "a call fails while its service is offline",
-        Trait.MULTIPLEXING, "a call makes one request",
-        Trait.RECEIVER_LISTS, "a call has no receiver lists",
-        Trait.USER, "a service is no user of the realm",
-        Trait.DEAD_LETTERS, "the caller gets the service's error");
-  }
-
   /** Returns the keys that put a call's argument into the request. */
   String request() {
     return "method: POST, body: {value: '{{call.args |> head}}'}";
@@ -89,7 +79,7 @@ class ConnectorDriver implements Driver {
     String connector = CONNECTOR.formatted(inbox.name(), url, request());
     tenant.call("connector.load", Tenant.REALM, connector);
     List<Consumer<Object>> callers = tenant.once(CONNECTOR, () -> callers(tenant));
-    WampClient client = tenant.service();
+    WampClient client = tenant.sessionOf(inbox.user());
     Consumer<Object> caller =
         value ->
             client

@@ -34,11 +34,6 @@ final class ConsumerDriver implements Driver {
     return "WAMP";
   }
 
-  @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(Trait.SECRETS, "the node logs in to no worker");
-  }
-
   /** Returns a consumer that retries quickly, and gives up only if the inbox rejects messages. */
   static Map<String, Object> consumer(
       Inbox inbox, int subscription, String name, String procedure) {

@@ -2,10 +2,11 @@ package io.starling.contract.driver;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.starling.contract.Exceptions;
 import io.starling.contract.node.Tenant;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 
 /**
  * Connects one way of carrying messages to the traffic rules. A driver knows its protocol, and the
@@ -13,7 +14,7 @@ import java.util.Map;
  */
 public interface Driver extends AutoCloseable {
 
-  /** What a rule can need from a driver. */
+  /** What a rule can need. A driver has every trait that {@link Exceptions} does not rule out. */
   enum Trait {
     /** Messages wait for a receiver that is offline. */
     BACKLOG,
@@ -23,12 +24,19 @@ public interface Driver extends AutoCloseable {
     MULTIPLEXING,
     /** A publisher's receiver lists decide who gets a message. */
     RECEIVER_LISTS,
-    /** A receiver has the role and the permissions of a user. */
+    /** Messages travel with the role and the permissions of the inbox's user. */
     USER,
+    /** A dynamic authorizer can give that user the permissions. */
+    AUTHORIZER,
     /** A message that a receiver rejects is published on {@link Tenant#DEAD_LETTERS}. */
     DEAD_LETTERS,
     /** The node holds secrets with which it logs in to a partner. */
-    SECRETS
+    SECRETS;
+
+    public boolean appliesTo(Driver driver) {
+      return !Exceptions.in("drivers without " + name().toLowerCase(Locale.ROOT))
+          .contains(driver.name());
+    }
   }
 
   /** A client or partner that gets the messages. */
@@ -72,9 +80,6 @@ public interface Driver extends AutoCloseable {
 
   /** Returns the name of the {@code FeatureProvider} that this driver tests. */
   String feature();
-
-  /** Returns the traits that the feature does not have, each with the reason. */
-  Map<Trait, String> lacks();
 
   /**
    * Returns the column of the table in {@code docs/values.md} that describes what receivers get.

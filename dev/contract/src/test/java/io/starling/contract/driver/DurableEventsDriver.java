@@ -27,13 +27,6 @@ final class DurableEventsDriver extends WampDriver {
     return "events";
   }
 
-  @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.DEAD_LETTERS, "a subscriber cannot reject an event",
-        Trait.SECRETS, "the node logs in to no subscriber");
-  }
-
   /** Returns the number of stored events after a position. */
   static long eventsAfter(Tenant tenant, Object position) {
     CallRequest read =

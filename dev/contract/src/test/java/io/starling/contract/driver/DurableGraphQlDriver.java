@@ -3,7 +3,6 @@ package io.starling.contract.driver;
 import io.starling.contract.node.Tenant;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,13 +13,6 @@ final class DurableGraphQlDriver extends GraphQlDriver {
   @Override
   public String name() {
     return "durable_graphql";
-  }
-
-  @Override
-  public Map<Trait, String> lacks() {
-    Map<Trait, String> lacks = new HashMap<>(super.lacks());
-    lacks.remove(Trait.BACKLOG);
-    return lacks;
   }
 
   @Override

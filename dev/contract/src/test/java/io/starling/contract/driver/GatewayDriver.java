@@ -75,11 +75,6 @@ final class GatewayDriver implements Driver {
   }
 
   @Override
-  public Map<Trait, String> lacks() {
-    return Poller.LACKS;
-  }
-
-  @Override
   public Receiver add(Tenant tenant, Inbox inbox) throws IOException {
     tenant.once(API, () -> tenant.call("api.load", API));
     return new Poller(tenant, inbox) {

@@ -40,14 +40,6 @@ class GraphQlDriver implements Driver {
     return "plain JSON";
   }
 
-  @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.BACKLOG, "a subscription ends with its WebSocket",
-        Trait.DEAD_LETTERS, "a subscriber cannot reject an event",
-        Trait.SECRETS, "a schema holds no secrets");
-  }
-
   /** One of the 100 operations of a WebSocket is the driver's own. */
   @Override
   public int backlogsPerClient() {

@@ -42,14 +42,6 @@ final class KafkaDriver implements Driver, KafkaBroker.Handler {
   }
 
   @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.MULTIPLEXING, "all rules share their connection already",
-        Trait.USER, "a rule belongs to the master realm, and needs no grants",
-        Trait.DEAD_LETTERS, "a record that Kafka refuses is counted as lost");
-  }
-
-  @Override
   public String configuration() {
     return """
     kafka:

@@ -11,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Persistent MQTT sessions at QoS 1. A client's subscriptions are overlapping filters. */
@@ -32,13 +31,6 @@ class MqttDriver implements Driver {
   @Override
   public String valueFormat() {
     return "MQTT";
-  }
-
-  @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.DEAD_LETTERS, "a subscriber cannot reject a message",
-        Trait.SECRETS, "the node logs in to no client");
   }
 
   /** The subscriptions of a session share one queue. */

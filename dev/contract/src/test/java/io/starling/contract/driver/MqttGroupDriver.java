@@ -1,8 +1,6 @@
 package io.starling.contract.driver;
 
 import io.starling.contract.node.Tenant;
-import java.util.HashMap;
-import java.util.Map;
 
 /** MQTT shared subscriptions. Each subscription is a group with one member. */
 final class MqttGroupDriver extends MqttDriver {
@@ -10,13 +8,6 @@ final class MqttGroupDriver extends MqttDriver {
   @Override
   public String name() {
     return "mqtt_groups";
-  }
-
-  @Override
-  public Map<Trait, String> lacks() {
-    Map<Trait, String> lacks = new HashMap<>(super.lacks());
-    lacks.put(Trait.RECEIVER_LISTS, "a group gets no event that has a receiver list");
-    return lacks;
   }
 
   @Override

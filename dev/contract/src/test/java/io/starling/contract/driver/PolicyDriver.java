@@ -5,6 +5,7 @@ import static io.starling.contract.wire.RawSocket.REGISTER;
 import static io.starling.contract.wire.RawSocket.REGISTERED;
 import static io.starling.contract.wire.RawSocket.YIELD;
 
+import io.starling.client.WampClient;
 import io.starling.contract.node.Tenant;
 import io.starling.contract.wire.RawSocket;
 import io.starling.contract.wire.Wire;
@@ -18,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Callees whose calls wait under a call policy. A WAMP client calls each of them with every
+ * Callees whose calls wait under a call policy. The inbox's user calls each of them with every
  * message, whether it is online or not.
  */
 final class PolicyDriver implements Driver {
@@ -48,17 +49,6 @@ final class PolicyDriver implements Driver {
   }
 
   @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.STORAGE, "waiting calls are in memory, and belong to their callers",
-        Trait.MULTIPLEXING, "a call goes to one registration",
-        Trait.RECEIVER_LISTS, "a call has no receiver lists",
-        Trait.USER, "the caller's grant decides, which WaitingCallScenarioTest covers",
-        Trait.DEAD_LETTERS, "the caller gets the callee's error",
-        Trait.SECRETS, "a policy holds no secrets");
-  }
-
-  @Override
   public Receiver add(Tenant tenant, Inbox inbox) throws IOException {
     Callee callee = new Callee(tenant, inbox);
     callee.edit();
@@ -75,7 +65,7 @@ final class PolicyDriver implements Driver {
 
   /** Registers a procedure that puts its argument into the inbox. */
   static Wire serve(Tenant tenant, Inbox inbox, String procedure) throws IOException {
-    RawSocket socket = WampDriver.join(tenant, inbox.user(), SerializerFormat.MSGPACK);
+    RawSocket socket = WampDriver.join(tenant, Tenant.SERVICE, SerializerFormat.MSGPACK);
     CompletableFuture<?> registered = new CompletableFuture<>();
     inbox.readFrom(
         socket.wire(),
@@ -97,16 +87,18 @@ final class PolicyDriver implements Driver {
   private static final class Callee extends Client {
 
     private final String procedure;
+    private final WampClient caller;
     private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
     private int waitSeconds = 600;
 
     Callee(Tenant tenant, Inbox inbox) {
       super(tenant, inbox);
       this.procedure = "queued." + inbox.name();
+      this.caller = tenant.sessionOf(inbox.user());
     }
 
     void call(Object value) {
-      CompletableFuture<?> call = tenant.service().call(procedure, new Object[] {value});
+      CompletableFuture<?> call = caller.call(procedure, new Object[] {value});
       open.add(call);
       CompletableFuture<?> _ =
           call.whenComplete(
@@ -120,7 +112,8 @@ final class PolicyDriver implements Driver {
     Wire connect() throws IOException {
       Wire wire = serve(tenant, inbox, procedure);
       // Otherwise one call could be lost in every round, and use up its attempts.
-      inbox.awaitConfirmation(CompletableFuture.allOf(open.toArray(CompletableFuture[]::new)));
+      inbox.awaitConfirmation(
+          CompletableFuture.allOf(open.toArray(CompletableFuture[]::new)).exceptionally(_ -> null));
       return wire;
     }
 

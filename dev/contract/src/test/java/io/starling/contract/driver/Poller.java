@@ -20,13 +20,6 @@ abstract class Poller extends Client {
 
   static final String NEXT = "feed.next";
 
-  static final Map<Driver.Trait, String> LACKS =
-      Map.of(
-          Driver.Trait.BACKLOG, "a response is not kept for a client that has left",
-          Driver.Trait.MULTIPLEXING, "a response goes to one request",
-          Driver.Trait.RECEIVER_LISTS, "a call has no receiver lists",
-          Driver.Trait.DEAD_LETTERS, "a client cannot reject a response");
-
   private final Map<Object, BlockingQueue<Object>> feeds;
 
   Poller(Tenant tenant, Inbox inbox) {

@@ -11,10 +11,7 @@ import io.starling.wamp.message.SerializerFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Sends through an outbox table in a real PostgreSQL. Its receivers are WAMP subscribers. */
 final class PostgresDriver extends WampDriver {
@@ -34,13 +31,6 @@ final class PostgresDriver extends WampDriver {
   @Override
   public String feature() {
     return "postgres";
-  }
-
-  @Override
-  public Map<Trait, String> lacks() {
-    String reason = "an outbox has no receivers of its own; PostgresOutboxTest covers its rows";
-    return EnumSet.complementOf(EnumSet.of(Trait.SECRETS)).stream()
-        .collect(Collectors.toMap(trait -> trait, _ -> reason));
   }
 
   @Override

@@ -47,14 +47,6 @@ final class RabbitDriver implements Driver, AmqpBroker.Handler {
   }
 
   @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.MULTIPLEXING, "each entry of a rule has its own connection",
-        Trait.USER, "a rule belongs to the master realm, and needs no grants",
-        Trait.DEAD_LETTERS, "an event with a receiver list is never sent, so it cannot fail");
-  }
-
-  @Override
   public String configuration() {
     return """
     rabbitmq:

@@ -7,7 +7,6 @@ import io.starling.contract.wire.Wire;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -41,16 +40,6 @@ final class TaskDriver implements Driver {
   @Override
   public String configuration() {
     return "tasks: {payload-size: 4MiB, realm-size: 2GiB}\n";
-  }
-
-  @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.MULTIPLEXING, "a task goes to one registration",
-        Trait.RECEIVER_LISTS, "a task has no receiver lists",
-        Trait.USER, "the caller's grant decides, which TasksTest covers",
-        Trait.DEAD_LETTERS, "a worker's error is the task's outcome",
-        Trait.SECRETS, "the node logs in to no worker");
   }
 
   @Override

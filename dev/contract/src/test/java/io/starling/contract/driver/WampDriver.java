@@ -42,14 +42,6 @@ public class WampDriver implements Driver {
   }
 
   @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(
-        Trait.BACKLOG, "a subscription ends with its session",
-        Trait.DEAD_LETTERS, "a subscriber cannot reject an event",
-        Trait.SECRETS, "the node logs in to no subscriber");
-  }
-
-  @Override
   public String valueFormat() {
     return "WAMP";
   }

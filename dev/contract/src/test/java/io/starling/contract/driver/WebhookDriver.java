@@ -34,11 +34,6 @@ final class WebhookDriver implements Driver {
   }
 
   @Override
-  public Map<Trait, String> lacks() {
-    return Map.of(Trait.MULTIPLEXING, "each webhook has its own connections");
-  }
-
-  @Override
   public Receiver add(Tenant tenant, Inbox inbox) {
     String name = inbox.name();
     String url = HttpService.start(tenant, inbox, WebhookDriver::argument);

@@ -137,6 +137,11 @@ public final class Tenant {
     return testbed.root();
   }
 
+  /** Returns the session that a user's callers share. */
+  public WampClient sessionOf(String user) {
+    return once(List.of(WampClient.class, user), () -> join(user));
+  }
+
   public WampClient join(String user) {
     return join(REALM, user);
   }

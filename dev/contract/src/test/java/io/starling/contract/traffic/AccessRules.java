@@ -81,7 +81,7 @@ final class AccessRules {
     goOffline(trial, revoked);
     goOffline(trial, allowed);
     int queued = trial.publish(0);
-    trial.tenant.call("grant.revoke", REALM, Tenant.grant(READER, "", "subscribe"));
+    trial.tenant.call("grant.revoke", REALM, Tenant.grant(READER, "", "subscribe", "call"));
     trial.receiver(revoked).reconnect();
     trial.receiver(allowed).reconnect();
     trial.awaitMessage(allowed, queued);

@@ -42,7 +42,7 @@ class TrafficContractIT extends WithDrivers {
     List<Arguments> trials = new ArrayList<>();
     for (TrafficRule rule : TrafficRule.values()) {
       for (Driver driver : drivers.all()) {
-        if (rule.exemption(driver).isEmpty() && isSelected(driver, rule)) {
+        if (rule.appliesTo(driver) && isSelected(driver, rule)) {
           trials.add(arguments(named(driver.name(), driver), rule));
         }
       }

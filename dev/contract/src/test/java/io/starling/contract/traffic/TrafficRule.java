@@ -12,8 +12,6 @@ import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.Driver.Trait;
 import io.starling.contract.node.Tenant;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 
 /** The rules of {@code docs/internals/feature-contract.md} that run with real messages. */
 @SuppressWarnings("ImmutableEnumChecker") // References to static methods, and immutable lists.
@@ -52,9 +50,8 @@ public enum TrafficRule {
     return name().matches("(BACKLOG|FAN_OUT|STALLED)_.*");
   }
 
-  /** Returns the driver's reason why this rule does not apply to it. */
-  Optional<String> exemption(Driver driver) {
-    return needs.stream().map(driver.lacks()::get).filter(Objects::nonNull).findFirst();
+  boolean appliesTo(Driver driver) {
+    return needs.stream().allMatch(trait -> trait.appliesTo(driver));
   }
 
   void check(Driver driver, Tenant tenant) throws Exception {

@@ -56,7 +56,7 @@ final class Trial {
   }
 
   boolean has(Driver.Trait trait) {
-    return !driver.lacks().containsKey(trait);
+    return trait.appliesTo(driver);
   }
 
   /** Returns the next numbered message. */

@@ -2,6 +2,7 @@ package io.starling.contract.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.contract.Exceptions;
 import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.Driver.Sender;
 import io.starling.contract.driver.Drivers;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,10 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @FullTier
 class ValuesIT {
-
-  /** The manual says that these receivers get no events from RabbitMQ. */
-  private static final Set<String> WITHOUT_ROUTE =
-      Set.of("rabbitmq to rabbitmq", "rabbitmq to kafka");
 
   private final Map<Driver, Inbox> receivers = new LinkedHashMap<>();
   private final List<String> differences = new ArrayList<>();
@@ -69,7 +65,7 @@ class ValuesIT {
         receivers.forEach(
             (target, inbox) -> {
               String pair = source.name() + " to " + target.name();
-              if (!WITHOUT_ROUTE.contains(pair)) {
+              if (!Exceptions.in("values without a route").contains(pair)) {
                 String what = row.getFirst() + " from " + pair;
                 compare(what, next(tenant, inbox, what), table.cell(row, target.valueFormat()));
               }

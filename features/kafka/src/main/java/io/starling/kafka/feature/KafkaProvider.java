@@ -28,15 +28,6 @@ public final class KafkaProvider implements FeatureProvider<KafkaSettings> {
   }
 
   @Override
-  public Map<String, String> exemptions() {
-    return Map.of(
-        "uses_outbound_policy",
-        "brokers can be set only in the node's configuration, and have their own TLS settings",
-        "backs_off",
-        "Kafka's client reconnects by itself, with back-off and jitter");
-  }
-
-  @Override
   public Feature open(KafkaSettings settings, FeatureContext node) {
     return new KafkaFeature(settings, node, node.tracer(), KafkaProvider::library);
   }
