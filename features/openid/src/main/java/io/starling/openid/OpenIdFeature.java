@@ -98,7 +98,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
             node,
             "openid",
             null,
-            (document, _) -> new Refresher(providers.running(document), validity));
+            (document, _) -> new Refresher(providers.running(document), validity, node::isFenced));
     this.store = new DocumentStore<>(new ProviderKind(), node.documents(), this);
     table.open(sessions);
     olderNodes.open(sessions);

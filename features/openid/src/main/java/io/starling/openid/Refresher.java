@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,13 +47,15 @@ final class Refresher implements Job {
   private final LoginValidity validity;
   private final LoginTable table;
   private final InstantSource clock;
+  private final BooleanSupplier isFenced;
   private final Map<String, Retry> retries = new ConcurrentHashMap<>();
   private final Backoff.Retries outage = BACKOFF.start(new Random());
   private volatile Instant pausedUntil = Instant.MIN;
   private volatile boolean isStopped;
   private volatile @Nullable Thread round;
 
-  Refresher(RunningProvider provider, LoginValidity validity) {
+  Refresher(RunningProvider provider, LoginValidity validity, BooleanSupplier isFenced) {
+    this.isFenced = isFenced;
     this.provider = provider;
     this.validity = validity;
     this.table = validity.table();
@@ -107,6 +110,7 @@ final class Refresher implements Job {
             () -> {
               BrowserLogin login;
               while (!isStopped
+                  && !isFenced.getAsBoolean()
                   && failures.get() < FAILURES_PER_ROUND
                   && (login = due.poll()) != null) {
                 (tryRefresh(login) ? successes : failures).incrementAndGet();

@@ -112,6 +112,9 @@ final class RowPublisher implements AutoCloseable {
     if (session.interrupted().isDone()) {
       throw new IOException(session.interrupted().join());
     }
+    if (node.isFenced()) {
+      throw new IOException("this node waits for the other members, which may have taken over");
+    }
     if (isIsolated()) {
       throw new IOException(
           "this node reaches no other member, so it leaves the rows to the others; if they have"
@@ -124,7 +127,7 @@ final class RowPublisher implements AutoCloseable {
    * subscribers. With only one other member, that member could do no better.
    */
   private boolean isIsolated() {
-    return node.nodes().size() == 1 && node.memberNames().size() > 2;
+    return node.nodes().size() == 1 && node.awaitedMembers().size() > 2;
   }
 
   /** Publishes rows in order until one has to wait, and notes their outcomes in the batch. */

@@ -63,6 +63,23 @@ public interface FeatureContext {
     return nodes();
   }
 
+  /**
+   * Returns the members that the cluster is incomplete without: all {@link #memberNames}, except
+   * those that are down and have handed their data over, or that the cluster has stopped waiting
+   * for. It does not block.
+   */
+  default Set<String> awaitedMembers() {
+    return memberNames();
+  }
+
+  /**
+   * Returns whether this node must not act as an owner now; see {@link
+   * io.starling.kit.assignment.Fence}. It is cheap, so ask directly before each action.
+   */
+  default boolean isFenced() {
+    return false;
+  }
+
   /** Returns whether a node that started empty has met its cluster. It does not block. */
   default ClusterContact clusterContact() {
     return ClusterContact.SETTLED;

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * assignments.setNodes(nodes); // from FeatureContext.followNodes
+ * assignments.setFenced(context.isFenced());
  * for (Key key : assignments.reconcile(System.nanoTime())) {
  *   stopWorkAndSaveReleasedClaim(key);
  *   Lease<Position> lease = assignments.lease(key);
@@ -48,6 +49,9 @@ public final class Assignments<K, C> {
   /** How long a legacy node needs to notice that it has lost a key. It announces nothing. */
   static final Duration LEGACY_DELAY = Duration.ofSeconds(1);
 
+  /** Nothing announces that the {@link Fence} has opened. */
+  private static final Duration FENCE_POLL = Duration.ofMillis(200);
+
   private final String self;
   private final @Nullable LegacyPlacement<K> legacy;
   private final Placement<K> placement;
@@ -64,6 +68,8 @@ public final class Assignments<K, C> {
   private LiveNodes nodes;
   private boolean needsBalance;
   private boolean isStopped;
+  private boolean isFenced;
+  private long reconciledNanos;
 
   /** Creates the view for a feature that legacy nodes do not have. They own no keys. */
   public Assignments(String self) {
@@ -90,6 +96,14 @@ public final class Assignments<K, C> {
       nodes = live;
       placement.setNodes(live.eligible());
       needsBalance = true;
+      dirty.addAll(placement.keys());
+    }
+  }
+
+  /** Reports the state of the {@link Fence}. A fenced node has no leases. */
+  public void setFenced(boolean fenced) {
+    if (fenced != isFenced) {
+      isFenced = fenced;
       dirty.addAll(placement.keys());
     }
   }
@@ -142,6 +156,7 @@ public final class Assignments<K, C> {
    * @return the keys whose {@link #lease} has started, ended or been replaced
    */
   public Set<K> reconcile(long nowNanos) {
+    reconciledNanos = nowNanos;
     balance();
     dirty.addAll(waitingSince.keySet());
     Set<K> changed = new LinkedHashSet<>();
@@ -158,6 +173,9 @@ public final class Assignments<K, C> {
 
   /** Returns when {@link #reconcile} is due even if nothing is reported, on the same clock. */
   public OptionalLong deadline() {
+    if (isFenced) {
+      return OptionalLong.of(reconciledNanos + FENCE_POLL.toNanos());
+    }
     return waitingSince.entrySet().stream()
         .mapToLong(waiting -> waiting.getValue() + patience(waiting.getKey()).toNanos())
         .reduce((one, other) -> one - other < 0 ? one : other);
@@ -200,7 +218,7 @@ public final class Assignments<K, C> {
 
   private void reconcile(K key, long nowNanos) {
     boolean exists = placement.keys().contains(key);
-    if (isStopped || !exists || !owner(key).equals(self)) {
+    if (isStopped || isFenced || !exists || !owner(key).equals(self)) {
       leases.remove(key);
       waitingSince.remove(key);
       if (!exists) {

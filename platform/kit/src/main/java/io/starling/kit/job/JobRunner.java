@@ -72,6 +72,9 @@ public final class JobRunner<T, J extends Job> {
   /** Stopped jobs whose final state is not saved yet. Confined to the thread. */
   private final Map<DocumentId, Run<T, J>> stopped = new HashMap<>();
 
+  /** A fenced node may have missed a deletion, so it saves nothing. Confined to the thread. */
+  private boolean isSaveDeferred;
+
   // Guarded by this.
   private final Assignments<DocumentId, Checkpoint> assignments;
   private final Map<DocumentId, Stored<T>> documents = new HashMap<>();
@@ -257,7 +260,7 @@ public final class JobRunner<T, J extends Job> {
   }
 
   private synchronized boolean isFinished() {
-    return isStopping && running.isEmpty();
+    return isStopping && running.isEmpty() && !isSaveDeferred;
   }
 
   private void awaitWork(long nextSave) throws InterruptedException {
@@ -276,6 +279,7 @@ public final class JobRunner<T, J extends Job> {
     Map<DocumentId, Stored<T>> wanted = new HashMap<>();
     Set<DocumentId> reassigned;
     synchronized (this) {
+      assignments.setFenced(node.isFenced());
       reassigned = assignments.reconcile(System.nanoTime());
       wanted.putAll(documents);
     }
@@ -288,6 +292,8 @@ public final class JobRunner<T, J extends Job> {
       outdated.forEach(run -> run.job().awaitEnd());
       outdated.forEach(run -> stopped.put(run.key(), run));
       outdated.forEach(run -> running.remove(run.key()));
+    }
+    if (!outdated.isEmpty() || isSaveDeferred) {
       save();
     }
     int before = running.size();
@@ -329,6 +335,12 @@ public final class JobRunner<T, J extends Job> {
   private record Update<T, J>(Run<T, J> run, Claim<Checkpoint> claim, List<Entry> more) {}
 
   private void save() {
+    synchronized (this) {
+      isSaveDeferred = node.isFenced() && !isStopping;
+    }
+    if (isSaveDeferred) {
+      return;
+    }
     List<Update<T, J>> updates = new ArrayList<>();
     stopped.values().forEach(run -> updates.add(update(run, true)));
     running.values().forEach(run -> updates.add(update(run, false)));

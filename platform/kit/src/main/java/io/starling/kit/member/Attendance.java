@@ -1,0 +1,39 @@
+package io.starling.kit.member;
+
+import io.starling.kit.FeatureContext;
+import io.starling.kit.data.ClusterContact;
+import java.util.Set;
+
+/**
+ * Which members are missing among a feature's {@link Peers}. A node of a version without the
+ * feature is not missing while it is linked.
+ *
+ * <p>Threads: safe for all; never blocks.
+ */
+public record Attendance(FeatureContext node, Peers peers) {
+
+  /** Counts the {@linkplain FeatureContext#awaitedMembers awaited members} that are not peers. */
+  public int missing() {
+    return Math.max(countAbsent(node.awaitedMembers()), awaitsCluster() ? 1 : 0);
+  }
+
+  /** Returns whether any member is not a peer, even one that is no longer awaited. */
+  public boolean mayMemberReturn() {
+    return countAbsent(node.memberNames()) > 0 || awaitsCluster();
+  }
+
+  /** Returns whether a node is up, and about to become a peer. */
+  public boolean expectsPeer() {
+    return countAbsent(node.nodes()) > 0;
+  }
+
+  private boolean awaitsCluster() {
+    return node.clusterContact() == ClusterContact.AWAITED;
+  }
+
+  private int countAbsent(Set<String> names) {
+    Set<String> absent = peers.missingOf(names);
+    absent.remove(node.name());
+    return absent.size();
+  }
+}
