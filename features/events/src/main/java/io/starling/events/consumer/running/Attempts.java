@@ -114,6 +114,9 @@ final class Attempts {
     if (widenAt != 0) {
       host.wakeAt(widenAt);
     }
+    if (surroundings.isFenced()) {
+      holdUntil = Math.max(holdUntil, now + BUSY_MILLIS);
+    }
     if (holdUntil > now) {
       host.wakeAt(holdUntil);
       return false;
@@ -232,6 +235,12 @@ final class Attempts {
   }
 
   private void failed(Delivery delivery, Failure failure) {
+    if (surroundings.isFenced()) {
+      // The fault is probably this node's, and another node may have processed the event.
+      window.refused(delivery);
+      host.stop("its node waits for the other members");
+      return;
+    }
     traffic.failed();
     lastError = describe(delivery, failure);
     if (policy.givesUp(delivery, failure, window.slots().isAlone(delivery))) {

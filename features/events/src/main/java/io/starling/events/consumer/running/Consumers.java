@@ -38,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -55,6 +56,7 @@ public final class Consumers implements Surroundings {
   private final String node;
   private final SecretStore store;
   private final Supplier<Path> scratch;
+  private final BooleanSupplier isFenced;
   private final Scheduler scheduler;
   private final Losses losses;
   private final MemoryBudget budget;
@@ -81,6 +83,7 @@ public final class Consumers implements Surroundings {
     this.scratch = () -> context.scratch("consumers");
     this.directory = context.directory();
     this.node = context.name();
+    this.isFenced = context::isFenced;
     this.losses = context.losses();
     this.budget = context.budget();
     this.scheduler = new Scheduler(this, all, node);
@@ -195,6 +198,11 @@ public final class Consumers implements Surroundings {
                   .decisions()
                   .compute(decisions.node(), (_, _) -> kept.after() == null ? null : decisions));
     }
+  }
+
+  @Override
+  public boolean isFenced() {
+    return isFenced.getAsBoolean();
   }
 
   public boolean isStarted() {

@@ -197,6 +197,7 @@ public final class Scheduler implements AutoCloseable {
   private void reconcile() {
     Set<FullName> affected;
     synchronized (owners) {
+      owners.setFenced(consumers.isFenced());
       affected = !consumers.isStarted() ? Set.of() : owners.reconcile(System.nanoTime());
     }
     for (FullName id : affected) {
@@ -314,7 +315,7 @@ public final class Scheduler implements AutoCloseable {
 
   /** Saves the reports of all consumers that have changed, together. */
   private void write() {
-    if (isWriting || changed.isEmpty()) {
+    if (isWriting || changed.isEmpty() || (consumers.isFenced() && !isStopping)) {
       return;
     }
     List<Update> updates = new ArrayList<>();
