@@ -150,6 +150,11 @@ final class NodeHost implements Host {
   }
 
   @Override
+  public boolean isFenced() {
+    return node.isFenced();
+  }
+
+  @Override
   public boolean mayMemberReturn() {
     return node.hasDownMember();
   }

@@ -215,6 +215,7 @@ final class SimulatedCluster {
     private @Nullable Process process;
     private boolean isFrozen;
     private boolean isOlder;
+    private boolean isFenced;
     private @Nullable SimulatedDisk earlyDisk;
     private ClusterContact contact = ClusterContact.SETTLED;
 
@@ -239,6 +240,10 @@ final class SimulatedCluster {
         earlyDisk = new SimulatedDisk(random);
       }
       return earlyDisk;
+    }
+
+    void setFenced(boolean fenced) {
+      isFenced = fenced;
     }
 
     void setContact(ClusterContact next) {
@@ -426,6 +431,11 @@ final class SimulatedCluster {
     @Override
     public long latestMillis() {
       return super.latestMillis() + skewMillis;
+    }
+
+    @Override
+    public boolean isFenced() {
+      return node.isFenced;
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.starling.mqtt.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.SessionRecord;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,23 @@ final class WillTest {
 
     assertThat(older.isWillVoidOn(c)).isTrue();
     assertThat(older.isOpen()).isFalse();
+  }
+
+  @Test
+  void fencedNodeLeavesTheSessionsOfLostNodesOnline() {
+    SimulatedDevice device = new SimulatedDevice(cluster, "device", "t/#", 1);
+    device.connect(a);
+    cluster.run(30_000);
+    Mailbox session = b.store().table().find(device.id());
+
+    b.setFenced(true);
+    cluster.isolate(b);
+    cluster.run(30_000);
+    assertThat(session.session().state()).isEqualTo(SessionRecord.State.ONLINE);
+
+    b.setFenced(false);
+    cluster.run(30_000);
+    assertThat(session.session().state()).isEqualTo(SessionRecord.State.OFFLINE);
   }
 
   @Test

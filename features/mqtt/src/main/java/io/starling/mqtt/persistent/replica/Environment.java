@@ -27,6 +27,11 @@ public interface Environment {
   /** Returns whether all members of the cluster are reachable. */
   boolean isClusterComplete();
 
+  /** See {@link io.starling.kit.FeatureContext#isFenced}. */
+  default boolean isFenced() {
+    return false;
+  }
+
   /** Sends bytes to another node. They can be lost, but are not reordered. */
   void send(String node, byte[] message);
 

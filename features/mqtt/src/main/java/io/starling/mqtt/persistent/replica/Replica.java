@@ -216,11 +216,11 @@ public final class Replica implements Closeable {
   }
 
   /**
-   * Returns whether this node can act as a steward: it has caught up, and also has the changes that
-   * were delayed when the stewards last changed.
+   * Returns whether this node can act as a steward: it is not fenced, has caught up, and also has
+   * the changes that were delayed when the stewards last changed.
    */
   public boolean isCurrent() {
-    return peers.isCaughtUp() && currentView == peers.view();
+    return peers.isCaughtUp() && currentView == peers.view() && !environment.isFenced();
   }
 
   /** Moves this node's contents to other nodes, and stops it from being a holder. */
