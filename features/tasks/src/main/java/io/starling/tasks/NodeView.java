@@ -1,7 +1,7 @@
 package io.starling.tasks;
 
 import io.starling.kit.FeatureContext;
-import io.starling.kit.data.ClusterContact;
+import io.starling.kit.member.Attendance;
 import io.starling.kit.member.Peers;
 import io.starling.router.Router;
 import io.starling.router.port.RemoteNode;
@@ -9,7 +9,6 @@ import io.starling.tasks.run.Machine;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -26,6 +25,7 @@ final class NodeView {
   private final FeatureContext node;
   private final Router router;
   private final Peers peers;
+  private final Attendance attendance;
   private final long startNanos = System.nanoTime();
   private volatile long restartUntil;
   private volatile boolean isStopping;
@@ -35,6 +35,7 @@ final class NodeView {
     this.node = node;
     this.router = router;
     this.peers = peers;
+    this.attendance = new Attendance(node, peers);
     node.followNodes(
         live ->
             restartUntil =
@@ -61,18 +62,6 @@ final class NodeView {
 
   private long uptime() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-  }
-
-  /** Counts the other nodes among some names that are not peers. */
-  private int countMissing(Set<String> names) {
-    Set<String> missing = peers.missingOf(names);
-    missing.remove(node.name());
-    return missing.size();
-  }
-
-  int missingMembers() {
-    return Math.max(
-        countMissing(node.memberNames()), node.clusterContact() == ClusterContact.AWAITED ? 1 : 0);
   }
 
   /** Returns the view of the realm with a cluster name. */
@@ -105,12 +94,22 @@ final class NodeView {
 
       @Override
       public int missingMembers() {
-        return NodeView.this.missingMembers();
+        return attendance.missing();
+      }
+
+      @Override
+      public boolean mayMemberReturn() {
+        return attendance.mayMemberReturn();
+      }
+
+      @Override
+      public boolean isFenced() {
+        return node.isFenced();
       }
 
       @Override
       public boolean expectsPeer() {
-        return countMissing(node.nodes()) > 0;
+        return attendance.expectsPeer();
       }
 
       @Override

@@ -13,6 +13,7 @@ final class CatchUp {
   private static final long PATIENCE_MILLIS = 15_000;
 
   private final RealmContext context;
+  private final Reentry reentry;
   private Coverage wanted = new Coverage();
   private @Nullable List<RemoteNode> sources;
   private Set<RemoteNode> polled = Set.of();
@@ -21,9 +22,11 @@ final class CatchUp {
   private boolean isInformed;
   private volatile boolean hasCaughtUp;
   private volatile boolean isStalled;
+  private volatile boolean isReentering;
 
-  CatchUp(RealmContext context) {
+  CatchUp(RealmContext context, Reentry reentry) {
     this.context = context;
+    this.reentry = reentry;
   }
 
   /** Takes the result of a poll, which some of the asked peers have answered. */
@@ -45,7 +48,8 @@ final class CatchUp {
   void update() {
     long before = missing;
     missing = context.log().missingOf(wanted);
-    if (before == 0 || missing < before) {
+    isReentering = reentry.isPending();
+    if (before == 0 || missing < before || isReentering) {
       progressAt = context.machine().uptime();
     }
     if (isInformed && !isBehind()) {
@@ -58,19 +62,27 @@ final class CatchUp {
     return missing > 0 && context.machine().uptime() - progressAt < PATIENCE_MILLIS;
   }
 
-  /** Returns whether a peer has appeared since the last poll. It may have newer entries. */
-  boolean hasNewPeer() {
-    return !polled.containsAll(context.machine().peers());
+  /** Returns whether peers may have entries that the last poll could not show. */
+  boolean needsPoll() {
+    return reentry.isPending() || !polled.containsAll(context.machine().peers());
   }
 
   /** Returns whether every peer has reported, and this node has all their entries. */
   boolean isComplete() {
-    return missing == 0 && sources != null && sources.containsAll(context.machine().peers());
+    return !reentry.isPending()
+        && missing == 0
+        && sources != null
+        && sources.containsAll(context.machine().peers());
   }
 
   /** Returns whether entries were missing from one report to the next. Any thread can call it. */
   boolean isStalled() {
     return isStalled;
+  }
+
+  /** Returns whether this node may have lacked entries for some time. Any thread can call it. */
+  boolean isLagging() {
+    return !hasCaughtUp || isStalled || isReentering;
   }
 
   /** Returns whether the first catch-up has ended. Any thread can call it. */

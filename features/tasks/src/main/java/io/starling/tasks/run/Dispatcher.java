@@ -49,7 +49,7 @@ final class Dispatcher {
 
   private final RealmContext context;
   private final Application application;
-  private final BooleanSupplier mayDispatch;
+  private final BooleanSupplier isServing;
   private final WaitingTasks waiting = new WaitingTasks();
   private final Map<Task, Attempt> attempts = new LinkedHashMap<>();
 
@@ -57,11 +57,16 @@ final class Dispatcher {
   private final Map<Task, Integer> unusedNumbers = new HashMap<>();
 
   private boolean isDispatchDue;
+  private boolean isDraining;
 
-  Dispatcher(RealmContext context, BooleanSupplier mayDispatch) {
+  Dispatcher(RealmContext context, BooleanSupplier isServing) {
     this.context = context;
     this.application = context.application();
-    this.mayDispatch = mayDispatch;
+    this.isServing = isServing;
+  }
+
+  void setDraining(boolean drains) {
+    isDraining = drains;
   }
 
   boolean isIdle() {
@@ -142,7 +147,7 @@ final class Dispatcher {
 
   private void dispatch() {
     isDispatchDue = false;
-    if (!mayDispatch.getAsBoolean()) {
+    if (isDraining || !isServing.getAsBoolean()) {
       return;
     }
     for (ProcedureQueue queue = waiting.pollAwake(); queue != null; queue = waiting.pollAwake()) {
@@ -189,10 +194,15 @@ final class Dispatcher {
   }
 
   private void invoke(Attempt attempt) {
+    if (attempt.isClosed()) {
+      return;
+    }
+    if (!isServing.getAsBoolean()) {
+      takeBack(attempt, true); // Another runner may have ended the task during the commit.
+      return;
+    }
     try {
-      if (!attempt.isClosed()) {
-        attempt.invoke(new SignalInbox(context, signal -> handle(attempt, signal)));
-      }
+      attempt.invoke(new SignalInbox(context, signal -> handle(attempt, signal)));
     } catch (IOException | RuntimeException failure) {
       lose(attempt, FailureText.of(failure));
     }
@@ -220,7 +230,9 @@ final class Dispatcher {
       case Signal.Lost(String reason, boolean isNetworkFailure) -> {
         Machine machine = context.machine();
         boolean isCausedByNode =
-            machine.isRestarting() || (isNetworkFailure && machine.missingMembers() > 0);
+            machine.isRestarting()
+                || !isServing.getAsBoolean()
+                || (isNetworkFailure && machine.missingMembers() > 0);
         if (isCausedByNode) {
           suspend(attempt);
         } else {

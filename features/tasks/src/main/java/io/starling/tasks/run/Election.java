@@ -27,7 +27,7 @@ final class Election {
   private static final long TIMEOUT_MILLIS = 3_000;
 
   /** How long a linked node that does not answer can delay a takeover. */
-  private static final long PATIENCE_MILLIS = 15_000;
+  static final long PATIENCE_MILLIS = 15_000;
 
   /** How long a stopping runner lets short attempts finish. */
   private static final long DRAIN_MILLIS = 1_000;
@@ -43,19 +43,22 @@ final class Election {
   private final RealmContext context;
   private final Machine machine;
   private final CatchUp catchUp;
+  private final Reentry reentry;
   private volatile @Nullable Runner runner;
   private @Nullable RemoteNode leader;
   private List<RemoteNode> peers = List.of();
   private boolean isPolling;
   private boolean isRepairWanted;
   private long nextPoll;
+  private long polledAt;
   private long settledAt;
   private long resignAt = Long.MAX_VALUE;
 
-  Election(RealmContext context, CatchUp catchUp) {
+  Election(RealmContext context, CatchUp catchUp, Reentry reentry) {
     this.context = context;
     this.machine = context.machine();
     this.catchUp = catchUp;
+    this.reentry = reentry;
     this.settledAt = machine.uptime();
     this.nextPoll = settledAt;
   }
@@ -86,7 +89,8 @@ final class Election {
 
   private Role role() {
     if (holdsRole()) {
-      return Role.RUNNER;
+      // As a follower, it prevents a takeover, but does not displace a successor.
+      return reentry.isPending() ? Role.FOLLOWER : Role.RUNNER;
     }
     if (leader != null) {
       return Role.FOLLOWER;
@@ -117,7 +121,7 @@ final class Election {
       }
     }
     if (!isPolling && machine.uptime() >= nextPoll && context.log().isLoaded()) {
-      poll(leader == null || catchUp.isStalled() ? peers : List.of(leader));
+      poll(leader == null || catchUp.isStalled() || reentry.isPending() ? peers : List.of(leader));
     }
   }
 
@@ -144,6 +148,7 @@ final class Election {
 
   private void poll(List<RemoteNode> asked) {
     isPolling = true;
+    polledAt = machine.uptime();
     Map<RemoteNode, List<?>> answers = new LinkedHashMap<>();
     if (asked.isEmpty()) {
       conclude(answers);
@@ -181,10 +186,15 @@ final class Election {
         });
     catchUp.expect(reported, answers.keySet(), List.copyOf(roles.keySet()));
     List<RemoteNode> runners = having(Role.RUNNER, roles);
-    if (runner != null && !isChosenOver(runners)) {
+    boolean isReplaced = reentry.isPending() && !runners.isEmpty();
+    if (runner != null && (isReplaced || !isChosenOver(runners))) {
       resign();
     }
+    reentry.polled(polledAt, knowsAll(roles));
     leader = runner != null || runners.isEmpty() ? null : runners.getFirst();
+    if (reentry.isPending()) {
+      return; // The next tick polls again.
+    }
     boolean hasAskedAll = answers.keySet().containsAll(peers);
     if (hasAskedAll && mayTakeOver(roles)) {
       runner = new Runner(context, catchUp);
@@ -202,11 +212,15 @@ final class Election {
    * A peer that still follows a runner proves that one exists, even if this node cannot reach it.
    */
   private boolean mayTakeOver(Map<RemoteNode, Role> roles) {
-    boolean knowsAll = roles.size() == peers.size() && !machine.expectsPeer();
+
     return role() == Role.CANDIDATE
         && !roles.containsValue(Role.FOLLOWER)
-        && (knowsAll || hasWaitedEnough())
+        && (knowsAll(roles) || hasWaitedEnough())
         && isChosenOver(having(Role.CANDIDATE, roles));
+  }
+
+  private boolean knowsAll(Map<RemoteNode, Role> roles) {
+    return roles.size() == peers.size() && !machine.expectsPeer();
   }
 
   private boolean hasWaitedEnough() {

@@ -23,8 +23,16 @@ public interface Machine {
   /** Returns the reachable nodes that store tasks. Any thread can call it. */
   List<RemoteNode> peers();
 
-  /** Returns how many other members could have tasks, but are not peers. Any thread can call it. */
+  /**
+   * Returns how many awaited members could have tasks, but are not peers. Any thread can call it.
+   */
   int missingMembers();
+
+  /** Returns whether a member is down that could bring tasks, even if it is no longer awaited. */
+  boolean mayMemberReturn();
+
+  /** See {@link io.starling.kit.FeatureContext#isFenced}. */
+  boolean isFenced();
 
   /** Returns whether a linked node is about to become a peer. */
   boolean expectsPeer();

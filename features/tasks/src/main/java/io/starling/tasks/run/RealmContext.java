@@ -60,7 +60,7 @@ record RealmContext(
   }
 
   boolean isOnlyMember() {
-    return machine.peers().isEmpty() && machine.missingMembers() == 0;
+    return machine.peers().isEmpty() && !machine.mayMemberReturn();
   }
 
   /**

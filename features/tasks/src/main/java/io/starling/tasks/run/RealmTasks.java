@@ -84,8 +84,9 @@ public final class RealmTasks {
             new Counters(),
             this::execute,
             resources.random);
-    this.catchUp = new CatchUp(context);
-    this.election = new Election(context, catchUp);
+    Reentry reentry = new Reentry(machine);
+    this.catchUp = new CatchUp(context, reentry);
+    this.election = new Election(context, catchUp, reentry);
     this.forwarder = new Forwarder(context, election);
   }
 
@@ -234,7 +235,7 @@ public final class RealmTasks {
 
   /** Returns whether other nodes have had entries for some time that this node lacks. */
   public boolean isLagging() {
-    return !hasCaughtUp() || catchUp.isStalled();
+    return catchUp.isLagging();
   }
 
   private record Network(Machine machine) implements LogNetwork {

@@ -24,7 +24,7 @@ final class RevocationCleanup {
 
   void everySecond() {
     long uptime = context.machine().uptime();
-    if (context.machine().missingMembers() > 0 || !catchUp.isComplete()) {
+    if (context.machine().mayMemberReturn() || !catchUp.isComplete()) {
       deletion = null;
     } else if (deletion == null) {
       deletion = context.application().planDeletionOfRevocations();

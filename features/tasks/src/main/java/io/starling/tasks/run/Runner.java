@@ -45,7 +45,6 @@ final class Runner implements TaskTable.Listener {
   private long lastCreated;
   private long nextSweep;
   private long fullUntil;
-  private boolean isDraining;
   private boolean isClosed;
   private volatile Census census = Census.NONE;
   private volatile @Nullable String reachedLimit;
@@ -53,7 +52,7 @@ final class Runner implements TaskTable.Listener {
   Runner(RealmContext context, CatchUp catchUp) {
     this.context = context;
     this.catchUp = catchUp;
-    this.dispatcher = new Dispatcher(context, () -> isServing() && !isDraining);
+    this.dispatcher = new Dispatcher(context, this::isServing);
     this.followers = new Followers(context, new TaskViews(context, dispatcher, false)::isCurrent);
     this.compactor = new Compactor(context, () -> !isClosed && catchUp.isComplete());
     this.revocations = new RevocationCleanup(context, catchUp);
@@ -63,7 +62,7 @@ final class Runner implements TaskTable.Listener {
   }
 
   private boolean isServing() {
-    return !isClosed && !catchUp.isBehind() && !catchUp.hasNewPeer();
+    return !isClosed && !catchUp.isBehind() && !catchUp.needsPoll();
   }
 
   /** Returns the latest counts. Any thread can call it. */
@@ -330,7 +329,7 @@ final class Runner implements TaskTable.Listener {
 
   /** Stops or resumes new attempts. */
   void setDraining(boolean drains) {
-    isDraining = drains;
+    dispatcher.setDraining(drains);
   }
 
   boolean isIdle() {

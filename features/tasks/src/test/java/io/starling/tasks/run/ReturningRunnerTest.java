@@ -163,6 +163,27 @@ class ReturningRunnerTest {
     return reply.toString().replaceAll("\\[B@\\w+", result);
   }
 
+  @Test
+  void aRunnerThatIsFencedDuringACommitCallsNoWorkerUntilThatEnds() {
+    cluster.startNodes(3);
+    SimulatedNode runner = cluster.runner();
+    show(runner, cluster.newTask(KEPT, "a", 1_000, 10));
+    runner.silence();
+    cluster.time.advance(1_500);
+
+    runner.isFenced = true;
+    cluster.nodes.forEach(runner::disconnect);
+    cluster.nodes.stream().filter(node -> node != runner).forEach(SimulatedNode::cutPower);
+    cluster.time.advance(5_000);
+    assertThat(application.calls).isEmpty();
+
+    runner.isFenced = false;
+    cluster.time.advance(1_000);
+    assertThat(application.calls)
+        .extracting(call -> call.assignment.task().attempt())
+        .containsExactly(1);
+  }
+
   /** A node that starts alone becomes a runner. */
   @Test
   void itRunsNoTaskThatWasCanceledInItsAbsence() {

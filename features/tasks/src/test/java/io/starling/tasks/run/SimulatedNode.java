@@ -33,6 +33,7 @@ final class SimulatedNode {
   SimulatedFolder folder;
   long clockOffset;
   boolean expectsPeer;
+  boolean isFenced;
 
   SimulatedNode(SimulatedCluster cluster, int tag) {
     this.cluster = cluster;
@@ -220,6 +221,16 @@ final class SimulatedNode {
     @Override
     public int missingMembers() {
       return cluster.nodes.size() - 1 - links.size();
+    }
+
+    @Override
+    public boolean mayMemberReturn() {
+      return missingMembers() > 0;
+    }
+
+    @Override
+    public boolean isFenced() {
+      return isFenced;
     }
 
     @Override
