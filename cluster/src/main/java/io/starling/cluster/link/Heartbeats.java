@@ -29,6 +29,7 @@ final class Heartbeats implements RingMonitor.Link {
   private final HeartbeatMonitor timing = new HeartbeatMonitor();
   private long sessions;
   private long lastTraffic;
+  private long confirmedAt = System.nanoTime();
 
   /**
    * Starts to monitor a link.
@@ -47,6 +48,9 @@ final class Heartbeats implements RingMonitor.Link {
 
   void take(Heartbeat heartbeat) {
     sessions = heartbeat.sessions();
+    if (heartbeat.heldNanos() >= 0) {
+      confirmedAt = heartbeat.answeredNanos();
+    }
     if (control.isDetached()) {
       timing.takeForwarded(heartbeat, System.nanoTime(), System.currentTimeMillis());
     } else {
@@ -120,6 +124,11 @@ final class Heartbeats implements RingMonitor.Link {
   @Override
   public void sendSuspects(List<Suspicion> suspicions) {
     control.send(new Suspects(suspicions));
+  }
+
+  /** Returns when this node sent the latest heartbeat that was echoed, or else began the link. */
+  long confirmedAt() {
+    return confirmedAt;
   }
 
   long silentMillis(long now) {

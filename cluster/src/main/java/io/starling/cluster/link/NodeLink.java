@@ -7,6 +7,7 @@ import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.Core;
+import io.starling.cluster.port.Correspondent;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.relay.OnDemandLink;
 import io.starling.cluster.relay.Relay;
@@ -472,6 +473,11 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   /** Returns whether the other node has told all its routes, and what it remembers. */
   boolean isComplete() {
     return routes.isComplete() && stateTransfer.isDone();
+  }
+
+  /** Returns whether this node has everything that the other one had when they were linked. */
+  boolean hasDelivered(Correspondent durable) {
+    return isComplete() && durable.hasCaughtUpWith(peer().node().id());
   }
 
   /** Grows while the link opens, and while the other node sends its data. */

@@ -92,7 +92,8 @@ final class StartupSync {
     boolean isLinked = !links.all().isEmpty();
     boolean isSearched = neighbours.isSearched();
     boolean isAlone = !localNode.isRefused() && !isLinked && isSearched && !neighbours.mayExist();
-    List<NodeLink> missing = links.all().stream().filter(link -> !isTaughtBy(link)).toList();
+    List<NodeLink> missing =
+        links.all().stream().filter(link -> !link.hasDelivered(durable)).toList();
     // A failed attempt also ends the search at an address, so the search alone is not enough.
     boolean hasAllLinks = isSearched && members.reflectsLinks() && members.outOfReach().isEmpty();
     if (isAlone || (isLinked && hasAllLinks && missing.isEmpty())) {
@@ -119,11 +120,6 @@ final class StartupSync {
     }
     awaited = describe(missing);
     again(() -> begin(show));
-  }
-
-  /** Returns whether this node knows what another one had when they were linked. */
-  private boolean isTaughtBy(NodeLink link) {
-    return link.isComplete() && durable.hasCaughtUpWith(link.peer().node().id());
   }
 
   /**

@@ -31,6 +31,9 @@ public interface MemberListener {
   /** Called when the nodes that share work have changed. */
   default void workersChanged(Workers workers) {}
 
+  /** Called when a link begins or ends, and at every heartbeat interval. */
+  default void contactChecked(Contact contact) {}
+
   /**
    * Called when this node cannot stay in the cluster, and has to stop.
    *

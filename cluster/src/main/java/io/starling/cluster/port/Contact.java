@@ -1,0 +1,15 @@
+package io.starling.cluster.port;
+
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * How well this node is in touch with the others at one moment.
+ *
+ * @param linked the nodes to which a link is up
+ * @param stopped the nodes whose links have just ended because they shut down
+ * @param currentAsOf a {@link System#nanoTime} up to which this node has the store and the routes
+ *     of all members that are up; empty while it has no link or is catching up
+ */
+public record Contact(Set<UUID> linked, Set<UUID> stopped, OptionalLong currentAsOf) {}
