@@ -1,35 +1,22 @@
 package io.starling.distribution.cli;
 
-import io.starling.administration.backup.Backup;
-import io.starling.administration.backup.CombinedArchive;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.ExitCode;
 import io.starling.cli.Rows;
 import io.starling.cli.Terminal;
-import io.starling.events.EventFeature;
-import io.starling.events.EventRestore;
-import io.starling.kit.BackupLoad;
-import io.starling.kit.FeatureProvider;
+import io.starling.distribution.backup.BackupLoader;
+import io.starling.distribution.backup.BackupLoader.Choice;
 import io.starling.node.cli.ConfigurationOptions;
-import io.starling.node.config.EffectiveConfiguration;
-import io.starling.node.config.StorageSettings;
-import io.starling.security.sealing.JournalSealing;
-import io.starling.security.sealing.SealingCodec;
+import io.starling.node.config.Configuration;
 import io.starling.settings.FileTrouble;
-import io.starling.settings.SectionProvider;
-import io.starling.store.Store;
-import io.starling.store.View;
-import io.starling.store.disk.OwnerOnly;
-import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -135,94 +122,20 @@ final class BackupCommand {
                   "Leaves the backup's events out, and keeps those in the data directory.")
           boolean withoutEvents,
       @Parameters(paramLabel = "FILE") Path file) {
-    EffectiveConfiguration effective = configuration.load();
-    StorageSettings settings = effective.configuration().store();
-    SealingCodec codec = new SealingCodec(settings.keyRing());
-    Path data = effective.configuration().node().dataDir();
+    Configuration node = configuration.load().configuration();
+    Set<Choice> choices = EnumSet.noneOf(Choice.class);
+    if (force) {
+      choices.add(Choice.FORCE);
+    }
+    if (withoutEvents) {
+      choices.add(Choice.WITHOUT_EVENTS);
+    }
     try {
-      Backup backup = Backup.read(file, codec);
-      Set<String> only = realms == null ? null : new TreeSet<>(realms);
-      if (only != null && !backup.realmsWithEntries().containsAll(only)) {
-        throw new CommandFailure(
-            "starling: " + file + " contains only the realms " + backup.realmsWithEntries());
-      }
-      Files.createDirectories(data, OwnerOnly.folder());
-      try (Store store =
-          Store.open(
-              data.resolve("store"), io.starling.store.StoreSettings.defaults().withCodec(codec))) {
-        if (!force && store.view().entries().findAny().isPresent()) {
-          throw new CommandFailure(
-              "starling: " + data + " already contains realms; use --force to replace them");
-        }
-        Set<Uri> replaced =
-            (only == null ? backup.realmsWithEntries() : only)
-                .stream().map(Uri::of).collect(Collectors.toSet());
-        if (backup.hasEvents() && !withoutEvents) {
-          backup
-              .gaps()
-              .forEach(
-                  gap -> terminal.complain("starling: warning: the backup is incomplete: " + gap));
-          loadEvents(file, settings, data, replaced);
-        }
-        View before = store.view();
-        long restored = backup.restoreTo(store, only);
-        EventFeature.keepRetained(data, replaced);
-        if (backup.hasEvents() && !withoutEvents) {
-          Map<String, Integer> incarnations =
-              replaced.stream()
-                  .map(Uri::text)
-                  .collect(Collectors.toMap(uri -> uri, store.view()::incarnation));
-          loadFeatures(
-              new BackupLoad(
-                  data,
-                  incarnations,
-                  new JournalSealing(settings.keyRing()),
-                  archives(file, settings)));
-        } else {
-          keepFeatures(data, replaced, before, store.view());
-        }
-        terminal.print(
-            restored
-                + " entries from the backup of "
-                + backup.created()
-                + " were loaded into "
-                + data);
-      }
+      new BackupLoader(file, node, terminal::print, terminal::complain)
+          .load(realms == null ? null : new TreeSet<>(realms), choices);
     } catch (IOException e) {
       throw new CommandFailure("starling: " + FileTrouble.withFile(e));
     }
     return ExitCode.DONE;
-  }
-
-  private void loadEvents(Path file, StorageSettings settings, Path data, Set<Uri> realms)
-      throws IOException {
-    try (EventRestore events =
-        new EventRestore(data, realms, new JournalSealing(settings.keyRing()))) {
-      archives(file, settings).read(EventRestore.ARCHIVE, events::write);
-      terminal.print(
-          events.finish() + " durable events and the retained events were loaded into " + data);
-    }
-  }
-
-  private void loadFeatures(BackupLoad backup) throws IOException {
-    for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
-      provider.restore(backup).forEach(terminal::print);
-    }
-  }
-
-  private static void keepFeatures(Path data, Set<Uri> realms, View before, View after)
-      throws IOException {
-    for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
-      for (Uri realm : realms) {
-        provider.keep(
-            data, realm, before.incarnation(realm.text()), after.incarnation(realm.text()));
-      }
-    }
-  }
-
-  private static BackupLoad.Reader archives(Path file, StorageSettings settings) {
-    return (name, sink) ->
-        Backup.readEvents(
-            file, new SealingCodec(settings.keyRing()), CombinedArchive.select(name, sink));
   }
 }

@@ -1,0 +1,127 @@
+package io.starling.distribution.backup;
+
+import io.starling.administration.backup.Backup;
+import io.starling.administration.backup.CombinedArchive;
+import io.starling.administration.backup.EventArchive;
+import io.starling.events.EventFeature;
+import io.starling.events.EventRestore;
+import io.starling.kit.BackupLoad;
+import io.starling.kit.FeatureProvider;
+import io.starling.node.config.Configuration;
+import io.starling.security.sealing.JournalSealing;
+import io.starling.security.sealing.SealingCodec;
+import io.starling.settings.SectionProvider;
+import io.starling.store.Store;
+import io.starling.store.StoreSettings;
+import io.starling.store.View;
+import io.starling.store.disk.OwnerOnly;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Loads a backup file into the data directory of a stopped or new node. */
+public final class BackupLoader {
+
+  /** The flags of {@code starling backup load}. */
+  public enum Choice {
+    FORCE,
+    WITHOUT_EVENTS
+  }
+
+  private final Path file;
+  private final Path data;
+  private final SealingCodec codec;
+  private final JournalSealing journalKeys;
+  private final Consumer<String> output;
+  private final Consumer<String> warnings;
+
+  /** Prepares to load a file, with the data directory and encryption keys of a configuration. */
+  public BackupLoader(
+      Path file, Configuration node, Consumer<String> output, Consumer<String> warnings) {
+    this.file = file;
+    this.data = node.node().dataDir();
+    this.codec = new SealingCodec(node.store().keyRing());
+    this.journalKeys = new JournalSealing(node.store().keyRing());
+    this.output = output;
+    this.warnings = warnings;
+  }
+
+  /**
+   * Verifies the whole file, and then loads it.
+   *
+   * @param only the realms to load; null for everything
+   */
+  public void load(@Nullable Set<String> only, Set<Choice> choices) throws IOException {
+    Backup backup = Backup.read(file, codec);
+    if (only != null && !backup.realmsWithEntries().containsAll(only)) {
+      throw new IOException(file + " contains only the realms " + backup.realmsWithEntries());
+    }
+    Set<Uri> realms =
+        (only == null ? backup.realmsWithEntries() : only)
+            .stream().map(Uri::of).collect(Collectors.toSet());
+    boolean withEvents = backup.hasEvents() && !choices.contains(Choice.WITHOUT_EVENTS);
+    Files.createDirectories(data, OwnerOnly.folder());
+    try (Store store =
+        Store.open(data.resolve("store"), StoreSettings.defaults().withCodec(codec))) {
+      View before = store.view();
+      if (!choices.contains(Choice.FORCE) && before.entries().findAny().isPresent()) {
+        throw new IOException(data + " already contains realms; use --force to replace them");
+      }
+      if (withEvents) {
+        loadEvents(backup, realms);
+      }
+      long restored = backup.restoreTo(store, only);
+      EventFeature.keepRetained(data, realms);
+      if (withEvents) {
+        loadFeatures(realms, store.view());
+      } else {
+        keepFeatures(realms, before, store.view());
+      }
+      output.accept(
+          restored
+              + " entries from the backup of "
+              + backup.created()
+              + " were loaded into "
+              + data);
+    }
+  }
+
+  private void loadEvents(Backup backup, Set<Uri> realms) throws IOException {
+    backup
+        .gaps()
+        .forEach(gap -> warnings.accept("starling: warning: the backup is incomplete: " + gap));
+    try (EventRestore events = new EventRestore(data, realms, journalKeys)) {
+      readArchive(EventRestore.ARCHIVE, events::write);
+      output.accept(
+          events.finish() + " durable events and the retained events were loaded into " + data);
+    }
+  }
+
+  private void loadFeatures(Set<Uri> realms, View view) throws IOException {
+    Map<String, Integer> incarnations =
+        realms.stream().map(Uri::text).collect(Collectors.toMap(uri -> uri, view::incarnation));
+    BackupLoad backup = new BackupLoad(data, incarnations, journalKeys, this::readArchive);
+    for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
+      provider.restore(backup).forEach(output);
+    }
+  }
+
+  private void keepFeatures(Set<Uri> realms, View before, View after) throws IOException {
+    for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
+      for (Uri realm : realms) {
+        provider.keep(
+            data, realm, before.incarnation(realm.text()), after.incarnation(realm.text()));
+      }
+    }
+  }
+
+  private void readArchive(String name, EventArchive.Sink sink) throws IOException {
+    Backup.readEvents(file, codec, CombinedArchive.select(name, sink));
+  }
+}
