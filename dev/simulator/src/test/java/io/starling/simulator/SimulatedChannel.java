@@ -59,7 +59,11 @@ final class SimulatedChannel extends AbstractChannel {
         simulation.at(
             simulation.network.arrivalTime(),
             process,
-            () -> eventLoop().execute(() -> finishConnect(remote, promise)));
+            () -> {
+              if (!eventLoop().isShutdown()) {
+                eventLoop().execute(() -> finishConnect(remote, promise));
+              }
+            });
       }
     };
   }
