@@ -11,6 +11,7 @@ import io.starling.cluster.port.ClusterStatus;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.MemberMemory;
 import io.starling.cluster.port.NodeIdentity;
+import io.starling.cluster.port.OwnGeneration;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.router.Router;
 import io.starling.router.port.RemoteNode;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * ClusterNode cluster =
- *     ClusterNode.create(settings, bind, identity, memory, listener, new Replicator(store));
+ *     ClusterNode.create(settings, bind, identity, memory, generation, listener, replicator);
  * Router router = new Router(limits, ports(cluster.routes()), ...);
  * NettyTransport transport = NettyTransport.start(router, ...);
  * cluster.start(router, transport);
@@ -56,6 +57,7 @@ public final class ClusterNode implements AutoCloseable {
   private final List<InetSocketAddress> bind;
   private final NodeIdentity self;
   private final MemberMemory memory;
+  private final OwnGeneration generation;
   private final MemberListener listener;
   private final IdSource ids;
   private final Replicator replicator;
@@ -70,6 +72,7 @@ public final class ClusterNode implements AutoCloseable {
       List<InetSocketAddress> bind,
       NodeIdentity self,
       MemberMemory memory,
+      OwnGeneration generation,
       MemberListener listener,
       Replicator replicator) {
     this.settings = settings;
@@ -77,6 +80,7 @@ public final class ClusterNode implements AutoCloseable {
     this.replicator = replicator;
     this.self = self;
     this.memory = memory;
+    this.generation = generation;
     this.listener = listener;
     this.ids = new IdSource(self.id(), new SecureRandom());
     replicator.amongMembers(this::others);
@@ -95,9 +99,10 @@ public final class ClusterNode implements AutoCloseable {
       List<InetSocketAddress> bind,
       NodeIdentity self,
       MemberMemory memory,
+      OwnGeneration generation,
       MemberListener listener,
       Replicator replicator) {
-    return new ClusterNode(settings, bind, self, memory, listener, replicator);
+    return new ClusterNode(settings, bind, self, memory, generation, listener, replicator);
   }
 
   /**
@@ -137,6 +142,7 @@ public final class ClusterNode implements AutoCloseable {
                 ids,
                 own,
                 memory,
+                generation,
                 listener,
                 replicator));
   }

@@ -14,6 +14,7 @@ import io.starling.cluster.link.Greeting.Tally;
 import io.starling.cluster.link.Greeting.TunnelWanted;
 import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.Endpoint;
+import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.NodeIdentity;
 import io.starling.cluster.wire.FieldReader;
 import io.starling.cluster.wire.FieldWriter;
@@ -41,6 +42,7 @@ final class GreetingCodec {
 
   private static final int NUMBER_MAX = (1 << 16) - 1;
   private static final int TEXT_MAX = 512;
+  private static final List<Generation.Kind> GENERATION_KINDS = List.of(Generation.Kind.values());
 
   private GreetingCodec() {}
 
@@ -111,6 +113,16 @@ final class GreetingCodec {
     if (!hello.node().zone().isEmpty()) {
       out.text(14, hello.node().zone());
     }
+    Generation generation = hello.generation();
+    if (generation != null) {
+      out.fields(15, fields -> write(generation, fields));
+    }
+  }
+
+  private static void write(Generation generation, FieldWriter out) {
+    out.integer(1, GENERATION_KINDS.indexOf(generation.kind()));
+    out.integer(2, generation.id());
+    out.integer(3, generation.sinceMillis());
   }
 
   static Greeting read(byte[] greeting) {
@@ -149,6 +161,7 @@ final class GreetingCodec {
     int loops = 0;
     Endpoint advertised = null;
     int port = 0;
+    Generation generation = null;
     Octets nonce = Octets.NONE;
     while (in.next()) {
       switch (in.number()) {
@@ -166,6 +179,7 @@ final class GreetingCodec {
         case 12 -> port = in.integer(NUMBER_MAX);
         case 13 -> nonce = Octets.of(in.bytes());
         case 14 -> zone = text(in);
+        case 15 -> generation = generation(in.fields());
         default -> {}
       }
     }
@@ -181,8 +195,24 @@ final class GreetingCodec {
             started,
             loops,
             advertised,
-            port),
+            port,
+            generation),
         nonce);
+  }
+
+  private static Generation generation(FieldReader in) {
+    Generation.Kind kind = Generation.Kind.EMPTY;
+    long id = 0;
+    long since = 0;
+    while (in.next()) {
+      switch (in.number()) {
+        case 1 -> kind = GENERATION_KINDS.get(in.integer(GENERATION_KINDS.size() - 1));
+        case 2 -> id = in.integer();
+        case 3 -> since = in.integer();
+        default -> {}
+      }
+    }
+    return new Generation(kind, id, since);
   }
 
   private static Proven proven(FieldReader in) {

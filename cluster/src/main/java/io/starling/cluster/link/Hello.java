@@ -1,6 +1,7 @@
 package io.starling.cluster.link;
 
 import io.starling.cluster.port.Endpoint;
+import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.NodeIdentity;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param loops the number of its router's loops
  * @param advertised where it wants to be reached, or null for where its connections come from
  * @param port the port that it listens on for others
+ * @param generation null from a release that has no generations
  */
 record Hello(
     Versions versions,
@@ -25,7 +27,8 @@ record Hello(
     long startedMillis,
     int loops,
     @Nullable Endpoint advertised,
-    int port) {
+    int port,
+    @Nullable Generation generation) {
 
   /** The most data connections between two nodes. */
   private static final int LANES_MAX = 8;
@@ -164,7 +167,14 @@ record Hello(
 
   /** Returns the same node, which says where it is reached: its connections come from elsewhere. */
   Hello reachedAt(Endpoint address) {
-    return new Hello(versions, cluster, node, process, startedMillis, loops, address, port);
+    return new Hello(
+        versions, cluster, node, process, startedMillis, loops, address, port, generation);
+  }
+
+  /** Returns the same node in another generation. */
+  Hello with(@Nullable Generation other) {
+    return new Hello(
+        versions, cluster, node, process, startedMillis, loops, advertised, port, other);
   }
 
   /** Returns where the node is reached, when its connection comes from a host. */

@@ -16,6 +16,7 @@ import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.MemberMemory;
 import io.starling.cluster.port.NodeIdentity;
+import io.starling.cluster.port.OwnGeneration;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.cluster.wire.ControlMessage.Leaving;
 import io.starling.router.port.RemoteNode;
@@ -75,6 +76,7 @@ public final class Mesh implements AutoCloseable {
    * @param ids what it makes ids with
    * @param routes what it has to offer; {@link #tellRoutes} follows when there is something new
    * @param memory where it keeps who the members are
+   * @param generation the origin of its data
    * @param listener is told what becomes of them
    * @param durable who keeps its durable state equal to that of others
    */
@@ -87,6 +89,7 @@ public final class Mesh implements AutoCloseable {
       IdSource ids,
       OwnRoutes routes,
       MemberMemory memory,
+      OwnGeneration generation,
       MemberListener listener,
       Correspondent durable) {}
 
@@ -158,9 +161,14 @@ public final class Mesh implements AutoCloseable {
             admission,
             members,
             this::show);
+    GenerationCheck generations =
+        new GenerationCheck(
+            place.generation(),
+            id -> members.table().get(id) != null,
+            () -> links.all().forEach(link -> link.end("this node has joined a restored cluster")));
     this.pendingConnections =
         new PendingConnections(
-            settings, sockets, localNode, neighbours, admission, links, this::show);
+            settings, sockets, localNode, neighbours, admission, generations, links, this::show);
     this.bypass = new Bypass(node.id(), members, links, neighbours, pendingConnections);
     this.startupSync =
         new StartupSync(
@@ -178,6 +186,7 @@ public final class Mesh implements AutoCloseable {
     this.status = picture();
   }
 
+  /** The generation can change, so each handshake adds it. */
   private static Hello introduce(ClusterSettings settings, NodeIdentity node, int loops, int port) {
     String advertised = settings.advertise();
     return new Hello(
@@ -188,7 +197,8 @@ public final class Mesh implements AutoCloseable {
         System.currentTimeMillis(),
         loops,
         advertised == null ? null : Endpoint.parse(advertised),
-        port);
+        port,
+        null);
   }
 
   private static Member ownRecord(Hello self, Endpoint address) {

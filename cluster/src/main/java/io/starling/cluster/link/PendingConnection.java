@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,7 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
   private @Nullable FrameChannel connection;
   private @Nullable Future<?> timeout;
   private @Nullable Handshake handshake;
+  private @Nullable Hello introduced;
   private @Nullable Hello peer;
   private long limitNanos;
   private boolean counted;
@@ -125,6 +127,11 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
 
   InetSocketAddress remote() {
     return remote;
+  }
+
+  /** Returns what this node has said of itself, once the handshake has begun. */
+  Hello introduced() {
+    return Objects.requireNonNull(introduced);
   }
 
   NodePath way() {
@@ -177,10 +184,11 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     if (exporter == null) {
       return; // A data connection, which shows its ticket.
     }
+    introduced = home.self(this);
     Handshake begun =
         new Handshake(
             new Connection(side, host(), exporter, random()),
-            home.self(this),
+            introduced,
             home.secrets(),
             this,
             connection()::send);

@@ -31,6 +31,7 @@ final class PendingConnections implements PendingConnection.Home {
   private final LocalNode localNode;
   private final Neighbours neighbours;
   private final Admission admission;
+  private final GenerationCheck generations;
   private final Links links;
   private final Runnable changed;
   private final Set<PendingConnection> introductions = new HashSet<>();
@@ -46,6 +47,7 @@ final class PendingConnections implements PendingConnection.Home {
       LocalNode localNode,
       Neighbours neighbours,
       Admission admission,
+      GenerationCheck generations,
       Links links,
       Runnable changed) {
     this.settings = settings;
@@ -53,6 +55,7 @@ final class PendingConnections implements PendingConnection.Home {
     this.localNode = localNode;
     this.neighbours = neighbours;
     this.admission = admission;
+    this.generations = generations;
     this.links = links;
     this.changed = changed;
   }
@@ -92,7 +95,7 @@ final class PendingConnections implements PendingConnection.Home {
 
   @Override
   public Hello self(PendingConnection guest) {
-    Hello self = localNode.self();
+    Hello self = generations.introduce(localNode.self());
     return guest.way().tunnel() == null ? self : self.reachedAt(localNode.address());
   }
 
@@ -122,6 +125,10 @@ final class PendingConnections implements PendingConnection.Home {
 
   @Override
   public @Nullable Refusal admit(PendingConnection guest, Hello peer) {
+    Refusal refusal = generations.admit(guest.introduced(), peer);
+    if (refusal != null) {
+      return refusal;
+    }
     links.probeRivalsOf(peer);
     return admission.admit(
         peer,
@@ -141,6 +148,11 @@ final class PendingConnections implements PendingConnection.Home {
 
   @Override
   public void agreed(PendingConnection guest, Outcome.Linked agreement) {
+    if (!generations.confirm(guest.introduced(), agreement.peer())) {
+      ended(guest, new Outcome.Ended(Refusal.later(), agreement.peer(), false));
+      guest.connection().close();
+      return;
+    }
     introductions.remove(guest);
     admission.gone(agreement.peer(), guest.side());
     links.add(guest, agreement);
@@ -178,7 +190,9 @@ final class PendingConnections implements PendingConnection.Home {
       admission.gone(peer, guest.side());
     }
     neighbours.refused(guest, how);
-    if (how.concernsSelf()) {
+    generations.refused(how.refusal());
+    // A node of another generation must not keep this one from reaching its own cluster.
+    if (how.concernsSelf() && how.refusal().reason() != Reason.GENERATION) {
       localNode.refused(how.refusal().text());
     }
     changed.run();

@@ -9,6 +9,8 @@ enum Reason {
   SECRET(1, ClusterCounter.REFUSED_SECRET),
   /** Their clusters have different names. */
   CLUSTER(2, ClusterCounter.REFUSED_CLUSTER),
+  /** One of them was restored from a backup, and the other was not part of that restore. */
+  GENERATION(11, ClusterCounter.REFUSED_CLUSTER),
   /** There is no version of the protocol that both speak. */
   VERSION(3, ClusterCounter.REFUSED_VERSION),
   /** Two nodes that run have one id. */

@@ -47,6 +47,21 @@ record Refusal(Reason reason, String text) {
             address));
   }
 
+  /** Returns the text that both nodes show. With the longest names, it still fits a greeting. */
+  static Refusal otherGeneration(Hello restored, Hello other) {
+    return new Refusal(
+        Reason.GENERATION,
+        String.format(
+            Locale.ROOT,
+            "%s has data from a restored backup, so it and %s are in different generations of the"
+                + " cluster, and exchange no data. To keep the data from before that restore, stop"
+                + " the restored nodes, empty their data directories, and start them again. To roll"
+                + " back to the backup, do that with all other nodes instead%s",
+            restored.node().name(),
+            other.node().name(),
+            other.generation() == null ? ", and upgrade them to the restored node's version" : ""));
+  }
+
   static Refusal linked() {
     return new Refusal(Reason.LINKED, "the two nodes are already linked");
   }

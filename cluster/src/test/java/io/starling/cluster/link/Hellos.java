@@ -1,6 +1,7 @@
 package io.starling.cluster.link;
 
 import io.starling.cluster.link.Hello.Versions;
+import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.NodeIdentity;
 import java.util.UUID;
 
@@ -23,7 +24,8 @@ final class Hellos {
         number,
         2,
         null,
-        number);
+        number,
+        Generation.ORIGINAL);
   }
 
   static Hello in(String cluster, Hello hello) {
@@ -35,7 +37,8 @@ final class Hellos {
         hello.startedMillis(),
         hello.loops(),
         hello.advertised(),
-        hello.port());
+        hello.port(),
+        Generation.ORIGINAL);
   }
 
   static Hello speaking(Versions versions, Hello hello) {
@@ -47,7 +50,8 @@ final class Hellos {
         hello.startedMillis(),
         hello.loops(),
         hello.advertised(),
-        hello.port());
+        hello.port(),
+        Generation.ORIGINAL);
   }
 
   /** The same id in another process. */
@@ -60,6 +64,7 @@ final class Hellos {
         number,
         hello.loops(),
         hello.advertised(),
-        number);
+        number,
+        Generation.ORIGINAL);
   }
 }

@@ -10,9 +10,11 @@ import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.ClusterStatus.Member;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.Correspondent;
+import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.MemberMemory;
 import io.starling.cluster.port.NodeIdentity;
+import io.starling.cluster.port.OwnGeneration;
 import io.starling.cluster.port.Workers;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.router.Router;
@@ -245,6 +247,7 @@ final class TestNode implements AutoCloseable {
                   ids,
                   routes,
                   memory,
+                  new OwnGeneration(Generation.ORIGINAL, _ -> {}),
                   news,
                   plan.durable.apply(replicator)),
               () -> startupNanos.addAndGet(nanosPerCheck));

@@ -8,6 +8,7 @@ import io.starling.events.EventRestore;
 import io.starling.kit.BackupLoad;
 import io.starling.kit.FeatureProvider;
 import io.starling.node.config.Configuration;
+import io.starling.node.host.GenerationFile;
 import io.starling.security.sealing.JournalSealing;
 import io.starling.security.sealing.SealingCodec;
 import io.starling.settings.SectionProvider;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Loads a backup file into the data directory of a stopped or new node. */
@@ -33,6 +35,9 @@ public final class BackupLoader {
     FORCE,
     WITHOUT_EVENTS
   }
+
+  /** The folders that a data directory can have although it holds no data of realms. */
+  private static final Set<String> WITHOUT_DATA = Set.of("audit", "backups", "lost+found");
 
   private final Path file;
   private final Path data;
@@ -67,16 +72,21 @@ public final class BackupLoader {
             .stream().map(Uri::of).collect(Collectors.toSet());
     boolean withEvents = backup.hasEvents() && !choices.contains(Choice.WITHOUT_EVENTS);
     Files.createDirectories(data, OwnerOnly.folder());
+    boolean isEmpty = isEmpty();
     try (Store store =
         Store.open(data.resolve("store"), StoreSettings.defaults().withCodec(codec))) {
       View before = store.view();
       if (!choices.contains(Choice.FORCE) && before.entries().findAny().isPresent()) {
         throw new IOException(data + " already contains realms; use --force to replace them");
       }
-      if (withEvents) {
-        loadEvents(backup, realms);
+      // The events can be refused too, and a refused load must leave the generation as it is.
+      try (EventRestore events = withEvents ? new EventRestore(data, realms, journalKeys) : null) {
+        new GenerationFile(data).startRestored(backup.created());
+        if (events != null) {
+          loadEvents(backup, events);
+        }
       }
-      long restored = backup.restoreTo(store, only);
+      long restored = isEmpty ? backup.copyTo(store, only) : backup.restoreTo(store, only);
       EventFeature.keepRetained(data, realms);
       if (withEvents) {
         loadFeatures(realms, store.view());
@@ -90,17 +100,26 @@ public final class BackupLoader {
               + " were loaded into "
               + data);
     }
+    output.accept(
+        "This starts a new generation of the cluster. Other nodes can join it only with empty data"
+            + " directories.");
   }
 
-  private void loadEvents(Backup backup, Set<Uri> realms) throws IOException {
+  private boolean isEmpty() throws IOException {
+    try (Stream<Path> files = Files.list(data)) {
+      return files
+          .filter(Files::isDirectory)
+          .allMatch(it -> WITHOUT_DATA.contains(String.valueOf(it.getFileName())));
+    }
+  }
+
+  private void loadEvents(Backup backup, EventRestore events) throws IOException {
     backup
         .gaps()
         .forEach(gap -> warnings.accept("starling: warning: the backup is incomplete: " + gap));
-    try (EventRestore events = new EventRestore(data, realms, journalKeys)) {
-      readArchive(EventRestore.ARCHIVE, events::write);
-      output.accept(
-          events.finish() + " durable events and the retained events were loaded into " + data);
-    }
+    readArchive(EventRestore.ARCHIVE, events::write);
+    output.accept(
+        events.finish() + " durable events and the retained events were loaded into " + data);
   }
 
   private void loadFeatures(Set<Uri> realms, View view) throws IOException {

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 record ClusterJoin(
     ClusterNode cluster,
     Administration administration,
+    NewDisk disk,
     CompletableFuture<String> exclusion,
     Runnable needsTime) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
@@ -34,6 +35,7 @@ record ClusterJoin(
       if (exclusion.isDone()) {
         throw new NodeException(exclusion.join());
       }
+      refuseOtherGeneration();
       if (!isComplete) {
         String refused = cluster.status().members().getFirst().refused();
         if (refused != null) {
@@ -48,6 +50,17 @@ record ClusterJoin(
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NodeException("interrupted while waiting for other nodes", e);
+    }
+  }
+
+  /**
+   * A node that reaches only another generation would serve the wrong data. An empty node that
+   * reaches two may have joined the wrong one. Only an operator can choose.
+   */
+  private void refuseOtherGeneration() {
+    String conflict = disk.generation().conflict();
+    if (conflict != null && (disk.isNew() || cluster.routes().nodes().isEmpty())) {
+      throw new NodeException(conflict);
     }
   }
 

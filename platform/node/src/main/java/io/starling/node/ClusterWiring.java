@@ -4,6 +4,7 @@ import io.starling.cluster.ClusterNode;
 import io.starling.cluster.durable.Replicator;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.NodeIdentity;
+import io.starling.cluster.port.OwnGeneration;
 import io.starling.node.config.Configuration;
 import io.starling.node.host.MemberFile;
 import io.starling.node.host.NodeException;
@@ -25,6 +26,7 @@ final class ClusterWiring {
       Configuration configuration,
       Administration kept,
       Path data,
+      OwnGeneration generation,
       Lockouts lockouts,
       MemberListener listener,
       String version) {
@@ -42,6 +44,7 @@ final class ClusterWiring {
                 version,
                 Objects.requireNonNullElse(configuration.cluster().zone(), "")),
             MemberFile.in(data),
+            generation,
             listener,
             replicator);
     node.keepIdsTo(() -> kept.loginSecret().hmac("ids"));

@@ -1,5 +1,8 @@
 package io.starling.node;
 
+import io.starling.cluster.port.Generation;
+import io.starling.cluster.port.OwnGeneration;
+import io.starling.node.host.GenerationFile;
 import io.starling.node.host.NodeException;
 import io.starling.settings.FileTrouble;
 import io.starling.store.disk.SmallFile;
@@ -18,6 +21,7 @@ final class NewDisk {
 
   private final Path marker;
   private final Path aloneMarker;
+  private final OwnGeneration generation;
   private volatile boolean isNew;
   private volatile boolean hasMetMember;
 
@@ -32,12 +36,29 @@ final class NewDisk {
         SmallFile.write(marker, new byte[0]);
         SmallFile.write(aloneMarker, new byte[0]);
       }
+      this.generation = openGeneration(data, Files.exists(marker));
     } catch (IOException failure) {
       throw new NodeException(
           "the data directory cannot be written: " + FileTrouble.withFile(failure), failure);
     }
     this.isNew = Files.exists(marker);
     this.hasMetMember = !Files.exists(aloneMarker);
+  }
+
+  private static OwnGeneration openGeneration(Path data, boolean isNew) throws IOException {
+    GenerationFile file = new GenerationFile(data);
+    if (!Files.exists(data.resolve("store"))) {
+      file.save(isNew ? new Generation(Generation.Kind.EMPTY, 0, 0) : Generation.ORIGINAL);
+    }
+    OwnGeneration generation = new OwnGeneration(file.load(), file::save);
+    if (!isNew && generation.get().kind() == Generation.Kind.EMPTY) {
+      generation.join(Generation.ORIGINAL); // It runs alone, or an older release has filled it.
+    }
+    return generation;
+  }
+
+  OwnGeneration generation() {
+    return generation;
   }
 
   boolean isNew() {
@@ -54,6 +75,11 @@ final class NewDisk {
   }
 
   void markFilled() {
+    try {
+      generation.settle();
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
     delete(marker);
     isNew = false;
   }

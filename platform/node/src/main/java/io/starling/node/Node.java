@@ -72,6 +72,7 @@ public final class Node {
 
   private final Readiness readiness = new Readiness();
   private final DataDirectory data;
+  private final NewDisk newDisk;
   private final Administration administration;
   private final Logins logins;
   private final Features features;
@@ -95,7 +96,7 @@ public final class Node {
     Limits limits = Wiring.limits(configuration.limits());
     OutboundPolicy outbound = Wiring.outbound(effective);
     IssuerClient issuerClient = Wiring.issuerClient(configuration, outbound);
-    NewDisk newDisk = new NewDisk(data.path(), configuration.clusterListener() != null);
+    this.newDisk = new NewDisk(data.path(), configuration.clusterListener() != null);
     this.administration = Administration.open(effective.configuration(), data.path());
     if (effective.developmentMode()) {
       administration.bootstrap().keepToken();
@@ -163,6 +164,7 @@ public final class Node {
                 configuration,
                 administration,
                 data.path(),
+                newDisk.generation(),
                 logins.authenticator().lockouts(),
                 news,
                 version);
@@ -358,7 +360,7 @@ public final class Node {
     monitoring.start();
     listeners.open(type -> type == ListenerSettings.Type.ADMIN_HTTP, effective, admin);
     if (cluster != null) {
-      new ClusterJoin(cluster, administration, news.excluded(), needsTime)
+      new ClusterJoin(cluster, administration, newDisk, news.excluded(), needsTime)
           .run(configuration.cluster().waitForOthers());
       news.publishBy(router);
     }

@@ -352,11 +352,24 @@ public record Backup(
    * @return how many values were restored
    */
   public long restoreTo(Store store, @Nullable Set<String> only) {
-    // An older version may have written what is in it.
-    Transaction transaction = new Transaction().remove(StoredDocuments.FORMS);
+    Transaction drops = new Transaction();
     realmsWithEntries().stream()
         .filter(realm -> only == null || only.contains(realm))
-        .forEach(transaction::dropRealm);
+        .forEach(drops::dropRealm);
+    return putValues(store, only, drops);
+  }
+
+  /**
+   * Like {@link #restoreTo}, for an empty data directory. It records no deletions of realms, which
+   * would erase what an empty node accepts before it joins the restored cluster.
+   */
+  public long copyTo(Store store, @Nullable Set<String> only) {
+    return putValues(store, only, new Transaction());
+  }
+
+  private long putValues(Store store, @Nullable Set<String> only, Transaction first) {
+    // An older version may have written what is in it.
+    Transaction transaction = first.remove(StoredDocuments.FORMS);
     long bytes = 0;
     long restored = 0;
     for (Value value : values) {

@@ -1,0 +1,90 @@
+package io.starling.cluster.link;
+
+import io.starling.cluster.port.Generation;
+import io.starling.cluster.port.OwnGeneration;
+import io.starling.wamp.text.FailureText;
+import java.io.IOException;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this node from linking to nodes of another {@link Generation}.
+ *
+ * <p>Threads: confined to the cluster's event loop.
+ */
+final class GenerationCheck {
+
+  private static final Logger LOG = LoggerFactory.getLogger(GenerationCheck.class);
+
+  private final OwnGeneration own;
+  private final Predicate<UUID> isMember;
+  private final Runnable endLinks;
+
+  GenerationCheck(OwnGeneration own, Predicate<UUID> isMember, Runnable endLinks) {
+    this.own = own;
+    this.isMember = isMember;
+    this.endLinks = endLinks;
+  }
+
+  /** Adds this node's current generation to its introduction. */
+  Hello introduce(Hello self) {
+    return self.with(own.get());
+  }
+
+  /** Returns why an authenticated node must be refused, or null. */
+  @Nullable Refusal admit(Hello self, Hello peer) {
+    Generation ours = own.get();
+    Generation theirs = of(peer);
+    if (ours.join(theirs, System.currentTimeMillis()) != null) {
+      return null;
+    }
+    boolean isPeerNewer =
+        theirs.isRestored() && (!ours.isRestored() || theirs.sinceMillis() > ours.sinceMillis());
+    return isPeerNewer ? Refusal.otherGeneration(peer, self) : Refusal.otherGeneration(self, peer);
+  }
+
+  /**
+   * Saves the shared generation, before the link carries any data.
+   *
+   * @param introduced what this node has told the peer. Another link may have outdated it
+   * @return false if the handshake must be repeated
+   */
+  boolean confirm(Hello introduced, Hello peer) {
+    long id = own.get().id();
+    try {
+      if (of(introduced).id() != id || !own.join(of(peer))) {
+        return false;
+      }
+    } catch (IOException e) {
+      LOG.atWarn()
+          .addKeyValue("error", FailureText.of(e))
+          .log("cannot join the cluster, because its generation cannot be saved; retrying");
+      return false;
+    }
+    if (own.get().id() != id) {
+      endLinks.run(); // Each of those nodes must join the generation before it gets its data.
+    }
+    return true;
+  }
+
+  /** Takes the reason of a failed handshake, whichever node has refused. */
+  void refused(Refusal refusal) {
+    if (refusal.reason() == Reason.GENERATION) {
+      own.setConflict(refusal.text());
+    }
+  }
+
+  /** An older release states no generation. If it is a member already, it was downgraded. */
+  private Generation of(Hello node) {
+    Generation stated = node.generation();
+    if (stated != null) {
+      return stated;
+    }
+    return own.get().isRestored() && isMember.test(node.node().id())
+        ? own.get()
+        : Generation.ORIGINAL;
+  }
+}
