@@ -1,18 +1,17 @@
 package io.starling.presence;
 
+import io.starling.router.heap.UserTurns;
 import io.starling.router.port.ServiceCall;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets each realm have one large page at a time in an event loop's mailbox. Encoding a page takes
- * milliseconds, and the mail of all realms waits for it. A waiting call counts as an open call, so
- * the limits for open calls bound the queues.
+ * milliseconds, and the mail of all realms waits for it. The realm's users take turns. A waiting
+ * call counts as an open call, so the limits for open calls bound the queues.
  *
  * <p>Threads: safe for all.
  */
@@ -20,8 +19,10 @@ final class SnapshotTurns {
 
   private record Lane(Uri realm, long loopThread) {}
 
+  private record Waiter(ServiceCall call, Runnable answer) {}
+
   private static final class Turns {
-    final SequencedMap<ServiceCall, Runnable> waiting = new LinkedHashMap<>();
+    final UserTurns<Waiter> waiting = new UserTurns<>(it -> it.call.principal().authid());
     @Nullable ServiceCall current;
   }
 
@@ -43,29 +44,30 @@ final class SnapshotTurns {
    */
   void await(ServiceCall call, Runnable answer) {
     Lane lane = new Lane(call.realm(), Thread.currentThread().threadId());
-    call.onEnd(() -> ended(lane, call));
-    if (add(lane, call, answer)) {
+    Waiter waiter = new Waiter(call, answer);
+    call.onEnd(() -> ended(lane, waiter));
+    if (add(lane, waiter)) {
       startNext(lane);
     }
   }
 
   /** Returns whether the lane was idle. */
-  private synchronized boolean add(Lane lane, ServiceCall call, Runnable answer) {
+  private synchronized boolean add(Lane lane, Waiter waiter) {
     boolean isIdle = !lanes.containsKey(lane);
-    lanes.computeIfAbsent(lane, _ -> new Turns()).waiting.put(call, answer);
+    lanes.computeIfAbsent(lane, _ -> new Turns()).waiting.add(waiter);
     return isIdle;
   }
 
-  private void ended(Lane lane, ServiceCall call) {
-    if (remove(lane, call)) {
+  private void ended(Lane lane, Waiter waiter) {
+    if (remove(lane, waiter)) {
       later.execute(() -> startNext(lane));
     }
   }
 
   /** Returns whether it was the call's turn. */
-  private synchronized boolean remove(Lane lane, ServiceCall call) {
+  private synchronized boolean remove(Lane lane, Waiter waiter) {
     Turns turns = lanes.get(lane);
-    return turns != null && turns.waiting.remove(call) == null && call.equals(turns.current);
+    return turns != null && !turns.waiting.remove(waiter) && waiter.call.equals(turns.current);
   }
 
   private void startNext(Lane lane) {
@@ -81,8 +83,8 @@ final class SnapshotTurns {
       lanes.remove(lane);
       return null;
     }
-    Map.Entry<ServiceCall, Runnable> first = turns.waiting.pollFirstEntry();
-    turns.current = first.getKey();
-    return first.getValue();
+    Waiter first = turns.waiting.removeFirst();
+    turns.current = first.call;
+    return first.answer;
   }
 }

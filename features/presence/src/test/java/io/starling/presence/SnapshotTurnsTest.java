@@ -64,6 +64,19 @@ class SnapshotTurnsTest {
   }
 
   @Test
+  void usersOfARealmTakeTurns() {
+    List<Get> flood = Stream.generate(() -> get(SHOP, "hall")).limit(500).toList();
+    Get other = get(SHOP, "hall", "bob");
+
+    for (Get earlier : flood.subList(0, 2)) {
+      end(earlier);
+      runTasks();
+    }
+
+    assertThat(mailbox).containsExactly(other);
+  }
+
+  @Test
   void aSmallPageDoesNotWait() {
     get(SHOP, "hall");
     get(SHOP, "hall");
@@ -84,7 +97,11 @@ class SnapshotTurnsTest {
   }
 
   private Get get(Uri realm, String room) {
-    Get call = new Get(realm, room);
+    return get(realm, room, "ann");
+  }
+
+  private Get get(Uri realm, String room, String user) {
+    Get call = new Get(realm, room, user);
     procedures.find(realm, call.procedure()).handle(call);
     return call;
   }
@@ -103,9 +120,11 @@ class SnapshotTurnsTest {
   private final class Get implements ServiceCall {
     private final Uri realm;
     private final String room;
+    private final String user;
     private Runnable onEnd = () -> {};
 
-    Get(Uri realm, String room) {
+    Get(Uri realm, String room, String user) {
+      this.user = user;
       this.realm = realm;
       this.room = room;
     }
@@ -133,7 +152,7 @@ class SnapshotTurnsTest {
     @Override
     public Principal principal() {
       return new Principal(
-          "ann", "user", "anonymous", "test", Map.of(), Principal.Rights.ANONYMOUS, null);
+          user, "user", "anonymous", "test", Map.of(), Principal.Rights.ANONYMOUS, null);
     }
 
     @Override

@@ -80,6 +80,11 @@ final class FollowingMember extends Follower {
   }
 
   @Override
+  protected String user() {
+    return peer.principal().authid();
+  }
+
+  @Override
   protected void proceed() {
     if (isHandedOver) {
       tails.resume(tail, place(), this::resume, _ -> retryLater());

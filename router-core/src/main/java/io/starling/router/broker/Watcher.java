@@ -78,6 +78,10 @@ final class Watcher extends Timer {
     this.authrole = peer.principal().authrole();
   }
 
+  String user() {
+    return peer.principal().authid();
+  }
+
   /** Starts a new snapshot. */
   void reload() {
     reset(Phase.WAITING);

@@ -1,6 +1,7 @@
 package io.starling.router.broker;
 
 import io.starling.router.broker.Members.Membership;
+import io.starling.router.heap.UserTurns;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.memory.KeptEvent;
@@ -12,7 +13,6 @@ import io.starling.router.routing.PatternTable;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -36,9 +36,10 @@ final class Watchers extends Timer implements RetainedView.Listener {
   private final Matches<Members> matches = new Matches<>();
 
   /**
-   * Those with a backlog take turns, so that many snapshots delay other realms no more than one.
+   * Those with a backlog take turns, so that many snapshots delay other realms and users no more
+   * than one.
    */
-  private final LinkedHashSet<Watcher> ready = new LinkedHashSet<>();
+  private final UserTurns<Watcher> ready = new UserTurns<>(Watcher::user);
 
   private volatile PatternTable<Members> groups = PatternTable.empty();
   private @Nullable RetainedView view;

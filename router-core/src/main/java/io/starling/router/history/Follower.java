@@ -1,5 +1,6 @@
 package io.starling.router.history;
 
+import io.starling.router.heap.UserTurns;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
@@ -47,6 +48,11 @@ public abstract class Follower extends Timer {
   /** Returns how far it has read. */
   protected final Place place() {
     return place;
+  }
+
+  /** Returns the user in whose turn its pages are read. */
+  protected String user() {
+    return UserTurns.NODE;
   }
 
   /** Reads on, now or as soon as it can take more. */

@@ -1,5 +1,6 @@
 package io.starling.router.history;
 
+import io.starling.router.heap.UserTurns;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.Loop;
@@ -71,19 +72,21 @@ public final class HistoryTail extends Timer {
 
     private final Query query;
     private final Place place;
+    private final String user;
     private final List<Follower> readers = new ArrayList<>();
     private long heardBefore;
 
     /** Whether a follower has asked for it. That follower may have subscribed after it began. */
     private boolean isRequested;
 
-    Reading(Query query) {
+    Reading(Query query, String user) {
+      this.user = user;
       this.query = query;
       this.place = query.place;
     }
 
     void begin() {
-      pages.memory().forPage(this::fetch, this::failed);
+      pages.memory().forPage(user, this::fetch, this::failed);
     }
 
     private void fetch(Reservation memory) {
@@ -256,7 +259,7 @@ public final class HistoryTail extends Timer {
       boolean isNarrower = follower.match != history.match() || !follower.uri.equals(history.uri());
       TopicFilter topics =
           follower.hasBacklog && isNarrower ? new TopicFilter(follower.match, follower.uri) : null;
-      Reading reading = reading(new Query(follower.place(), topics));
+      Reading reading = reading(new Query(follower.place(), topics), follower.user());
       reading.isRequested = true;
       reading.readers.add(follower);
     }
@@ -266,17 +269,17 @@ public final class HistoryTail extends Timer {
   private void readSoon(Place place) {
     Query query = new Query(place, null);
     if (!readings.containsKey(query)) {
-      Reading reading = new Reading(query);
+      Reading reading = new Reading(query, UserTurns.NODE);
       readings.put(query, reading);
       loop.post(loop, reading::begin, 0);
     }
   }
 
   /** Returns the reading of a query; begins it, unless another follower has. */
-  private Reading reading(Query query) {
+  private Reading reading(Query query, String user) {
     Reading reading = readings.get(query);
     if (reading == null) {
-      reading = new Reading(query);
+      reading = new Reading(query, user);
       readings.put(query, reading);
       reading.begin();
     }

@@ -1,5 +1,6 @@
 package io.starling.router.history;
 
+import io.starling.router.heap.UserTurns;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.loop.Timer;
@@ -35,9 +36,15 @@ public record ReadMemory(Loop loop, Uri realm) {
     return Math.min(PAGE_BYTES_MAX, loop.limits().outboundSoft() / 4);
   }
 
-  /** Reserves the memory for one page of a follower. */
+  /** Reserves the memory for a page that is read to find a position. */
   public void forPage(Consumer<Reservation> then, Consumer<Refusal> otherwise) {
-    whenGranted(reserve(MemoryHolder.FOLLOWERS, FORMS_OF_PAGE * pageBytes()), then, otherwise);
+    forPage(UserTurns.NODE, then, otherwise);
+  }
+
+  /** Reserves the memory for one page of a follower, in its user's turn. */
+  void forPage(String user, Consumer<Reservation> then, Consumer<Refusal> otherwise) {
+    whenGranted(
+        reserve(MemoryHolder.FOLLOWERS, user, FORMS_OF_PAGE * pageBytes()), then, otherwise);
   }
 
   /**
@@ -51,7 +58,8 @@ public record ReadMemory(Loop loop, Uri realm) {
       throw new Refusal(WampUris.LIMIT_EXCEEDED, caller.memoryExceeded().text());
     }
     long bytes = FORMS_OF_PAGE * pageBytes() + loop.limits().outboundSoft();
-    CompletableFuture<Reservation> granted = reserve(MemoryHolder.HISTORY_READS, bytes);
+    CompletableFuture<Reservation> granted =
+        reserve(MemoryHolder.HISTORY_READS, caller.principal().authid(), bytes);
     call.onEnd(
         () -> {
           caller.letGo(kept);
@@ -60,9 +68,9 @@ public record ReadMemory(Loop loop, Uri realm) {
     whenGranted(granted, then, call::refuse);
   }
 
-  private CompletableFuture<Reservation> reserve(MemoryHolder holder, long bytes) {
+  private CompletableFuture<Reservation> reserve(MemoryHolder holder, String user, long bytes) {
     MemoryAccount account = loop.budget().account(realm, holder);
-    return account.reserveWhenFree(Math.min(bytes, account.itemLimit()));
+    return account.reserveWhenFree(user, Math.min(bytes, account.itemLimit()));
   }
 
   private void whenGranted(

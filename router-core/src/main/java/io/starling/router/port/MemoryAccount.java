@@ -1,5 +1,6 @@
 package io.starling.router.port;
 
+import io.starling.router.heap.UserTurns;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.CompletableFuture;
 
@@ -37,7 +38,8 @@ public record MemoryAccount(MemoryBudget budget, Uri realm, MemoryHolder holder)
   }
 
   /**
-   * Reserves memory for one item as soon as it is free. An account serves its waiters in order.
+   * Reserves memory for one item as soon as it is free. Users take turns, and each user's waiters
+   * are served in order.
    *
    * <p>The future may complete on any thread that releases memory, so its callback should only hand
    * the reservation to the caller's own thread. Cancel the future to stop waiting; if that fails,
@@ -46,10 +48,15 @@ public record MemoryAccount(MemoryBudget budget, Uri realm, MemoryHolder holder)
    * @return the reservation; fails with a {@link MemoryRefusal} if the item exceeds {@link
    *     #itemLimit} or the account has too many waiters
    */
-  public CompletableFuture<Reservation> reserveWhenFree(long bytes) {
+  public CompletableFuture<Reservation> reserveWhenFree(String user, long bytes) {
     return bytes > itemLimit()
         ? CompletableFuture.failedFuture(budget.tooLarge(this, bytes))
-        : budget.enqueue(this, bytes);
+        : budget.enqueue(this, user, bytes);
+  }
+
+  /** Like the other method, for work that belongs to no single user. */
+  public CompletableFuture<Reservation> reserveWhenFree(long bytes) {
+    return reserveWhenFree(UserTurns.NODE, bytes);
   }
 
   /** Returns the size of the largest item, in bytes. It does not depend on the current load. */

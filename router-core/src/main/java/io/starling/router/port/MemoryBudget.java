@@ -1,6 +1,7 @@
 package io.starling.router.port;
 
 import io.starling.router.heap.NodeMemory;
+import io.starling.router.heap.UserTurns;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryBudget {
 
-  /** The maximum number of waiting reservations of one account. */
+  /** The maximum number of waiting reservations of one account, besides each user's first. */
   static final int WAITERS_MAX = 100_000;
 
   /**
@@ -63,10 +64,12 @@ public final class MemoryBudget {
   /** A reservation that waits. Waiters are compared by identity. */
   private static final class Waiter {
     final MemoryAccount account;
+    final String user;
     final long bytes;
     final CompletableFuture<Reservation> granted = new CompletableFuture<>();
 
-    Waiter(MemoryAccount account, long bytes) {
+    Waiter(MemoryAccount account, String user, long bytes) {
+      this.user = user;
       this.account = account;
       this.bytes = bytes;
     }
@@ -80,7 +83,7 @@ public final class MemoryBudget {
   // The maps have no entries for zero bytes or empty queues, so a deleted realm leaves nothing.
   private final Map<Uri, Long> byRealm = new HashMap<>();
   private final Map<MemoryAccount, Long> byAccount = new HashMap<>();
-  private final SequencedMap<MemoryAccount, SequencedSet<Waiter>> waiters = new LinkedHashMap<>();
+  private final SequencedMap<MemoryAccount, UserTurns<Waiter>> waiters = new LinkedHashMap<>();
   private long used;
   private long usedLongLived;
   private boolean isServing;
@@ -139,7 +142,7 @@ public final class MemoryBudget {
     accounts.addAll(waiters.keySet());
     List<Usage> usage = new ArrayList<>();
     for (MemoryAccount account : accounts) {
-      SequencedSet<Waiter> queue = waiters.get(account);
+      UserTurns<Waiter> queue = waiters.get(account);
       usage.add(
           new Usage(
               account.realm(),
@@ -224,17 +227,18 @@ public final class MemoryBudget {
     return a + b == 0 ? null : a + b;
   }
 
-  synchronized CompletableFuture<Reservation> enqueue(MemoryAccount account, long bytes) {
+  synchronized CompletableFuture<Reservation> enqueue(
+      MemoryAccount account, String user, long bytes) {
     if (!waiters.containsKey(account) && hasRoom(account, bytes)) {
       add(account, bytes);
       return CompletableFuture.completedFuture(new Reservation(account, bytes));
     }
-    SequencedSet<Waiter> queue = waiters.computeIfAbsent(account, _ -> new LinkedHashSet<>());
-    if (queue.size() >= WAITERS_MAX) {
+    UserTurns<Waiter> queue = waiters.computeIfAbsent(account, _ -> new UserTurns<>(it -> it.user));
+    if (queue.size() >= WAITERS_MAX && queue.hasItemOf(user)) {
       countRefusal(account);
       return CompletableFuture.failedFuture(full(account));
     }
-    Waiter waiter = new Waiter(account, bytes);
+    Waiter waiter = new Waiter(account, user, bytes);
     queue.add(waiter);
     var _ =
         waiter.granted.exceptionally(
@@ -247,7 +251,7 @@ public final class MemoryBudget {
   }
 
   private synchronized void dequeue(Waiter waiter) {
-    SequencedSet<Waiter> queue = waiters.get(waiter.account);
+    UserTurns<Waiter> queue = waiters.get(waiter.account);
     if (queue != null && queue.remove(waiter) && queue.isEmpty()) {
       waiters.remove(waiter.account);
     }
@@ -272,9 +276,9 @@ public final class MemoryBudget {
     }
   }
 
-  /** Charges and returns the first waiter that fits. Accounts take turns. */
+  /** Charges and returns the first waiter that fits. Accounts take turns, and so do their users. */
   private synchronized @Nullable Waiter admitNext() {
-    for (SequencedSet<Waiter> queue : waiters.values()) {
+    for (UserTurns<Waiter> queue : waiters.values()) {
       Waiter first = queue.getFirst();
       if (hasRoom(first.account, first.bytes)) {
         add(first.account, first.bytes);

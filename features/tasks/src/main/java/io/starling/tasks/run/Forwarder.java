@@ -1,5 +1,6 @@
 package io.starling.tasks.run;
 
+import io.starling.router.heap.UserTurns;
 import io.starling.router.port.RemoteNode;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -35,7 +36,7 @@ final class Forwarder {
   private final Election election;
   private final Set<Pending> open = new LinkedHashSet<>();
   private final SequencedSet<Pending> unsent = new LinkedHashSet<>();
-  private final SequencedSet<Pending> awaitingTurn = new LinkedHashSet<>();
+  private final UserTurns<Pending> awaitingTurn = new UserTurns<>(it -> userOf(it.request));
   private final Set<Pending> large = new HashSet<>();
   private boolean isStopping;
 
@@ -91,6 +92,15 @@ final class Forwarder {
     } else {
       finish(pending, reply);
     }
+  }
+
+  private static String userOf(Request request) {
+    return switch (request) {
+      case Request.Get get -> get.caller().user();
+      case Request.Follow follow -> follow.caller().user();
+      case Request.Search search -> search.caller().user();
+      default -> UserTurns.NODE;
+    };
   }
 
   private void grantTurns() {
