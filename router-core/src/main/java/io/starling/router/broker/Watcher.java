@@ -142,7 +142,7 @@ final class Watcher extends Timer {
   }
 
   /** Sends a change now or later, unless the snapshot has yet to reach its topic. */
-  void changed(Uri topic, Event message) {
+  void changed(Uri topic, Event message, boolean maySendNow) {
     if (phase != Phase.LIVE
         && phase != Phase.ENDING
         && (phase != Phase.SCANNING || topic.compareTo(cursor) > 0)) {
@@ -151,7 +151,10 @@ final class Watcher extends Timer {
     if (phase != Phase.LIVE) {
       noteIfNewest(visible(view.get(topic)));
     }
-    if (unsentBytes == 0 && peer.link().isAttached() && !peer.link().isAbove(queueLimit)) {
+    if (maySendNow
+        && unsentBytes == 0
+        && peer.link().isAttached()
+        && !peer.link().isAbove(queueLimit)) {
       peer.send(message);
     } else if (!unsent.contains(topic)) {
       postpone(topic);
@@ -253,7 +256,7 @@ final class Watcher extends Timer {
     return value == null ? bytes(topic) : value.bytes();
   }
 
-  private static long bytes(Uri topic) {
+  static long bytes(Uri topic) {
     return BYTES_OF_TOPIC + 2L * topic.byteLength();
   }
 

@@ -142,15 +142,27 @@ final class Watchers extends Timer implements RetainedView.Listener {
     RetainedView.Step step = view().advance(topic);
     matches.clear();
     groups.matchAll(topic, matches);
+    // Each pattern gets its own copy, and no queue counts a copy before this handler has returned.
+    long copiesAtOnce =
+        Math.max(1, loop.limits().outboundHard() / 2 / largestOf(step.after(), topic));
     for (int i = 0; i < matches.size(); i++) {
-      deliver(topic, step, matches.get(i));
+      deliver(topic, step, matches.get(i), i < copiesAtOnce);
     }
     matches.clear();
   }
 
+  private static long largestOf(List<KeptEvent> events, Uri topic) {
+    long bytes = Watcher.bytes(topic);
+    for (KeptEvent event : events) {
+      bytes = Math.max(bytes, event.bytes());
+    }
+    return bytes;
+  }
+
   /** Consecutive watchers share one message, which is then encoded once. */
   @SuppressWarnings("ReferenceEquality") // A step holds one object for each event.
-  private static void deliver(Uri topic, RetainedView.Step step, Members group) {
+  private static void deliver(
+      Uri topic, RetainedView.Step step, Members group, boolean maySendNow) {
     boolean isForAll = isForAll(step.before()) && isForAll(step.after());
     KeptEvent before = null;
     KeptEvent after = null;
@@ -165,7 +177,7 @@ final class Watchers extends Timer implements RetainedView.Listener {
       }
       if (before != after) {
         message = message == null ? watcher.message(topic, after) : message;
-        watcher.changed(topic, message);
+        watcher.changed(topic, message, maySendNow);
       }
     }
   }

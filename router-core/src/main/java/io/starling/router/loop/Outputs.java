@@ -6,6 +6,7 @@ import io.starling.router.port.Counters;
 import io.starling.router.port.Link;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
+import io.starling.wamp.message.Abort;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Invocation;
@@ -137,7 +138,10 @@ public final class Outputs {
       Link link, @Nullable Peer peer, Message message, boolean sharedBefore, boolean sharedAfter) {
     SendResult result;
     try {
-      result = link.send(message, sharedBefore || sharedAfter ? frames : null);
+      result =
+          isOverflow(peer, message)
+              ? SendResult.CLOSED
+              : link.send(message, sharedBefore || sharedAfter ? frames : null);
     } finally {
       if (!sharedAfter) {
         frames.clear();
@@ -151,6 +155,16 @@ public final class Outputs {
     } else if (peer != null) {
       peer.undelivered(message, result);
     }
+  }
+
+  /**
+   * One input can cause many messages for a session. None is encoded after its queue has ended it.
+   */
+  private boolean isOverflow(@Nullable Peer peer, Message message) {
+    return peer != null
+        && !peer.isOpen()
+        && !(message instanceof Abort)
+        && peer.link().isAbove(outboundHard);
   }
 
   private void count(Message message) {
