@@ -159,7 +159,7 @@ abstract class ClientLink extends ChannelLink implements Link {
   @Override
   public final SendResult send(Message message, @Nullable SharedFrames frames) {
     Serializer writer = serializer;
-    if (!isOpen() || writer == null) {
+    if (!isOpen() || writer == null || !loop.slowReceivers().burst.admits(this, message)) {
       return SendResult.CLOSED;
     }
     SendResult result = WampFrames.append(this, writer, message, frames);

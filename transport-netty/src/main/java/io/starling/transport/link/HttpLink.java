@@ -301,7 +301,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
 
   @Override
   public final SendResult send(Message message, @Nullable SharedFrames frames) {
-    if (!isOpen()) {
+    if (!isOpen() || !loop.slowReceivers().burst.admits(this, message)) {
       return SendResult.CLOSED;
     }
     int kind = frames == null ? SharedKinds.NONE : sharedKind();
@@ -317,6 +317,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     octets = framed(octets);
     queue.add(octets);
     queued += cost(octets);
+    loop.slowReceivers().burst.copied(octets.capacity());
     loop.slowReceivers().note(this, queuedBytes());
     aboveSoft = aboveSoft || queuedBytes() > loop.settings().outboundSoft();
     loop.counters().add(TransportCounter.FRAMES_OUT);

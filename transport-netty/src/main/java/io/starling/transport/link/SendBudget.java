@@ -15,12 +15,30 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class SendBudget {
 
   private final long size;
+  private final long burstMax;
+  private final AtomicLong burst = new AtomicLong();
   private final AtomicLong taken = new AtomicLong();
   private final List<SlowReceivers> loops = new CopyOnWriteArrayList<>();
 
   /** Makes a budget of which nothing is taken. */
   public SendBudget(SendLimits limits) {
+    this(limits, Math.max(limits.outboundMax(), SendLimits.DEFAULT.outboundMax()) / 2 * 5);
+  }
+
+  /** The default {@code burstMax} is 5/8 of the heap's size, which also limits direct memory. */
+  SendBudget(SendLimits limits, long burstMax) {
     this.size = limits.outboundMax();
+    this.burstMax = burstMax;
+  }
+
+  /** Records bytes of an {@link OutputBurst}, or their flush if the number is negative. */
+  void addToBurst(long bytes) {
+    burst.addAndGet(bytes);
+  }
+
+  /** Returns whether all loops have encoded too much, and this one more than its part. */
+  boolean isBurstTooLarge(long own) {
+    return own > burstMax / loops.size() && burst.get() > burstMax;
   }
 
   void add(SlowReceivers loop) {

@@ -45,6 +45,8 @@ final class SlowReceivers {
     }
   }
 
+  final OutputBurst burst;
+
   private final EventLoop eventLoop;
   private final SendBudget budget;
   private final Map<Receiver, Queue> queues = new HashMap<>();
@@ -54,6 +56,7 @@ final class SlowReceivers {
   SlowReceivers(EventLoop eventLoop, SendBudget budget) {
     this.eventLoop = eventLoop;
     this.budget = budget;
+    this.burst = new OutputBurst(this::execute, budget);
     budget.add(this);
   }
 

@@ -38,7 +38,7 @@ final class WampFrames {
         : appendShared(link, writer, message, hint, frames, kind);
   }
 
-  private static int payloadSize(Message message) {
+  static int payloadSize(Message message) {
     return message instanceof EncodedMessage encoded ? encoded.length() : message.payload().size();
   }
 
@@ -65,6 +65,7 @@ final class WampFrames {
       }
       return SendResult.TOO_LONG;
     }
+    link.loop.slowReceivers().burst.copied(size - length(end));
     if (end == null) {
       link.output.appended(out);
     } else {
@@ -120,6 +121,8 @@ final class WampFrames {
         made.release();
         throw bug;
       }
+      link.output.markDirty(); // The flush must be scheduled before the end of the burst.
+      link.loop.slowReceivers().burst.copied(made.readableBytes());
       frame =
           end == null
               ? made
@@ -134,6 +137,7 @@ final class WampFrames {
       ByteBuf out = link.output.buffer(0);
       link.beforeMessage(out);
       out.writeBytes(frame, frame.readerIndex(), size);
+      link.loop.slowReceivers().burst.copied(size);
       link.output.appended(out);
     } else {
       link.output.add(link.headOf(size), frame.retainedDuplicate());

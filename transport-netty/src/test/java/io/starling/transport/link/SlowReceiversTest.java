@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.starling.transport.limits.SendLimits;
+import io.starling.wamp.message.Event;
+import io.starling.wamp.message.EventDetails;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.serializer.ValueCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +20,7 @@ class SlowReceiversTest {
 
   private static final int ROOM = 1 << 20;
 
-  private final SendBudget budget = new SendBudget(new SendLimits(ROOM));
+  private final SendBudget budget = new SendBudget(new SendLimits(ROOM), 2 * ROOM);
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final SlowReceivers loop = new SlowReceivers(channel.eventLoop(), budget);
   private final SlowReceivers otherLoop = new SlowReceivers(channel.eventLoop(), budget);
@@ -104,5 +110,31 @@ class SlowReceiversTest {
 
     assertThat(ended).isEmpty();
     assertThat(budget.taken()).isEqualTo(ROOM / 2);
+  }
+
+  @Test
+  void aBurstEndsOnlyThoseWhoNeedAnotherLargeCopy() {
+    Event small = new Event(1, 1, EventDetails.DEFAULT, Payload.EMPTY);
+    Event large =
+        new Event(
+            1,
+            1,
+            EventDetails.DEFAULT,
+            new ValueCodec(SerializerFormat.CBOR).payload(List.of(new byte[10_000]), Map.of()));
+    Client late = new Client(loop, 1);
+    Client modest = new Client(loop, 1);
+    loop.burst.copied(2 * ROOM);
+    assertThat(loop.burst.admits(late, large)).isTrue();
+
+    loop.burst.copied(ROOM);
+
+    assertThat(loop.burst.admits(late, large)).isFalse();
+    assertThat(loop.burst.admits(late, small)).as("an event after a missed one").isFalse();
+    assertThat(loop.burst.admits(modest, small)).isTrue();
+    assertThat(otherLoop.burst.admits(new Client(otherLoop, 1), large)).isTrue();
+    channel.runPendingTasks();
+    assertThat(ended).containsExactly(late);
+    loop.burst.copied(ROOM);
+    assertThat(loop.burst.admits(modest, large)).isTrue();
   }
 }
