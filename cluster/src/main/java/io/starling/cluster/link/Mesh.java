@@ -103,6 +103,7 @@ public final class Mesh implements AutoCloseable {
   private final MemberLinks members;
   private final Links links;
   private final WorkerTracker workers;
+  private final ContactTracker contact;
   private final PendingConnections pendingConnections;
   private final Bypass bypass;
   private final StartupSync startupSync;
@@ -150,6 +151,7 @@ public final class Mesh implements AutoCloseable {
             place.core(),
             this::trackWorkers);
     this.workers = new WorkerTracker(localNode, place.listener());
+    this.contact = new ContactTracker(members, place.durable());
     this.links =
         new Links(
             place,
@@ -428,6 +430,9 @@ public final class Mesh implements AutoCloseable {
     isStranded = members.members().size() == 1 && neighbours.areAllElsewhere();
     mayHaveOthers = members.members().size() > 1 || neighbours.mayExist();
     trackWorkers();
+    if (!localNode.isClosing()) {
+      place.listener().contactChecked(contact.check(links.all()));
+    }
   }
 
   private void trackWorkers() {
