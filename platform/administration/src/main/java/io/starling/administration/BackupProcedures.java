@@ -97,6 +97,7 @@ final class BackupProcedures {
 
   private Object withoutEvents(AdminCall call, @Nullable String filename, List<String> realms)
       throws IOException {
+    archive.get().storeGaps().forEach(gap -> call.warn("the backup may be out of date: " + gap));
     Object view = view(backups.create(filename, realms));
     List<String> left =
         archive.get().survey(backups.realms(realms)).stream()

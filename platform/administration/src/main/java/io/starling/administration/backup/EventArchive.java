@@ -40,6 +40,11 @@ public interface EventArchive {
   /** Returns what a backup without events leaves out. The kinds are for a warning. */
   List<Count> survey(Collection<Uri> realms);
 
+  /** Returns why this node's store, which is the body of every backup, may be out of date. */
+  default List<String> storeGaps() {
+    return List.of();
+  }
+
   /** Writes the events that these realms have now, on all nodes. */
   Outcome write(Collection<Uri> realms, Sink sink) throws IOException;
 }
