@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +23,7 @@ record CheckedArchive(
     EventArchive archive,
     Supplier<DataReport> report,
     Supplier<ClusterContact> contact,
+    BooleanSupplier isFenced,
     Uri masterRealm)
     implements EventArchive {
 
@@ -32,10 +34,7 @@ record CheckedArchive(
 
   @Override
   public Outcome write(Collection<Uri> realms, Sink sink) throws IOException {
-    Set<String> gaps = new TreeSet<>();
-    if (contact.get() == ClusterContact.AWAITED) {
-      gaps.add("this node has started with an empty disk, and has not joined its cluster yet");
-    }
+    Set<String> gaps = gapsOfThisNode();
     DataReport before = report.get();
     Outcome outcome = archive.write(realms, sink);
     // An archive warns of each member that took no part, unless another node has replaced it.
@@ -45,6 +44,26 @@ record CheckedArchive(
     }
     gaps.addAll(outcome.gaps());
     return new Outcome(outcome.counts(), outcome.warnings(), List.copyOf(gaps));
+  }
+
+  @Override
+  public List<String> storeGaps() {
+    Set<String> gaps = gapsOfThisNode();
+    DataRisks.unreachable(report.get()).stream()
+        .filter(risk -> risk.subject().equals(StoreData.subjectIn(masterRealm)))
+        .forEach(risk -> gaps.add(DataRisks.describeUnreachable(risk)));
+    return List.copyOf(gaps);
+  }
+
+  private Set<String> gapsOfThisNode() {
+    Set<String> gaps = new TreeSet<>();
+    if (contact.get() == ClusterContact.AWAITED) {
+      gaps.add("this node has started with an empty disk, and has not joined its cluster yet");
+    }
+    if (isFenced.getAsBoolean()) {
+      gaps.add("this node was paused or cut off, and has not caught up with the others yet");
+    }
+    return gaps;
   }
 
   private List<String> gapsIn(DataReport state, Collection<Uri> realms) {

@@ -63,6 +63,10 @@ final class ClusterData {
     return holdings;
   }
 
+  boolean isStarted() {
+    return isStarted;
+  }
+
   boolean isRebuilding() {
     return all.values().stream().anyMatch(StoredData::isRebuilding);
   }

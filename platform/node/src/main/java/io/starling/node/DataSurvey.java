@@ -111,7 +111,11 @@ final class DataSurvey {
     }
     int unknown = round.unknown.size();
     Absence absence =
-        new Absence(together + unknown, missing.size() + unknown, down.size() + unknown);
+        new Absence(
+            together + unknown,
+            missing.size() + unknown,
+            down.size() + unknown,
+            mayBeAhead(missing, round));
     DataReport report =
         new DataReport(
             inventoryOf(round).rows(inventoryOf(earlier), absence),
@@ -123,6 +127,16 @@ final class DataSurvey {
       missing.forEach(member -> accountedFor.add(member.id()));
     }
     return report;
+  }
+
+  /**
+   * One member that stays down when several others start again is an ordinary failure. What it may
+   * have accepted alone never had a replica.
+   */
+  private boolean mayBeAhead(List<ClusterMember> missing, Round round) {
+    List<ClusterMember> ahead = missing.stream().filter(members::mayBeAhead).toList();
+    boolean isAlone = round.holdings.size() + round.outdated.size() <= 1;
+    return ahead.size() > (isAlone ? 0 : 1) || ahead.stream().anyMatch(members::isLastHolder);
   }
 
   private void remember(Round round) {

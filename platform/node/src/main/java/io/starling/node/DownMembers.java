@@ -7,6 +7,8 @@ import io.starling.security.token.SecretStore;
 import io.starling.store.StoreException;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,8 +44,12 @@ final class DownMembers {
   /** Longer than a network partition, after which a member could bring missing events. */
   static final Duration RELEASE = Duration.ofDays(1);
 
+  /** So many nodes record a failure, because each record is sent to all nodes. */
+  private static final int RECORDERS = 3;
+
   private final Supplier<List<ClusterMember>> members;
   private final Predicate<UUID> isLinked;
+  private final Predicate<UUID> wasFollowed;
   private final SecretStore store;
   private final LongSupplier nanoTime;
   private final ConfirmedMembers rebuilt;
@@ -51,17 +57,21 @@ final class DownMembers {
   private final ConfirmedMembers handingOver;
   private final ConfirmedMembers handedOver;
   private final ConfirmedMembers lastHolders;
+  private final ConfirmedMembers outlived;
   private final Map<UUID, Long> downSince = new ConcurrentHashMap<>();
   private volatile boolean isStopping;
+  private volatile Set<String> excusedNames = Set.of();
 
   DownMembers(
       Supplier<List<ClusterMember>> members,
       Predicate<UUID> isLinked,
+      Predicate<UUID> wasFollowed,
       SecretStore store,
       Uri masterRealm,
       LongSupplier nanoTime) {
     this.members = members;
     this.isLinked = isLinked;
+    this.wasFollowed = wasFollowed;
     this.store = store;
     this.nanoTime = nanoTime;
     this.rebuilt = new ConfirmedMembers(store, masterRealm, "rebuilt_member");
@@ -74,6 +84,8 @@ final class DownMembers {
     handedOver.open(() -> {});
     this.lastHolders = new ConfirmedMembers(store, masterRealm, "last_holder");
     lastHolders.open(() -> {});
+    this.outlived = new ConfirmedMembers(store, masterRealm, "outlived_member");
+    outlived.open(() -> {});
   }
 
   /**
@@ -95,6 +107,7 @@ final class DownMembers {
             || isRebuilt(member)
             || isCovered(member)
             || isLastHolder(member)
+            || isOutlived(member)
             || hasSuccessor(member, all))
         && !isLinked.test(member.id());
   }
@@ -113,6 +126,19 @@ final class DownMembers {
   /** Like {@link #isRebuilt}, but found by too few nodes to release the member. */
   boolean isCovered(ClusterMember member) {
     return covered.contains(member.id().toString());
+  }
+
+  /** Returns whether a {@link Witness} has recorded that a member went down. */
+  private boolean isOutlived(ClusterMember member) {
+    return outlived.contains(member.id().toString());
+  }
+
+  /** Returns whether a member that is down may have run for longer than the nodes that are up. */
+  boolean mayBeAhead(ClusterMember member) {
+    return !(wasFollowed.test(member.id())
+        || isOutlived(member)
+        || isCovered(member)
+        || isRebuilt(member));
   }
 
   /** Returns whether a member has copied all its data to other nodes, and not started since. */
@@ -182,6 +208,38 @@ final class DownMembers {
     change(
         all().stream().filter(it -> it.up() && lastHolders.contains(it.id().toString())).toList(),
         lastHolders::remove);
+    recordOutlived(all());
+    excusedNames = namesToExcuse(all());
+  }
+
+  private void recordOutlived(List<ClusterMember> all) {
+    boolean isRecorder =
+        all.stream()
+            .filter(ClusterMember::up)
+            .sorted(Comparator.comparingLong(ClusterMember::startedMillis))
+            .limit(RECORDERS)
+            .anyMatch(ClusterMember::self);
+    List<ClusterMember> ours = all.stream().filter(it -> isRecorder || it.self()).toList();
+    change(ours.stream().filter(it -> it.up() && isOutlived(it)).toList(), outlived::remove);
+    change(
+        ours.stream()
+            .filter(it -> !it.up() && !isOutlived(it) && wasFollowed.test(it.id()))
+            .toList(),
+        outlived::add);
+  }
+
+  private Set<String> namesToExcuse(List<ClusterMember> all) {
+    Set<String> names =
+        all.stream().map(ClusterMember::name).collect(Collectors.toCollection(HashSet::new));
+    all.stream()
+        .filter(it -> it.up() || !(hasHandedOver(it) || isReleased(it)))
+        .forEach(it -> names.remove(it.name()));
+    return names;
+  }
+
+  /** Returns the names of the members that are released, or have stopped after a hand-over. */
+  Set<String> excusedNames() {
+    return excusedNames;
   }
 
   /** Returns the members that are down, and whose replicas have not been rebuilt. */
@@ -229,9 +287,13 @@ final class DownMembers {
   /** Returns the members that clean-up and readers no longer wait for. */
   Set<UUID> released() {
     return all().stream()
-        .filter(it -> isRebuilt(it) && (it.replaced() || isDownFor(it, RELEASE)))
+        .filter(this::isReleased)
         .map(ClusterMember::id)
         .collect(Collectors.toSet());
+  }
+
+  private boolean isReleased(ClusterMember member) {
+    return isRebuilt(member) && (member.replaced() || isDownFor(member, RELEASE));
   }
 
   private boolean isDownFor(ClusterMember member, Duration time) {

@@ -1,8 +1,10 @@
 package io.starling.node;
 
 import io.starling.cluster.port.ClusterMember;
+import io.starling.cluster.port.Contact;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.Workers;
+import io.starling.kit.assignment.Fence;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.router.Router;
 import io.starling.wamp.message.ValuePayload;
@@ -30,6 +32,8 @@ final class MemberNews implements MemberListener {
   private static final Uri DOWN = Uri.of("starling.cluster.member_down");
 
   private final Uri masterRealm;
+  private final Fence fence;
+  private final Witness witness;
   private final CompletableFuture<Router> router = new CompletableFuture<>();
   private final CompletableFuture<String> excluded = new CompletableFuture<>();
 
@@ -37,8 +41,10 @@ final class MemberNews implements MemberListener {
   private final List<ObjIntConsumer<String>> linkListeners = new CopyOnWriteArrayList<>();
   private volatile LiveNodes live;
 
-  MemberNews(Uri masterRealm, String node) {
+  MemberNews(Uri masterRealm, String node, Fence fence, Witness witness) {
     this.masterRealm = masterRealm;
+    this.fence = fence;
+    this.witness = witness;
     this.live = LiveNodes.of(Set.of(node));
   }
 
@@ -56,6 +62,16 @@ final class MemberNews implements MemberListener {
   public synchronized void workersChanged(Workers workers) {
     live = new LiveNodes(workers.all(), workers.leaving(), workers.legacy());
     followers.forEach(follower -> follower.accept(live));
+  }
+
+  @Override
+  public void contactChecked(Contact contact) {
+    fence.update(contact.linked(), contact.stopped(), contact.currentAsOf());
+    witness.linked(contact.linked());
+  }
+
+  boolean isFenced() {
+    return fence.isClosed();
   }
 
   void onLink(ObjIntConsumer<String> listener) {
@@ -79,6 +95,7 @@ final class MemberNews implements MemberListener {
 
   @Override
   public void changed(Change change, ClusterMember member, boolean isForAll) {
+    witness.changed(change, member.id());
     LOG.atInfo()
         .addKeyValue("node", member.name())
         .addKeyValue("id", member.id())

@@ -35,6 +35,12 @@ final class MemberRemoval {
           "a node that held their only replica was removed with --force",
           "start missing nodes first, and remove nodes without --force");
 
+  private static final LossCause UNKNOWN =
+      LossCause.durable(
+          "possibly_lost",
+          "a node that may have had newer data was removed; the unknown amount counts as 1",
+          "if its disk still exists, start that node with node.rejoin");
+
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final int ATTEMPTS = 8;
 
@@ -84,9 +90,16 @@ final class MemberRemoval {
               + " to bring that back, keep its disk and start it with --set node.rejoin="
               + member.id());
     }
+    boolean mayBeAhead = node.storedData().members().mayBeAhead(member);
     cluster.forget(member.id());
     if (!risks.isEmpty()) {
-      count(withoutRecoverable(risks), isReplaced ? LossCause.DISK_LOST : FORCED);
+      Map<Subject, Long> recoverable = recoverable();
+      if (mayBeAhead) {
+        risks.stream()
+            .filter(it -> it.items() == 0 && !recoverable.containsKey(it.subject()))
+            .forEach(it -> losses.count(it.subject(), UNKNOWN, 1));
+      }
+      count(without(risks, recoverable), isReplaced ? LossCause.DISK_LOST : FORCED);
     }
   }
 
@@ -95,14 +108,16 @@ final class MemberRemoval {
         it -> losses.markLostReplicas(it.subject(), report.gapsWithout(it.subject(), leaving)));
   }
 
-  /** Subtracts the items that other members can still bring back. */
-  private List<Risk> withoutRecoverable(List<Risk> risks) {
+  /** Waits for the removal, and returns the items that other members can still bring back. */
+  private Map<Subject, Long> recoverable() {
     for (int i = 0; i < ATTEMPTS && !isRemoved(); i++) {
       pause();
     }
-    Map<Subject, Long> rest =
-        node.storedData().report().unreachable().stream()
-            .collect(Collectors.toMap(Risk::subject, Risk::items));
+    return node.storedData().report().unreachable().stream()
+        .collect(Collectors.toMap(Risk::subject, Risk::items));
+  }
+
+  private static List<Risk> without(List<Risk> risks, Map<Subject, Long> rest) {
     return risks.stream()
         .map(it -> new Risk(it.subject(), it.items() - rest.getOrDefault(it.subject(), 0L)))
         .toList();

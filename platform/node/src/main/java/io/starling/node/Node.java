@@ -9,6 +9,7 @@ import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.Extensions;
 import io.starling.kit.FeatureException;
+import io.starling.kit.assignment.Fence;
 import io.starling.kit.data.ClusterContact;
 import io.starling.kit.http.IssuerClient;
 import io.starling.kit.http.OutboundPolicy;
@@ -102,7 +103,12 @@ public final class Node {
       administration.bootstrap().keepToken();
     }
     this.logins = new Logins(configuration, administration, issuerClient);
-    this.news = new MemberNews(administration.masterRealm(), configuration.node().name());
+    Fence fence =
+        new Fence(
+            configuration.cluster().limits().silence(), System::nanoTime, InstantSource.system());
+    Witness witness = new Witness(fence, this::hasFetchedData);
+    this.news =
+        new MemberNews(administration.masterRealm(), configuration.node().name(), fence, witness);
     String name = configuration.node().name();
     NodeReports reports =
         new NodeReports(
@@ -120,6 +126,7 @@ public final class Node {
         new DownMembers(
             abandoned.isEmpty() ? this::members : () -> abandoned,
             this::isLinkedTo,
+            witness::hasFollowed,
             administration.secrets(),
             administration.masterRealm(),
             System::nanoTime);
@@ -245,7 +252,8 @@ public final class Node {
       }
       Node node = new Node(effective, version, data, needsTime);
       node.readiness.open(node::hasClusterData, node.listeners::isNodeSuspended);
-      node.backups.startWhen(() -> node.readiness.state() != Readiness.State.JOINING);
+      node.backups.startWhen(
+          () -> node.readiness.state() != Readiness.State.JOINING && !node.news.isFenced());
       return node;
     } catch (FeatureException e) {
       data.close();
@@ -260,6 +268,10 @@ public final class Node {
     return (cluster == null || cluster.isReady())
         && (dataMonitor == null || dataMonitor.isReady())
         && !storedData.isRebuilding();
+  }
+
+  private boolean hasFetchedData() {
+    return storedData.isStarted() && !storedData.isRebuilding();
   }
 
   private boolean isLinkedTo(UUID member) {
@@ -296,6 +308,7 @@ public final class Node {
         new CombinedArchive(storedData.archives()),
         storedData::report,
         this::clusterContact,
+        news::isFenced,
         administration.masterRealm());
   }
 

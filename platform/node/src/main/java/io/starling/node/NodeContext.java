@@ -201,6 +201,19 @@ record NodeContext(
   }
 
   @Override
+  public Set<String> awaitedMembers() {
+    Set<String> names = reports.memberNames();
+    names.removeAll(storedData.members().excusedNames());
+    names.addAll(nodes());
+    return names;
+  }
+
+  @Override
+  public boolean isFenced() {
+    return members.isFenced();
+  }
+
+  @Override
   public void followNodes(Consumer<LiveNodes> follower) {
     members.follow(follower);
   }

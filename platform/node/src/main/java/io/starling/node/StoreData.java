@@ -15,6 +15,10 @@ import java.util.Map;
 /** The lifecycle of the store, which all nodes replicate in full. Its items are changes. */
 record StoreData(Store store, Uri masterRealm) implements StoredData {
 
+  static Subject subjectIn(Uri masterRealm) {
+    return new Subject(masterRealm, "store", "changes");
+  }
+
   @Override
   public List<Holding> holdings() {
     Clock onDisk = store.kept();
@@ -22,7 +26,7 @@ record StoreData(Store store, Uri masterRealm) implements StoredData {
         onDisk.actors().stream()
             .map(it -> Span.of(Span.State.STORED, sequenceOf(it), 1, onDisk.head(it)))
             .toList();
-    return List.of(Holding.everywhere(new Subject(masterRealm, "store", "changes"), spans));
+    return List.of(Holding.everywhere(subjectIn(masterRealm), spans));
   }
 
   private static long sequenceOf(Actor actor) {

@@ -18,9 +18,15 @@ class CheckedArchiveTest {
 
   private static final Uri SHOP = Uri.of("shop");
 
-  private static List<String> gaps(DataReport report, ClusterContact contact) throws IOException {
+  private boolean isFenced;
+
+  private List<String> gaps(DataReport report, ClusterContact contact) throws IOException {
     return new CheckedArchive(
-            new CombinedArchive(Map.of()), () -> report, () -> contact, Uri.of("master"))
+            new CombinedArchive(Map.of()),
+            () -> report,
+            () -> contact,
+            () -> isFenced,
+            Uri.of("master"))
         .write(List.of(SHOP), _ -> {})
         .gaps();
   }
@@ -29,6 +35,16 @@ class CheckedArchiveTest {
   void anEmptyNodeThatWaitsForItsClusterHasNoCompleteBackup() throws IOException {
     assertThat(gaps(DataReport.EMPTY, ClusterContact.AWAITED)).hasSize(1);
     assertThat(gaps(DataReport.EMPTY, ClusterContact.SETTLED)).isEmpty();
+  }
+
+  @Test
+  void aFencedNodeHasNoCompleteBackup() throws IOException {
+    isFenced = true;
+
+    assertThat(gaps(DataReport.EMPTY, ClusterContact.SETTLED))
+        .singleElement()
+        .asString()
+        .contains("paused");
   }
 
   @Test

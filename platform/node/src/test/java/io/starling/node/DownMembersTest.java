@@ -33,7 +33,12 @@ class DownMembersTest {
     Administration kept = node.node().administration();
     down =
         new DownMembers(
-            () -> members, _ -> isLinked, kept.secrets(), kept.masterRealm(), () -> now);
+            () -> members,
+            _ -> isLinked,
+            _ -> false,
+            kept.secrets(),
+            kept.masterRealm(),
+            () -> now);
   }
 
   @AfterEach
@@ -50,8 +55,12 @@ class DownMembersTest {
 
     assertThat(down.markRebuilt(down.missing(), reportOf("0", "1"))).isTrue();
     assertThat(down.released()).isEmpty();
+    down.update();
+    assertThat(down.excusedNames()).isEmpty();
     now += DownMembers.RELEASE.toNanos();
     assertThat(down.released()).containsExactly(members.getLast().id());
+    down.update();
+    assertThat(down.excusedNames()).containsExactly("2");
 
     setUp(true, true, true);
     setUp(true, true, false);

@@ -101,7 +101,7 @@ class InventoryTest {
     Inventory earlier = new Inventory(Map.of("a", holds(stored(1, 10)), "b", holds(stored(1, 8))));
     Inventory later = new Inventory(Map.of("a", holds(stored(1, 20)), "b", holds(stored(1, 9))));
 
-    assertThat(later.rows(earlier, new Absence(0, 0, 0)).getFirst().onlyOn())
+    assertThat(later.rows(earlier, new Absence(0, 0, 0, false)).getFirst().onlyOn())
         .isEqualTo(Map.of("a", 1L));
   }
 
@@ -117,7 +117,7 @@ class InventoryTest {
   @Test
   void nodesThatFailedInTurnHideOnlyWhatWasSeenOnThem() {
     Inventory all = new Inventory(Map.of("a", holds(stored(1, 5))));
-    Absence inTurn = new Absence(1, 2, 2);
+    Absence inTurn = new Absence(1, 2, 2, false);
 
     all.addLastSeen(holds(stored(1, 5)).getFirst());
     assertThat(all.rows(all, inTurn).getFirst().isUncertain()).isFalse();
@@ -148,7 +148,7 @@ class InventoryTest {
   }
 
   private static DataReport.Row row(Inventory all, int absent) {
-    return all.rows(all, new Absence(absent, absent, absent)).getFirst();
+    return all.rows(all, new Absence(absent, absent, absent, false)).getFirst();
   }
 
   private static Span stored(long first, long last) {
