@@ -192,7 +192,12 @@ public final class TaskLog {
 
   /** Returns how many of these entries have yet to reach the table. */
   public long missingOf(Coverage wanted) {
-    return coverage.missingOf(wanted, ownSequence);
+    boolean mayHaveLostOwn =
+        log.local()
+            .ownIfOpen()
+            .filter(own -> own.sequence() == ownSequence && !own.isInDoubt())
+            .isEmpty();
+    return coverage.missingOf(wanted, mayHaveLostOwn ? 0 : ownSequence);
   }
 
   /** Counts the entries that were read from other sequences than this node's own. */
@@ -322,6 +327,11 @@ public final class TaskLog {
     @Override
     public RetentionHold hold() {
       return new Hold(table.floor());
+    }
+
+    @Override
+    public long obsoleteUpTo(long sequence) {
+      return table.floor().of(sequence);
     }
 
     @Override

@@ -29,6 +29,11 @@ final class EarlySends {
     return isInDoubt;
   }
 
+  /** Notes that replicas may be ahead for another reason, until the log is closed. */
+  void raiseDoubt() {
+    isInDoubt = true;
+  }
+
   /** Notes that no replica has more entries than the log. */
   void clearDoubt() {
     isInDoubt = false;

@@ -227,7 +227,7 @@ public final class LocalLog {
     return starts.divergence(lineage);
   }
 
-  /** Returns whether replicas may have entries that this log lost in a crash. */
+  /** Returns whether replicas may have entries that this log lost in a crash or a revert. */
   public boolean isInDoubt() {
     return earlySends.isInDoubt();
   }
@@ -423,15 +423,23 @@ public final class LocalLog {
     }
   }
 
-  /** Returns whether this log has another entry under the first number of a batch. */
+  /**
+   * Returns whether this log has another entry under the last number that it shares with a batch.
+   */
   boolean differs(ReplicationBatch batch) throws IOException {
-    List<JournalEntry> here = batch.entries().isEmpty() ? List.of() : only(batch.first());
+    long number = Math.min(batch.end() - 1, latest());
+    List<JournalEntry> here = number >= batch.first() ? only(number) : List.of();
     if (here.isEmpty()) {
       return false;
     }
     long one = here.getFirst().id();
-    long other = batch.entries().getFirst().id();
+    long other = batch.entries().get((int) (number - batch.first())).id();
     return one != other && one != LOST.id() && other != LOST.id();
+  }
+
+  /** Notes that these files may be an older copy. */
+  void raiseDoubt() {
+    earlySends.raiseDoubt();
   }
 
   /** Notes that no replica has more entries than this log. */

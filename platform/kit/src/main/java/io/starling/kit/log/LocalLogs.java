@@ -14,6 +14,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,11 @@ public final class LocalLogs implements AutoCloseable {
       return RetentionHold.NONE;
     }
 
+    /** Returns the number up to which the user has discarded a sequence, or 0. Must not wait. */
+    default long obsoleteUpTo(long sequence) {
+      return 0;
+    }
+
     /** Deletes the folder if it has entries of an older generation. None of its files is open. */
     default void enterGeneration(long generation) throws IOException {}
 
@@ -57,6 +63,7 @@ public final class LocalLogs implements AutoCloseable {
   private final LogFiles files;
   private final LogScheduler scheduler;
   private final Retention retention;
+  private final BooleanSupplier isClustered;
   private final OwnSequence ownSequence;
 
   /** Several nodes may send the same entries at once. Taken before the lock of this. */
@@ -82,8 +89,20 @@ public final class LocalLogs implements AutoCloseable {
   private boolean isPrepared;
   private boolean isClosed;
 
+  /** An own sequence that was not in doubt when a failed write closed it. */
+  private long trustedSequence;
+
   /** Opens nothing yet. Use it directly only to inspect the files of a log that is not running. */
   public LocalLogs(ReplicatedLog.Setup setup, LogScheduler scheduler, Retention retention) {
+    this(setup, scheduler, retention, () -> false);
+  }
+
+  LocalLogs(
+      ReplicatedLog.Setup setup,
+      LogScheduler scheduler,
+      Retention retention,
+      BooleanSupplier isClustered) {
+    this.isClustered = isClustered;
     this.kind = setup.name().kind();
     this.files = setup.files();
     this.policy = setup.policy();
@@ -102,6 +121,7 @@ public final class LocalLogs implements AutoCloseable {
       return present;
     }
     if (present != null) {
+      trustedSequence = present.isInDoubt() ? 0 : present.sequence();
       own = null;
       present.close();
     }
@@ -230,6 +250,10 @@ public final class LocalLogs implements AutoCloseable {
     LocalLog opened = openLog(files, Numbering.OWN);
     try {
       retention.cutOff(opened.cutEntries());
+      boolean isNew = opened.latest() == 0 && !OwnSequence.wasOwn(opened);
+      if (!isNew && opened.sequence() != trustedSequence && isClustered.getAsBoolean()) {
+        opened.raiseDoubt(); // Nothing on a disk shows that it is an older copy.
+      }
       if (OwnSequence.record(opened)) {
         return opened;
       }
@@ -250,7 +274,8 @@ public final class LocalLogs implements AutoCloseable {
     if (!log.equals(own)) {
       return;
     }
-    boolean isPrefix = log.isInDoubt(); // It has appended nothing since its loss.
+    // A log in doubt has appended nothing since its loss.
+    boolean isPrefix = log.isInDoubt() && log.latest() > 0;
     if (!isPrefix) {
       OwnSequence.forget(log); // Its latest entries may reuse numbers, so all are read again.
       log.renew();
@@ -332,7 +357,15 @@ public final class LocalLogs implements AutoCloseable {
         return repair(batch, ofGeneration);
       }
     }
+    if (batch.entries().isEmpty() && lastKnownApart(batch.sequence()) > batch.latest()) {
+      return ReplicationBatch.AHEAD;
+    }
     deleteRepaired(batch.sequence(), batch.oldest());
+    for (LocalLog repaired : repairsOf(batch.sequence())) {
+      if (repaired.differs(batch)) {
+        return ReplicationBatch.DIVERGED;
+      }
+    }
     LocalLog replica = replicaFor(batch, ofGeneration);
     if (replica == null) {
       return 0;
@@ -347,6 +380,29 @@ public final class LocalLogs implements AutoCloseable {
       replica.trim(policy, 0); // Not by age: the origin has just said what has expired.
       return replica.latest();
     }
+  }
+
+  /** Returns the last number that is known here, apart from the entries that follow the origin. */
+  private synchronized long lastKnownApart(long sequence) throws IOException {
+    LocalLog following = replicasByName().get(ReplicaName.of(sequence));
+    long evicted =
+        following != null && following.size() == 0
+            ? following.latest()
+            : superseded.getOrDefault(sequence, 0L);
+    return repairsOf(sequence).stream()
+        .mapToLong(LocalLog::latest)
+        .reduce(Math.max(evicted, retention.obsoleteUpTo(sequence)), Math::max);
+  }
+
+  /** Returns the open replicas of a sequence that a repair has started. */
+  List<LocalLog> repairsOf(long sequence) {
+    Map<ReplicaName, LocalLog> all = replicas;
+    return all == null
+        ? List.of()
+        : all.entrySet().stream()
+            .filter(replica -> replica.getKey().isRepairOf(sequence))
+            .map(Map.Entry::getValue)
+            .toList();
   }
 
   /** Returns the replica that follows the origin; a new one if the origin has evicted its next. */
@@ -369,8 +425,9 @@ public final class LocalLogs implements AutoCloseable {
 
   /** Stores what is missing, and returns how far the entries are here from the batch's first on. */
   private long repair(ReplicationBatch batch, long ofGeneration) throws IOException {
-    if (own().sequence() == batch.sequence()) {
-      return ReplicationBatch.OWNED;
+    LocalLog mine = own();
+    if (mine.sequence() == batch.sequence()) {
+      return answerAsOrigin(mine, batch);
     }
     long missing = batch.entries().size();
     for (LocalLog replica : replicas()) {
@@ -382,6 +439,14 @@ public final class LocalLogs implements AutoCloseable {
       }
     }
     return missing == 0 ? batch.first() - 1 : storeApart(batch, (int) missing, ofGeneration);
+  }
+
+  /** An origin in doubt vouches only for the entries that it has. */
+  private static long answerAsOrigin(LocalLog mine, ReplicationBatch batch) throws IOException {
+    if (mine.isInDoubt()) {
+      return batch.first() <= mine.latest() ? mine.latest() : LogNetwork.REFUSED;
+    }
+    return mine.differs(batch) ? ReplicationBatch.DIVERGED : ReplicationBatch.OWNED;
   }
 
   /** Stores the first entries of a batch beside the replica that follows the origin. */

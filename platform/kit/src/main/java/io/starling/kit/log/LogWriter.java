@@ -158,6 +158,11 @@ final class LogWriter<T> implements Replicator.Listener {
       local.trim(log);
       List<T> batch = nextBatch();
       if (!batch.isEmpty()) {
+        if (user.obsoleteUpTo(log.sequence()) > log.latest()) { // It would ignore the entries.
+          outdated = log;
+          continueWriting();
+          return;
+        }
         if (log.isInDoubt()) {
           resolveDoubt(log);
           return;
@@ -224,7 +229,7 @@ final class LogWriter<T> implements Replicator.Listener {
     }
   }
 
-  /** Decides whether a sequence can continue after a crash, and then writes again. */
+  /** Decides whether a sequence can continue after a start, and then writes again. */
   private void resolveDoubt(LocalLog log) {
     switch (replicator.verdict(log)) {
       case COMPLETE -> log.clearDoubt();

@@ -42,9 +42,9 @@ record OwnSequence(Folder folder) {
     return true;
   }
 
-  /** Returns whether a replica is a sequence of this node that has {@linkplain #end ended}. */
-  static boolean wasOwn(LocalLog replica) throws IOException {
-    return !replica.markers(MARKER).isEmpty();
+  /** Returns whether a log was recorded as this node's, even if it has {@linkplain #end ended}. */
+  static boolean wasOwn(LocalLog log) throws IOException {
+    return !log.markers(MARKER).isEmpty();
   }
 
   /** Lets the entries belong to whatever sequence their log has when it is next opened. */

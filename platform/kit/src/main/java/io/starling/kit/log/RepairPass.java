@@ -134,7 +134,7 @@ final class RepairPass {
   private CompletableFuture<Long> advance(LogRange rest, List<Answer> answers) {
     if (isLeftToOrigin(answers)) {
       leftToOrigin.add(rest.log().sequence());
-      return CompletableFuture.completedFuture(rest.last() + 1);
+      return compareWithOrigin(rest, answers).thenApply(_ -> rest.last() + 1);
     }
     List<Long> ends =
         answers.stream()
@@ -153,6 +153,37 @@ final class RepairPass {
     long skipped =
         (ends.isEmpty() ? rest.last() : ends.getLast()) + 1; // Holders may lack the rest.
     return sendPage(rest, targets.iterator()).thenApply(isSent -> isSent ? rest.first() : skipped);
+  }
+
+  /**
+   * Shows the origin the end of a repaired replica, which it never compares by itself. An origin
+   * that has reused the number ends its sequence, and the next pass replicates the entries.
+   */
+  private CompletableFuture<?> compareWithOrigin(LogRange rest, List<Answer> answers) {
+    LocalLog log = rest.log();
+    if (!context.local().repairsOf(log.sequence()).contains(log)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    RemoteNode origin =
+        answers.stream()
+            .filter(it -> it.last == ReplicationBatch.OWNED)
+            .findAny()
+            .orElseThrow()
+            .node;
+    try {
+      return send(
+              origin, ReplicationBatch.ofRepair(log.sequence(), rest.last(), log.only(rest.last())))
+          .thenAcceptAsync(
+              answer -> {
+                if (answer.last != ReplicationBatch.OWNED) {
+                  refusing.add(origin.name());
+                  isComplete = false;
+                }
+              },
+              steps);
+    } catch (IOException unreadable) {
+      return CompletableFuture.failedFuture(unreadable);
+    }
   }
 
   private boolean isLeftToOrigin(List<Answer> answers) {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,13 +45,22 @@ final class ReplicaInbox {
   private final Scrubber scrubber;
   private final KnownHolders holders;
 
+  /** Takes the own sequence if another node has other entries under its numbers. */
+  private final Consumer<LocalLog> onOutdated;
+
   /** Has a queue for each sequence that is being written. */
   private final Map<Long, Deque<Arrival>> waiting = new HashMap<>();
 
   /** Written under the lock. */
   private volatile KnownWriters writers = KnownWriters.none();
 
-  ReplicaInbox(LogContext context, LogUser<?> user, Scrubber scrubber, KnownHolders holders) {
+  ReplicaInbox(
+      LogContext context,
+      LogUser<?> user,
+      Scrubber scrubber,
+      KnownHolders holders,
+      Consumer<LocalLog> onOutdated) {
+    this.onOutdated = onOutdated;
     this.context = context;
     this.user = user;
     this.scrubber = scrubber;
@@ -157,6 +167,12 @@ final class ReplicaInbox {
       long last = context.local().store(batch, generation);
       if (last >= batch.end() - 1) {
         user.received(batch);
+      } else if (last == ReplicationBatch.DIVERGED) {
+        context
+            .local()
+            .ownIfOpen()
+            .filter(own -> own.sequence() == batch.sequence())
+            .ifPresent(onOutdated);
       }
       return last;
     } catch (IOException | RuntimeException | OutOfMemoryError failure) {

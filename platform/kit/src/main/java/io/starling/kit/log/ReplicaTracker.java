@@ -164,6 +164,13 @@ final class ReplicaTracker {
     return hasStored && node.sent == last && reached <= last && node.isAwaited && !node.isToBeAsked;
   }
 
+  /** Takes the answer that a node knows of entries after a number, which was the latest then. */
+  void answeredAhead(ReplicaProgress node, long latest) {
+    boolean wasOvertaken = latest < last; // A repair may have brought later entries first.
+    answered(node, wasOvertaken ? ReplicaProgress.UNKNOWN : ReplicationBatch.DIVERGED, false);
+    node.isToBeAsked |= wasOvertaken;
+  }
+
   // --------------------------------------------------------------------------------- outputs
 
   /** Returns whether a node has entries that the origin has lost. */

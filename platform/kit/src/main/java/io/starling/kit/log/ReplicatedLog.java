@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A confirmed entry is on the disks of {@link LogPolicy#copies} nodes, or of all that were
  * reachable unless the policy is strict. Its {@link ZoneRule} decides which nodes these are. A
- * number is never given to two entries of a sequence, unless a disk is restored to an older state;
- * {@link LocalLog#divergence} lets readers detect that.
+ * number is never given to two entries of a sequence, unless a disk is restored to an older state
+ * and no other node shows that; {@link LocalLog#divergence} lets readers detect that.
  *
  * <p>The user passes messages of other nodes to {@link #receive}, calls {@link LogHost#tick} once a
  * second and {@link #tidy} at the start and once a minute, and finally calls {@link #close}.
@@ -66,14 +66,14 @@ public final class ReplicatedLog<T> {
   public ReplicatedLog(LogHost host, Setup setup, LogUser<T> user, LogNetwork network) {
     this.name = setup.name.kind + " " + setup.name.name;
     this.host = host;
-    this.local = new LocalLogs(setup, host.scheduler(), user);
+    this.local = new LocalLogs(setup, host.scheduler(), user, network::isClustered);
     LogContext context = new LogContext(setup.name, host, local, network);
     KnownHolders holders = new KnownHolders();
     this.writer = new LogWriter<>(context, user);
     this.replicator = writer.replicator();
     this.repair = new Repair(context, replicator, holders);
     this.scrubber = new Scrubber(context);
-    this.inbox = new ReplicaInbox(context, user, scrubber, holders);
+    this.inbox = new ReplicaInbox(context, user, scrubber, holders, writer::outdated);
   }
 
   // --------------------------------------------------------------------------------- writing

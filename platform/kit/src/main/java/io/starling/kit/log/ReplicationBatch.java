@@ -32,6 +32,9 @@ public record ReplicationBatch(
   /** The answer to a repair from the origin, if it still writes the sequence. */
   static final long OWNED = -4;
 
+  /** The answer to an origin's question from a node that knows of a number after its latest. */
+  static final long AHEAD = -5;
+
   private static final int HEADER = 4 * Long.BYTES;
   private static final int ENTRY_HEADER = 2 * Long.BYTES + Integer.BYTES;
 

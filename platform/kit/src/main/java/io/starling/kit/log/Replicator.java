@@ -160,6 +160,9 @@ final class Replicator {
    * asynchronous replica. Never waits.
    */
   synchronized void tick() {
+    if (current != null && current.isInDoubt() && context.network().isWhole()) {
+      checkDoubt(current);
+    }
     if (!hasEnoughNodes()) {
       context.scheduler().read(this::askAll);
     } else if (tracker.owesOtherZone(context.quorum())) {
@@ -169,6 +172,16 @@ final class Replicator {
       resume();
     } else if (tracker.hasUnconfirmed() || !canConfirm() || mayHaveLostRequiredNode()) {
       resume();
+    }
+  }
+
+  /** Does not wait for the first write, because a member may be missing by then. */
+  private void checkDoubt(LocalLog log) {
+    tracker.setReachable(context.network().reachable());
+    if (tracker.verdict() != Verdict.COMPLETE) {
+      resume();
+    } else if (!tracker.nodes().isEmpty()) {
+      log.clearDoubt();
     }
   }
 
@@ -251,7 +264,7 @@ final class Replicator {
       ReplicationBatch question = question(log, node);
       ReplicationBatch batch = question == null ? nextEntries(log, node) : question;
       if (question != null || batch.entries().isEmpty()) {
-        context.send(node.node, batch.encode(), reached -> answered(node, reached));
+        context.send(node.node, batch.encode(), reached -> answered(node, batch, reached));
       } else if (hasEnoughNodes() || node.node.keepsUp()) {
         context.send(node.node, batch.encode(), reached -> stored(node, reached));
       } else { // Other logs are catching up. The next tick tries again.
@@ -298,9 +311,13 @@ final class Replicator {
   }
 
   /** Takes the answer to a question. */
-  private void answered(ReplicaProgress node, long reached) {
+  private void answered(ReplicaProgress node, ReplicationBatch question, long reached) {
     synchronized (this) {
-      tracker.answered(node, reached, false);
+      if (reached == ReplicationBatch.AHEAD) {
+        tracker.answeredAhead(node, question.latest());
+      } else {
+        tracker.answered(node, reached, false);
+      }
     }
     resume();
   }
