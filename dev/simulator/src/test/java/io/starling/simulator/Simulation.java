@@ -261,7 +261,8 @@ public final class Simulation {
     network.disconnect(process);
   }
 
-  void fail(Throwable cause) {
+  /** Ends the simulation, from a thread whose exceptions would be caught. */
+  public void fail(Throwable cause) {
     if (failure == null) {
       failure = cause;
     }

@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 final class Cluster {
 
   /** A change is acknowledged when two nodes have it. The third gets this long to follow. */
-  private static final Duration REPLICATION = Duration.ofMillis(100);
+  static final Duration REPLICATION = Duration.ofMillis(100);
 
   private static final int JOIN_SECONDS_MAX = 60;
 

@@ -11,6 +11,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +67,7 @@ final class Device extends ChannelInboundHandlerAdapter {
 
   private static void expect(CompletableFuture<Integer> answer, int code) throws Exception {
     if (answer.get(1, TimeUnit.MINUTES) != code) {
-      throw new AssertionError("the device was refused with the code " + answer.join());
+      throw new IOException("the device was refused with the code " + answer.join());
     }
   }
 

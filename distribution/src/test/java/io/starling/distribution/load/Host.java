@@ -1,21 +1,14 @@
 package io.starling.distribution.load;
 
-import io.starling.administration.backup.Backup;
-import io.starling.administration.backup.CombinedArchive;
-import io.starling.events.EventRestore;
+import io.starling.cli.testing.CommandRun;
+import io.starling.distribution.cli.AllCommands;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.simulator.SimulatedProcess;
 import io.starling.simulator.Simulation;
-import io.starling.store.Store;
-import io.starling.store.StoreSettings;
-import io.starling.store.ValueCodec;
 import io.starling.store.disk.FileDisk;
-import io.starling.store.disk.OwnerOnly;
-import io.starling.store.log.JournalKeys;
-import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -174,9 +168,15 @@ final class Host {
     forgetOpenDirectories();
     process = Simulation.current().newProcess(name);
     process.skewClock(clockSkew);
-    node =
-        CompletableFuture.supplyAsync(() -> Node.start(configuration, "simulated"), process::start)
-            .join();
+    try {
+      node =
+          CompletableFuture.supplyAsync(
+                  () -> Node.start(configuration, "simulated"), process::start)
+              .join();
+    } catch (CompletionException refused) {
+      process.kill();
+      throw refused;
+    }
     isUp = true;
   }
 
@@ -196,6 +196,34 @@ final class Host {
     process.kill();
   }
 
+  /** Sends SIGTERM, and waits for the exit. */
+  void stop() {
+    CompletableFuture.runAsync(node::drain, process::start).join();
+    kill();
+  }
+
+  void freeze() {
+    process.freeze();
+  }
+
+  void thaw() {
+    process.thaw();
+  }
+
+  /** Returns the process of the latest start. */
+  SimulatedProcess process() {
+    return process;
+  }
+
+  Node node() {
+    return node;
+  }
+
+  /** Returns whether the node is up and not frozen. */
+  boolean isRunning() {
+    return isUp && !process.isFrozen();
+  }
+
   void skewClock(Duration skew) {
     clockSkew = skew;
     process.skewClock(skew);
@@ -203,16 +231,17 @@ final class Host {
 
   /** Copies the data directory at one instant, as a volume snapshot does. */
   void takeSnapshot() throws IOException {
-    delete(snapshot);
-    for (Path file : files(data)) {
-      Files.copy(file, snapshot.resolve(data.relativize(file)));
-    }
+    copy(data, snapshot);
   }
 
   /** Replaces the data directory of a killed node with its snapshot. */
   void restoreSnapshot() throws IOException {
-    delete(data);
-    Files.move(snapshot, data);
+    copy(snapshot, data);
+  }
+
+  /** Replaces the data directory of a killed node with a copy of another host's. */
+  void copyDiskOf(Host other) throws IOException {
+    copy(other.data, data);
   }
 
   boolean hasInStore(String text) throws IOException {
@@ -235,21 +264,26 @@ final class Host {
     delete(data);
   }
 
-  /** Replaces the data directory of a killed node as {@code starling backup load} does. */
-  void load(Path backupFile) throws IOException {
+  /** Empties the data directory of a killed node, and runs {@code starling backup load} on it. */
+  void load(Path backupFile, String... options) throws IOException {
     Path file =
-        Files.move(backupFile, data.resolveSibling("backup"), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(backupFile, data.resolveSibling("backup"), StandardCopyOption.REPLACE_EXISTING);
     wipe();
     forgetOpenDirectories();
-    Backup backup = Backup.read(file, ValueCodec.PLAIN);
-    Set<Uri> realms = backup.realmsWithEntries().stream().map(Uri::of).collect(Collectors.toSet());
-    Files.createDirectories(data, OwnerOnly.folder());
-    try (Store store = Store.open(data.resolve("store"), StoreSettings.defaults());
-        EventRestore events = new EventRestore(data, realms, JournalKeys.NONE)) {
-      Backup.readEvents(
-          file, ValueCodec.PLAIN, CombinedArchive.select(EventRestore.ARCHIVE, events::write));
-      events.finish();
-      backup.restoreTo(store, null);
+    Stream<String> line =
+        Stream.of("backup", "load", file.toString(), "--data-dir", data.toString());
+    CommandRun run =
+        CommandRun.of(
+            AllCommands.SET, Stream.concat(line, Stream.of(options)).toArray(String[]::new));
+    if (run.code() != 0) {
+      throw new AssertionError(run.err());
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    delete(to);
+    for (Path file : files(from)) {
+      Files.copy(file, to.resolve(from.relativize(file)));
     }
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -74,6 +75,7 @@ public final class Replacement implements Callable<Void> {
       case "failed hand-over" -> failedHandOver();
       case "alone" -> alone();
       case "old disk" -> oldDisk();
+      case "reverted and full" -> revertedAndFull();
       case "no bootstrap" -> noBootstrap();
       case "stranded" -> stranded();
       default -> throw new IllegalArgumentException(scenario);
@@ -83,7 +85,9 @@ public final class Replacement implements Callable<Void> {
 
   private void start(int nodes) throws Exception {
     fleet = new Fleet(folder, nodes, new Random());
-    items = new StoredItems(fleet.cluster, new Random());
+    items =
+        new StoredItems(
+            fleet.cluster, EnumSet.complementOf(EnumSet.of(ItemKind.VALUE, ItemKind.SESSION)));
     for (Host host : fleet.hosts) {
       items.writeAt(host);
     }
@@ -91,14 +95,14 @@ public final class Replacement implements Callable<Void> {
 
   private void careful() throws Exception {
     start(random.nextInt(2, NODES_MAX));
-    items.start();
+    SteadyWriter writer = new SteadyWriter(fleet.cluster, items, new Random());
     for (int i = 0; i < STEPS; i++) {
       take(Step.values()[random.nextInt(Step.values().length)], anyHost());
       if (random.nextBoolean()) {
         items.writeAt(anyHost());
       }
     }
-    items.stop();
+    writer.stop();
     fleet.awaitNoAlarm(hasRemoved ? "data_unreachable.*" : "data_.*");
     assertThat(items.missing(anyHost())).isEmpty();
   }
@@ -129,7 +133,7 @@ public final class Replacement implements Callable<Void> {
   /** Replaces all disks but one, and waits for nothing. */
   private void reckless() throws Exception {
     start(random.nextInt(3, NODES_MAX + 1));
-    items.start();
+    SteadyWriter writer = new SteadyWriter(fleet.cluster, items, new Random());
     Thread.sleep(random.nextInt(PAUSE_MILLIS_MAX));
     List<Host> victims = new ArrayList<>(fleet.hosts);
     victims.remove(anyHost());
@@ -140,10 +144,10 @@ public final class Replacement implements Callable<Void> {
       fleet.startEmpty((host.isUp() ? fleet.kill(host) : host).number());
       Thread.sleep(random.nextInt(PAUSE_MILLIS_MAX));
     }
-    items.stop();
-    Map<StoredItems.Kind, BitSet> lost = items.missing(anyHost());
+    writer.stop();
+    Map<ItemKind, BitSet> lost = items.missing(anyHost());
     Simulation.current().log("lost: " + lost);
-    for (StoredItems.Kind kind : lost.keySet()) {
+    for (ItemKind kind : lost.keySet()) {
       fleet.awaitAlarm(
           "(?i)(data_unreachable|durable_data_lost) " + kind + ".*(replaced disks|disk_lost).*");
     }
@@ -241,8 +245,7 @@ public final class Replacement implements Callable<Void> {
     assertThat(fleet.cluster.isReady(empty)).isFalse();
     try (WampClient client =
         fleet.cluster.join(empty, REALM, Application.USER, new SessionListener() {})) {
-      PublishRequest command =
-          PublishRequest.to(StoredItems.COMMANDS).withArgs(0).withAcknowledge();
+      PublishRequest command = PublishRequest.to(ItemKind.COMMANDS).withArgs(0).withAcknowledge();
       assertThatThrownBy(client.publish(command)::join).hasMessageContaining("has not joined");
     }
 
@@ -288,6 +291,21 @@ public final class Replacement implements Callable<Void> {
     }
     take(Step.REPLACE, fleet.hosts.getFirst());
     assertThat(items.missing(old)).isEmpty();
+  }
+
+  private void revertedAndFull() throws Exception {
+    start(2);
+    Host reverted = fleet.hosts.getLast();
+    reverted.takeSnapshot();
+    items.writeAt(reverted);
+    fleet.kill(reverted).restoreSnapshot();
+    fleet.start(reverted).process().setDiskFull(true);
+    Thread.sleep(Duration.ofSeconds(25));
+    assertThat(fleet.cluster.isReady(reverted)).isFalse();
+    reverted.process().setDiskFull(false);
+    fleet.awaitReady(reverted);
+    take(Step.REPLACE, fleet.hosts.getFirst());
+    assertThat(items.missing(reverted)).isEmpty();
   }
 
   /** Only the later events of one node have a replica on the node that survives. */
@@ -352,7 +370,7 @@ public final class Replacement implements Callable<Void> {
     Thread.sleep(Duration.ofSeconds(2));
     others.forEach(fleet::kill);
     Thread.sleep(Duration.ofSeconds(10));
-    items.writeAtIsolated(cutOff);
+    items.writeAt(cutOff, EnumSet.of(ItemKind.RETAINED, ItemKind.HISTORY, ItemKind.STORE));
     Thread.sleep(Duration.ofSeconds(2));
     fleet.kill(cutOff);
     others.forEach(fleet::start);
@@ -418,7 +436,7 @@ public final class Replacement implements Callable<Void> {
     fleet.awaitReady(empty);
     fleet.call(empty, "realm.create", Deployment.realm(Application.USER));
     fleet.call(empty, "history.set", REALM, Map.of("uri", Deployment.ORDERS, "durable", true));
-    fleet.call(empty, "policy.load", REALM, StoredItems.JOB_POLICY);
+    fleet.call(empty, "policy.load", REALM, ItemKind.JOB_POLICY);
     fleet.call(empty, "grant.create", REALM, Deployment.grant(Application.USER, "wamp.call"));
     items.writeAt(empty);
     CallRequest backup = CallRequest.to("starling.backup.create").withArgs(Map.of("events", true));

@@ -1,157 +1,193 @@
 package io.starling.distribution.load;
 
-import static io.starling.distribution.load.Deployment.ORDERS;
-import static io.starling.distribution.load.Deployment.REALM;
-
-import io.starling.client.CallRequest;
-import io.starling.client.PublishRequest;
-import io.starling.client.SessionListener;
-import io.starling.client.SubscribeRequest;
-import io.starling.client.WampClient;
+import io.starling.simulator.Simulation;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.random.RandomGenerator;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
-/** Writes numbered items of every kind that a cluster replicates, and finds out which are left. */
-final class StoredItems extends Application {
-
-  static final String COMMANDS = "com.device.commands";
-
-  private static final String STATE = "com.state.";
-  private static final String JOB = "com.job";
-  static final Map<String, ?> JOB_POLICY = Map.of("name", "job", "uri", JOB, "durable", true);
-  private static final int PAUSE_MILLIS_MAX = 1000;
+/**
+ * Writes and deletes numbered items, records what the cluster has acknowledged, and compares that
+ * with what a node shows. An item whose last request has failed may or may not exist.
+ */
+final class StoredItems {
   private static final int READING_SECONDS = 20;
+  private static final int ANSWER_SECONDS = 8;
 
-  /** A kind of stored data, by the start of its subject in alarms. */
-  enum Kind {
-    HISTORY,
-    RETAINED,
-    MQTT,
-    TASK,
-    STORE
+  /** The items that must exist, and those that must not. */
+  record Promises(BitSet kept, BitSet deleted) {
+    Promises copy() {
+      return new Promises((BitSet) kept.clone(), (BitSet) deleted.clone());
+    }
+  }
+
+  /** Makes a request, and returns how to record its acknowledgement. */
+  private interface Request {
+    Runnable make(ItemKind kind, Visit at) throws Exception;
   }
 
   private final Cluster cluster;
-  private final RandomGenerator random;
-  private final Map<Kind, BitSet> acknowledged = new EnumMap<>(Kind.class);
-  private final Map<Object, Integer> tasks = new HashMap<>();
+  private final Map<ItemKind, Map<Integer, Object>> keys = new EnumMap<>(ItemKind.class);
+  private final BitSet dequeued = new BitSet();
+  private Promises promises = new Promises(new BitSet(), new BitSet());
   private int next;
 
-  /** Creates the realm, its history, and an MQTT session that sleeps until {@link #missing}. */
-  StoredItems(Cluster cluster, RandomGenerator random) throws Exception {
-    super(cluster);
+  /** Creates the realm, and what it needs for some kinds. */
+  StoredItems(Cluster cluster, Set<ItemKind> kinds) throws Exception {
     this.cluster = cluster;
-    this.random = random;
-    Arrays.stream(Kind.values()).forEach(kind -> acknowledged.put(kind, new BitSet()));
-    cluster.change("realm.create", Deployment.realm(USER));
-    cluster.change("history.set", REALM, Map.of("uri", ORDERS, "durable", true));
-    cluster.change("policy.load", REALM, JOB_POLICY);
-    cluster.change("grant.create", REALM, Deployment.grant(USER, "wamp.call"));
-    Device device = new Device(cluster.anyHost(), "device", _ -> {});
-    device.subscribe(COMMANDS.replace('.', '/'));
-    device.close();
-    Thread.sleep(PAUSE_MILLIS_MAX);
-  }
-
-  @Override
-  void joined(WampClient client) throws InterruptedException {
-    while (isConnected()) {
-      publish(client, Kind.HISTORY, PublishRequest.to(ORDERS));
-      publish(client, Kind.MQTT, PublishRequest.to(COMMANDS));
-      startTask(client);
-      Thread.sleep(random.nextInt(PAUSE_MILLIS_MAX));
-    }
-  }
-
-  /** Writes one item of each kind at a node. */
-  void writeAt(Host host) throws InterruptedException {
-    try (WampClient client = cluster.join(host, REALM, USER, new SessionListener() {})) {
-      publish(client, Kind.RETAINED, PublishRequest.to(STATE + next).withRetain()).join();
-      publish(client, Kind.HISTORY, PublishRequest.to(ORDERS)).join();
-      publish(client, Kind.MQTT, PublishRequest.to(COMMANDS)).join();
-      startTask(client).join();
-    }
-    addUser();
-  }
-
-  /** Writes the kinds that a node accepts while it reaches no other member. */
-  void writeAtIsolated(Host host) throws InterruptedException {
-    try (WampClient client = cluster.join(host, REALM, USER, new SessionListener() {})) {
-      publish(client, Kind.RETAINED, PublishRequest.to(STATE + next).withRetain()).join();
-      publish(client, Kind.HISTORY, PublishRequest.to(ORDERS)).join();
-    }
-    addUser();
-  }
-
-  private void addUser() throws InterruptedException {
-    int user = next++;
-    cluster.change("user.add", REALM, Map.of("username", "user-" + user));
-    acknowledged.get(Kind.STORE).set(user);
-  }
-
-  private CompletableFuture<?> startTask(WampClient client) {
-    int item = next++;
-    return client
-        .call("starling.task.start", JOB)
-        .thenAccept(
-            started -> {
-              tasks.put(((Map<?, ?>) started.value()).get("id"), item);
-              acknowledged.get(Kind.TASK).set(item);
-            });
-  }
-
-  private CompletableFuture<?> publish(WampClient client, Kind kind, PublishRequest request) {
-    int item = next++;
-    return client
-        .publish(request.withArgs(item).withAcknowledge())
-        .thenRun(() -> acknowledged.get(kind).set(item));
-  }
-
-  /** Reads everything at a node, and returns the acknowledged items that it has not got. */
-  Map<Kind, BitSet> missing(Host host) throws Exception {
-    Map<Kind, BitSet> missing = new EnumMap<>(Kind.class);
-    acknowledged.forEach((kind, items) -> missing.put(kind, (BitSet) items.clone()));
-    for (Object user :
-        (List<?>)
-            cluster.call(host, CallRequest.to("starling.user.list").withArgs(REALM)).value()) {
-      String name = (String) ((Map<?, ?>) user).get("username");
-      if (!name.equals(USER)) {
-        missing.get(Kind.STORE).clear(Integer.parseInt(name.substring("user-".length())));
+    cluster.change("realm.create", Deployment.realm(Application.USER));
+    Thread.sleep(Duration.ofSeconds(1));
+    try (Visit at = new Visit(cluster, cluster.anyHost())) {
+      for (ItemKind kind : kinds) {
+        keys.put(kind, new TreeMap<>());
+        kind.prepare(at);
       }
     }
-    Device device = new Device(host, "device", missing.get(Kind.MQTT)::clear);
-    try (WampClient reader = cluster.join(host, REALM, USER, new SessionListener() {})) {
-      BitSet missingTasks = missing.get(Kind.TASK);
-      tasks.forEach(
-          (id, item) ->
-              reader.call("starling.task.get", id).thenRun(() -> missingTasks.clear(item)));
-      read(reader, SubscribeRequest.to(ORDERS).withAfter("earliest"), missing.get(Kind.HISTORY));
-      acknowledged.get(Kind.RETAINED).stream()
-          .forEach(
-              item ->
-                  read(
-                      reader,
-                      SubscribeRequest.to(STATE + item).withRetained(),
-                      missing.get(Kind.RETAINED)));
-      for (int i = 0;
-          i < READING_SECONDS && !missing.values().stream().allMatch(BitSet::isEmpty);
-          i++) {
+    Thread.sleep(Duration.ofSeconds(1));
+  }
+
+  Set<ItemKind> kinds() {
+    return keys.keySet();
+  }
+
+  /** Writes one item of each kind at a node, which must accept them. */
+  void writeAt(Host host) throws Exception {
+    writeAt(host, kinds());
+  }
+
+  void writeAt(Host host, Set<ItemKind> kinds) throws Exception {
+    try (Visit at = new Visit(cluster, host)) {
+      for (ItemKind kind : kinds) {
+        write(kind, at).run();
+      }
+    }
+    Thread.sleep(Cluster.REPLICATION);
+  }
+
+  /** Writes one item of each of some kinds at a node, which may refuse them or not answer. */
+  void tryWriteAt(Host host, Set<ItemKind> kinds) {
+    attempt(host, kinds, this::write);
+  }
+
+  /** Deletes the latest item of each kind at a node, which may refuse that or not answer. */
+  void tryDeleteAt(Host host) {
+    attempt(
+        host,
+        kinds().stream().filter(it -> it.hasDeletion() && !kept(it).isEmpty()).toList(),
+        this::deleteLatest);
+  }
+
+  private Runnable write(ItemKind kind, Visit at) throws Exception {
+    int item = next++;
+    Object key = kind.write(at, item);
+    return () -> {
+      Simulation.current().log("written: " + kind + " " + item);
+      keys.get(kind).put(item, key);
+      promises.kept.set(item);
+    };
+  }
+
+  private Runnable deleteLatest(ItemKind kind, Visit at) {
+    int item = kept(kind).length() - 1;
+    promises.kept.clear(item);
+    boolean isGone = kind.delete(at, keys.get(kind).get(item));
+    return () -> {
+      Simulation.current().log((isGone ? "deleted: " : "too late to delete: ") + kind + " " + item);
+      promises.deleted.set(item, isGone);
+    };
+  }
+
+  /** Makes the requests concurrently. Like a client that has given up, it ignores late answers. */
+  private void attempt(Host host, Collection<ItemKind> kinds, Request request) {
+    try (Visit at = new Visit(cluster, host)) {
+      kinds.stream()
+          .map(kind -> start(request, kind, at))
+          .toList()
+          .forEach(answer -> answer.join().run());
+    } catch (CompletionException refused) {
+      Simulation.current().log("no session at " + host + ": " + refused.getMessage());
+    }
+  }
+
+  private static CompletableFuture<Runnable> start(Request request, ItemKind kind, Visit at) {
+    CompletableFuture<Runnable> answer = new CompletableFuture<>();
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            answer.complete(request.make(kind, at));
+          } catch (Exception refused) {
+            answer.complete(
+                () -> Simulation.current().log(kind + " refused: " + refused.getMessage()));
+          }
+        });
+    return answer.completeOnTimeout(() -> {}, ANSWER_SECONDS, TimeUnit.SECONDS);
+  }
+
+  Promises promises() {
+    return promises.copy();
+  }
+
+  /** The operator has returned to an earlier state on purpose. */
+  void rollBack(Promises earlier) {
+    promises = earlier.copy();
+  }
+
+  /** The items of a kind that were deleted so far may return. */
+  void releaseDeleted(ItemKind kind) {
+    promises.deleted.andNot(deleted(kind));
+  }
+
+  BitSet kept(ItemKind kind) {
+    return select(kind, promises.kept);
+  }
+
+  BitSet deleted(ItemKind kind) {
+    return select(kind, promises.deleted);
+  }
+
+  private BitSet select(ItemKind kind, BitSet items) {
+    BitSet selected = new BitSet();
+    items.stream().filter(keys.getOrDefault(kind, Map.of())::containsKey).forEach(selected::set);
+    return selected;
+  }
+
+  /**
+   * Reads everything at a node, and returns the acknowledged items that it lacks.
+   *
+   * @throws AssertionError if it shows a deleted item
+   */
+  Map<ItemKind, BitSet> missing(Host host) throws Exception {
+    BitSet found = (BitSet) dequeued.clone();
+    BitSet missing = promises().kept;
+    try (Visit at = new Visit(cluster, host)) {
+      for (ItemKind kind : kinds()) {
+        kind.read(at, keys.get(kind), found::set);
+      }
+      int seconds = 0;
+      do {
         Thread.sleep(Duration.ofSeconds(1));
-      }
+        missing.andNot(found);
+      } while (!missing.isEmpty() && ++seconds < READING_SECONDS);
     }
-    device.close();
-    missing.values().removeIf(BitSet::isEmpty);
-    return missing;
+    dequeued.or(select(ItemKind.MQTT, found));
+    found.and(promises.deleted);
+    if (!found.isEmpty()) {
+      throw new AssertionError(
+          host + " shows the deleted items " + byKind(found) + ", and lacks " + byKind(missing));
+    }
+    return byKind(missing);
   }
 
-  private static void read(WampClient reader, SubscribeRequest request, BitSet missing) {
-    reader.subscribe(request, event -> missing.clear(((Number) event.value()).intValue())).join();
+  private Map<ItemKind, BitSet> byKind(BitSet items) {
+    Map<ItemKind, BitSet> byKind = new EnumMap<>(ItemKind.class);
+    kinds().forEach(kind -> byKind.put(kind, select(kind, items)));
+    byKind.values().removeIf(BitSet::isEmpty);
+    return byKind;
   }
 }

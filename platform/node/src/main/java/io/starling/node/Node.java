@@ -452,6 +452,10 @@ public final class Node {
     return reload.run();
   }
 
+  ClusterData storedData() {
+    return storedData;
+  }
+
   /** Returns whether all event loops turn. */
   boolean isResponsive(Duration most) throws InterruptedException {
     return transport.isResponsive(most);

@@ -7,6 +7,7 @@ import io.starling.kit.Condition;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.store.Store;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /** Gives the tests of other modules access to parts that a {@link Node} does not publish. */
@@ -41,6 +42,11 @@ public final class NodeInternals {
       int loops = node.onEachLoop(loop -> loop.afterDelivery(delivered::release));
       await().until(() -> delivered.availablePermits() == loops);
     }
+  }
+
+  /** Returns the folder of each {@code StoredData} that the node and its features declare. */
+  public static Set<String> dataFolders(Node node) {
+    return node.storedData().folders();
   }
 
   public static Store store(Node node) {
