@@ -1,16 +1,11 @@
 package io.starling.distribution.load;
 
-import io.starling.simulator.SimulatingClassLoader;
 import io.starling.simulator.Simulation;
 import io.starling.testing.FullTier;
-import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replaces the machines of a cluster in a deterministic {@link Simulation}, as an automation would.
@@ -20,9 +15,6 @@ import org.slf4j.LoggerFactory;
 @Sweep
 @FullTier
 class ReplacementTest {
-
-  private static final Logger LOG = LoggerFactory.getLogger(ReplacementTest.class);
-  private static final ClassLoader SIMULATED = new SimulatingClassLoader();
 
   @TempDir private static Path folder;
 
@@ -126,17 +118,12 @@ class ReplacementTest {
     run("cut off while joining");
   }
 
+  @Test
+  void aRevertedNodeIsNotReadyWhileItsRepairIsStuck() {
+    run("reverted and full");
+  }
+
   private static void run(String scenario) {
-    Seeds.sweep(
-        1,
-        seed -> {
-          Callable<?> run =
-              (Callable<?>)
-                  SIMULATED
-                      .loadClass(Replacement.class.getName())
-                      .getConstructor(Path.class, String.class)
-                      .newInstance(folder.toRealPath(), scenario);
-          Simulation.run(seed, Seeds.isReplay() ? LOG::warn : LOG::debug, run);
-        });
+    Sweeps.run(Replacement.class, folder, scenario);
   }
 }

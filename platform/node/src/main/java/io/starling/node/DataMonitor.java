@@ -34,7 +34,7 @@ final class DataMonitor {
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
   private static final Duration ROUTINE = Duration.ofMinutes(1);
 
-  /** A node that has its data waits no longer than this for a repair that makes no progress. */
+  /** A node that has its data waits this long for a repair that makes no progress. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
   /** A change of this starts a check. */
@@ -264,7 +264,19 @@ final class DataMonitor {
     return missing == 0
         || !mayRepair
         || !latest.unknown().isEmpty()
-        || checkedNanos - progressNanos >= PATIENCE.toNanos();
+        || (checkedNanos - progressNanos >= PATIENCE.toNanos() && !dependsOnOneOtherNode());
+  }
+
+  /** Returns whether the next replacement could destroy the only replica of an item. */
+  private boolean dependsOnOneOtherNode() {
+    return members.all().stream()
+        .filter(member -> member.up() && !member.self())
+        .anyMatch(
+            member ->
+                latest.subjects().stream()
+                    .anyMatch(
+                        row ->
+                            row.underReplicated() > 0 && row.onlyOn().containsKey(member.name())));
   }
 
   private long missingItems() {
