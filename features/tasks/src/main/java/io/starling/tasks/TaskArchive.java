@@ -16,8 +16,10 @@ import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.ValueCodec;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,6 +29,8 @@ import java.util.TreeMap;
 
 /** Copies the task logs into a backup, and restores them. A chunk is one page of one sequence. */
 final class TaskArchive implements EventArchive {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(15);
 
   private final TaskStorage storage;
 
@@ -46,6 +50,7 @@ final class TaskArchive implements EventArchive {
 
   @Override
   public Outcome write(Collection<Uri> realms, Sink sink) throws IOException {
+    awaitNewPeers(realms);
     long entries = 0;
     List<String> gaps = new ArrayList<>();
     for (RealmTasks tasks : in(realms)) {
@@ -62,6 +67,20 @@ final class TaskArchive implements EventArchive {
     }
     return new Outcome(
         entries == 0 ? List.of() : List.of(new Count("task_records", entries)), List.of(), gaps);
+  }
+
+  /** A member that has just returned no longer counts as missing, but may bring newer tasks. */
+  private void awaitNewPeers(Collection<Uri> realms) throws InterruptedIOException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    try {
+      while (in(realms).stream().anyMatch(RealmTasks::awaitsNewPeer)
+          && System.nanoTime() - deadline < 0) {
+        Thread.sleep(RealmTasks.TICK_MILLIS);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the backup was interrupted");
+    }
   }
 
   private static long copy(RealmTasks tasks, Map<LocalLog, Long> cursors, Sink sink)

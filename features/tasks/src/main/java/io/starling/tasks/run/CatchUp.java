@@ -4,6 +4,7 @@ import io.starling.router.port.RemoteNode;
 import io.starling.tasks.log.Coverage;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Compares this node's entries with those that its peers have reported. */
@@ -17,6 +18,10 @@ final class CatchUp {
   private Coverage wanted = new Coverage();
   private @Nullable List<RemoteNode> sources;
   private Set<RemoteNode> polled = Set.of();
+
+  /** The peers whose reported entries this node has had at some time. Later ones arrive at once. */
+  private final Set<RemoteNode> compared = ConcurrentHashMap.newKeySet();
+
   private long missing;
   private long progressAt;
   private boolean isInformed;
@@ -36,6 +41,7 @@ final class CatchUp {
     wanted = reported;
     polled = Set.copyOf(asked);
     sources = from;
+    compared.retainAll(context.machine().peers());
     update();
   }
 
@@ -51,6 +57,9 @@ final class CatchUp {
     isReentering = reentry.isPending();
     if (before == 0 || missing < before || isReentering) {
       progressAt = context.machine().uptime();
+    }
+    if (missing == 0 && sources != null) {
+      compared.addAll(sources);
     }
     if (isInformed && !isBehind()) {
       hasCaughtUp = true;
@@ -73,6 +82,11 @@ final class CatchUp {
         && missing == 0
         && sources != null
         && sources.containsAll(context.machine().peers());
+  }
+
+  /** Returns whether this node has what a peer had when they met. Any thread can call it. */
+  boolean hasEntriesOf(RemoteNode peer) {
+    return compared.contains(peer);
   }
 
   /** Returns whether entries were missing from one report to the next. Any thread can call it. */

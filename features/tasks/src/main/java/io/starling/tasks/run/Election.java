@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * attempts. Without a runner, or with several after a network partition, {@link Assignments}
  * chooses.
  *
- * <p>A follower polls its runner, and every other node polls all peers. There is no consensus.
+ * <p>A follower polls its runner and new peers, and every other node polls all peers. There is no
+ * consensus.
  */
 final class Election {
 
@@ -121,7 +122,11 @@ final class Election {
       }
     }
     if (!isPolling && machine.uptime() >= nextPoll && context.log().isLoaded()) {
-      poll(leader == null || catchUp.isStalled() || reentry.isPending() ? peers : List.of(leader));
+      boolean asksAll = leader == null || catchUp.isStalled() || reentry.isPending();
+      poll(
+          peers.stream()
+              .filter(peer -> asksAll || peer.equals(leader) || !catchUp.hasEntriesOf(peer))
+              .toList());
     }
   }
 

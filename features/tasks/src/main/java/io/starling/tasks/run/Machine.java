@@ -34,7 +34,7 @@ public interface Machine {
   /** See {@link io.starling.kit.FeatureContext#isFenced}. */
   boolean isFenced();
 
-  /** Returns whether a linked node is about to become a peer. */
+  /** Returns whether a linked node is about to become a peer. Any thread can call it. */
   boolean expectsPeer();
 
   /** Returns whether any node is shutting down, or has just done so. */

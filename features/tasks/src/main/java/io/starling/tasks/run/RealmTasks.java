@@ -233,9 +233,16 @@ public final class RealmTasks {
     return catchUp.hasCaughtUp();
   }
 
-  /** Returns whether other nodes have had entries for some time that this node lacks. */
+  /** Returns whether other nodes may have had entries for some time that this node lacks. */
   public boolean isLagging() {
-    return catchUp.isLagging();
+    boolean hasHeardFromPeer = context.machine().peers().stream().anyMatch(catchUp::hasEntriesOf);
+    return catchUp.isLagging() || (awaitsNewPeer() && !hasHeardFromPeer);
+  }
+
+  /** Returns whether a node has come up whose entries may not have arrived yet. */
+  public boolean awaitsNewPeer() {
+    Machine machine = context.machine();
+    return machine.expectsPeer() || !machine.peers().stream().allMatch(catchUp::hasEntriesOf);
   }
 
   private record Network(Machine machine) implements LogNetwork {
