@@ -84,6 +84,11 @@ public final class SecurityDirectory implements RealmDirectory {
     return creationTimes.applyAsLong(realm, username);
   }
 
+  /** Returns whether the user who had a name and this {@link #createdMillis} has been deleted. */
+  public boolean isDeleted(Uri realm, String username, long createdMillis) {
+    return createdMillis(realm, username) > createdMillis;
+  }
+
   /** Returns the realms, in no order. */
   public Collection<Realm> realms() {
     return draft == null ? Collections.unmodifiableCollection(realms.values()) : draft.with(realms);

@@ -33,6 +33,15 @@ final class DeletedUsers {
   }
 
   /**
+   * Like {@link #record}, for a user who was deleted in their single sign-on realm. The local entry
+   * keeps its creation time, so the record must last until that entry is deleted too.
+   */
+  static SecretStore.Entry lastingRecord(Uri realm, String username, long clockLeadMillis) {
+    return new SecretStore.Entry(
+        realm, DELETED_USER, username, record(realm, username, clockLeadMillis).value(), null);
+  }
+
+  /**
    * Returns when a user of this name was last deleted, in milliseconds since 1970; 0 if unknown.
    */
   static long deletedMillis(View view, Uri realm, String username) {

@@ -302,6 +302,30 @@ public final class DurableDirectory implements Changes {
       writing.put(DeletedUsers.record(user.realm(), user.username(), clockLeadMillis.getAsLong()));
     }
     consequences.forEach(each -> each.accept(change, writing));
+    if (change instanceof Change.UserChanged user && changesHolder(user)) {
+      directory
+          .relyingOn(user.realm(), user.username())
+          .forEach(realm -> followSignOn(realm, user, writing));
+    }
+  }
+
+  /** A first creation does not count, because every node with an empty disk can repeat it. */
+  private boolean changesHolder(Change.UserChanged user) {
+    return user.after() == null
+        || (user.before() == null
+            && DeletedUsers.deletedMillis(store.view(), user.realm(), user.username()) > 0);
+  }
+
+  /** The realm keeps its user's entry, but all that the person owned ends as for a local user. */
+  private void followSignOn(Realm realm, Change.UserChanged keeper, SecretStore.Writing writing) {
+    String name = keeper.username();
+    writing.putUnmetered(
+        DeletedUsers.lastingRecord(realm.uri(), name, clockLeadMillis.getAsLong()));
+    Change local =
+        keeper.after() == null
+            ? new Change.UserChanged(realm.uri(), name, realm.user(name), null, false)
+            : new Change.UserChanged(realm.uri(), name, null, realm.user(name), false);
+    consequences.forEach(each -> each.accept(local, writing));
   }
 
   private void recordRemovedHistories(
