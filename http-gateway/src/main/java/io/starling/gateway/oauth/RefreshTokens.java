@@ -4,7 +4,6 @@ import io.starling.documents.json.Json;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
-import io.starling.security.model.User;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
@@ -128,9 +127,8 @@ final class RefreshTokens {
   /** Who is not what they were has to log in again. */
   private void follow(Change change, SecretStore.Writing writing) {
     if (change instanceof Change.UserChanged user && user.before() != null) {
-      User now = user.after();
-      boolean isOut = now == null || !now.enabled();
-      if (isOut || user.changesCredentials()) {
+      boolean isOut = user.locksOut();
+      if (user.endsCredentials()) {
         end(writing, user.realm(), family -> isOf(family, user.username(), isOut));
         for (Realm other : directory.relyingOn(user.realm(), user.username())) {
           end(writing, other.uri(), family -> isOf(family, user.username(), isOut));

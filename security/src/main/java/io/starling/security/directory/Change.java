@@ -31,6 +31,16 @@ public sealed interface Change {
       Uri realm, String username, @Nullable User before, @Nullable User after, boolean restated)
       implements Change {
 
+    /** Returns whether the user is deleted or disabled afterwards. */
+    public boolean locksOut() {
+      return after == null || !after.enabled();
+    }
+
+    /** Returns whether the user's tickets, refresh tokens and remembered logins end. */
+    public boolean endsCredentials() {
+      return locksOut() || changesCredentials();
+    }
+
     /** Returns whether the user logs in by other passwords or keys than before. */
     public boolean changesCredentials() {
       return before != null

@@ -339,8 +339,7 @@ final class TicketRevocations {
   private void follow(Change change, SecretStore.Writing writing) {
     if (change instanceof Change.UserChanged user && !isAsTrustworthy(user)) {
       User before = user.before();
-      User after = user.after();
-      boolean isOut = after == null || !after.enabled();
+      boolean isOut = user.locksOut();
       // A disabled user's work only pauses, so their tickets leave no records.
       Consumer<Ticket> remove =
           isOut
@@ -378,12 +377,6 @@ final class TicketRevocations {
 
   private static boolean isAsTrustworthy(Change.UserChanged change) {
     User before = change.before();
-    User after = change.after();
-    return before != null
-        && after != null
-        && before.enabled()
-        && after.enabled()
-        && !change.changesCredentials()
-        && Objects.equals(after.ssoRealmUri(), before.ssoRealmUri());
+    return before != null && before.enabled() && !change.endsCredentials();
   }
 }
