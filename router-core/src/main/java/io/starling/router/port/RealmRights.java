@@ -66,10 +66,10 @@ public interface RealmRights {
   /**
    * Returns whether something that is allowed was granted by name, or by its namespace, and not
    * with all URIs. What the router tells of a realm is told as a whole then, and otherwise as far
-   * as the receiver may use it.
+   * as the receiver may use it. By default, a realm with security grants nothing by name.
    */
   default boolean allowByName(Principal.Rights rights, Action action, Uri uri) {
-    return true;
+    return allowEverything();
   }
 
   /** Returns whether sessions act as members of a group, directly or through other groups. */

@@ -96,6 +96,7 @@ public final class Permissions {
     return holds(
         () ->
             subject.equals(Rights.ROUTER)
+                || subject.equals(Rights.BRIDGE)
                 || isOpen()
                 || rights.allowByName(subject, action, by)
                 || !allows(subject, action, by, MatchPolicy.EXACT));

@@ -48,6 +48,11 @@ final class TestAuthorizer implements Authorizer, RealmRights {
   }
 
   @Override
+  public boolean allowByName(Principal.Rights rights, Action action, Uri uri) {
+    return true;
+  }
+
+  @Override
   public boolean deny(Principal.Rights rights, Action action, Uri uri, MatchPolicy match) {
     return denied.contains(rights.subject() + " " + action + " " + uri + " " + match);
   }

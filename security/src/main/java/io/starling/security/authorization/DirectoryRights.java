@@ -107,7 +107,7 @@ final class DirectoryRights implements RealmRights {
   @Override
   public boolean allowByName(Rights rights, Action action, Uri uri) {
     if (rights.equals(Rights.BRIDGE)) {
-      return true;
+      return false;
     }
     Present now = present();
     Policy.Subject subject = subject(now, now.named(), rights);
