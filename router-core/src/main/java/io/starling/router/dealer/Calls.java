@@ -130,6 +130,10 @@ final class Calls {
     return policies;
   }
 
+  boolean hasPolicies() {
+    return policies != null;
+  }
+
   CalleeBreakers breakers() {
     return breakers;
   }

@@ -137,12 +137,13 @@ public final class Dealer {
   }
 
   /**
-   * Ends the registrations that are no longer allowed; called when rights have changed.
+   * Ends the registrations and waiting calls that are no longer allowed.
    *
    * @return how many were looked at
    */
-  public int revokeForbidden(Participant callee, Predicate<AccessRequest> isRevoked) {
-    return registrations.revokeForbidden(callee, isRevoked);
+  public int revokeForbidden(Participant session, Predicate<AccessRequest> isRevoked) {
+    return registrations.revokeForbidden(session, isRevoked)
+        + (calls.hasPolicies() ? calls.policies().revokeForbidden(session, isRevoked) : 0);
   }
 
   /** Returns how long calls took; to be read from any thread. */

@@ -59,6 +59,9 @@ final class PolicyCall extends Timer {
   /** Whether the caller has canceled the call, but lets its current callee finish it. */
   boolean isWithdrawn;
 
+  /** Whether the caller has lost the permission, so that the call goes to no further callee. */
+  boolean isRevoked;
+
   /** Whether the call may wait only because it has lost its callee. */
   boolean isStranded;
 

@@ -10,6 +10,7 @@ import io.starling.router.policy.RetryBudget.Cause;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Rejection;
+import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Errors;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.InvocationPolicy;
@@ -19,6 +20,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -334,8 +336,7 @@ final class PolicyOffers extends Timer {
       return false;
     }
     if (!isAllowed(state)) {
-      loop.count(Counter.NOT_AUTHORIZED);
-      fail(state, WampUris.NOT_AUTHORIZED, "may not call " + state.call.procedure + " any more");
+      failForbidden(state);
     } else if (isOverloaded(queue, state)) {
       shed(state, "the callees cannot keep up with the waiting calls");
     } else {
@@ -348,9 +349,32 @@ final class PolicyOffers extends Timer {
     return true;
   }
 
+  /**
+   * Fails the waiting calls that are no longer allowed, and returns how many calls it looked at.
+   */
+  int revokeForbidden(Participant caller, Predicate<AccessRequest> isRevoked) {
+    List<PendingCall> open = caller.calls();
+    for (PendingCall call : open) {
+      PolicyCall state = call.policy();
+      if (state != null && isRevoked.test(AccessRequest.of(call.procedure, call.options))) {
+        state.isRevoked = true;
+        if (state.queue != null) {
+          failForbidden(state);
+        }
+      }
+    }
+    return open.size();
+  }
+
+  private void failForbidden(PolicyCall state) {
+    loop.count(Counter.NOT_AUTHORIZED);
+    fail(state, WampUris.NOT_AUTHORIZED, "may not call " + state.call.procedure + " any more");
+  }
+
   private boolean isAllowed(PolicyCall state) {
     return switch (rules.decide(state.call.caller.peer, Action.CALL, state.call.procedure)) {
-      case ALLOW, ASK -> true; // The call was authorized when it arrived.
+      case ALLOW -> true;
+      case ASK -> !state.isRevoked;
       case DENY -> false;
     };
   }
