@@ -10,6 +10,7 @@ import io.starling.router.loop.RoutingMemory;
 import io.starling.router.loop.WallClock;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.node.OtherNodes;
+import io.starling.router.port.Authenticator;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.ClusterNames;
@@ -78,6 +79,7 @@ public final class Router {
   private final Limits limits;
   private final RealmDirectory directory;
   private final Authorizer authorizer;
+  private final Authenticator authenticator;
   private final Services services;
   private final RemoteRoutes routes;
   private volatile byte[] ownKey = new byte[32];
@@ -151,6 +153,7 @@ public final class Router {
     this.validator = ports.descriptions().validator();
     this.routes = ports.nodes();
     this.authorizer = ports.authorizer();
+    this.authenticator = ports.authenticator();
     this.services = ports.services();
     this.budget = ports.values().budget();
     randomness.secret().nextBytes(ownKey);
@@ -432,6 +435,11 @@ public final class Router {
   /** Returns the client with which the node's own code publishes, calls and reads. */
   public InternalClient client() {
     return client;
+  }
+
+  /** Returns a stored identity as its session would be now. From any thread. */
+  public Principal current(Uri realm, Principal stored) {
+    return authenticator.current(realm, stored);
   }
 
   /** Returns the permissions by which the router decides in a realm. From any thread. */

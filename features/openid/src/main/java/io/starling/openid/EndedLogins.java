@@ -47,12 +47,16 @@ record EndedLogins(LoginValidity validity) {
             login.basis() instanceof BrowserLogin.OpenId user
                 && !(before.tenants().allows(user.tenant())
                     && after.tenants().allows(user.tenant()));
-    remove(
-        writing,
-        login ->
-            login.realm().equals(realm)
-                && login.isAt(before.name())
-                && hasLostTenant.or(hasEnded).test(login));
+    LoginTable table = validity.table();
+    for (BrowserLogin login : table.in(realm).filter(it -> it.isAt(before.name())).toList()) {
+      if (hasLostTenant.test(login)) {
+        table.revoke(writing, login);
+      } else if (hasEnded.test(login)) {
+        table.remove(writing, login);
+      } else {
+        table.remap(writing, login, before, after);
+      }
+    }
   }
 
   /**

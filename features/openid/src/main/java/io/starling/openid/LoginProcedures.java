@@ -50,7 +50,7 @@ record LoginProcedures(LoginValidity validity, Logouts logouts) {
       throw new AdminException(
           "no_such_login", "no browser login has the id or authid " + call.text(0));
     }
-    logins.forEach(logouts::logOut);
+    logins.forEach(logouts::revoke);
     return logins.size();
   }
 
@@ -58,7 +58,7 @@ record LoginProcedures(LoginValidity validity, Logouts logouts) {
   private Object revokeAll(AdminCall call) {
     List<BrowserLogin> logins = validity.table().in(call.realm().uri()).toList();
     long valid = logins.stream().filter(validity::isValid).count();
-    validity.table().end(logins);
+    validity.table().revoke(logins);
     return valid;
   }
 

@@ -2,6 +2,7 @@ package io.starling.openid;
 
 import io.starling.documents.json.Json;
 import io.starling.security.durable.QuotaExceeded;
+import io.starling.security.ticket.RevokedCredentials;
 import io.starling.security.token.CookieCredential;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -62,13 +64,22 @@ final class LoginTable {
 
   private final SecretStore store;
   private final int loginsPerUser;
+  private final RevokedCredentials revoked;
+  private final BiFunction<Uri, String, @Nullable ProviderSettings> providers;
   private final Map<Key, BrowserLogin> logins = new ConcurrentHashMap<>();
   private final Map<Key, Set<String>> idsByUser = new ConcurrentHashMap<>();
   private final Map<Key, Grant.Terms> terms = new ConcurrentHashMap<>();
   private final Set<Key> oversized = ConcurrentHashMap.newKeySet();
   private final Map<Key, Instant> uses = new ConcurrentHashMap<>();
 
-  LoginTable(SecretStore store, int loginsPerUser) {
+  /** Creates a table. {@code providers} finds a realm's provider by name. */
+  LoginTable(
+      SecretStore store,
+      int loginsPerUser,
+      RevokedCredentials revoked,
+      BiFunction<Uri, String, @Nullable ProviderSettings> providers) {
+    this.revoked = revoked;
+    this.providers = providers;
     this.store = store;
     this.loginsPerUser = loginsPerUser;
   }
@@ -165,6 +176,47 @@ final class LoginTable {
     }
   }
 
+  /** Ends logins together with the work that they have started, which a logout leaves running. */
+  void revoke(List<BrowserLogin> ended) {
+    if (!ended.isEmpty()) {
+      change(writing -> ended.forEach(login -> revoke(writing, login)));
+    }
+  }
+
+  void revoke(Writing writing, BrowserLogin login) {
+    remove(writing, login);
+    revoked.addLogin(writing, login.realm(), login.id());
+  }
+
+  /** Records the groups that a login loses through an edit of its provider. */
+  void remap(Writing writing, BrowserLogin login, ProviderSettings before, ProviderSettings after) {
+    Grant.Terms grant = terms(login);
+    if (grant != null) {
+      revoked.changeGroups(
+          writing,
+          login.realm(),
+          login.id(),
+          before.groups(grant.claimValues()),
+          after.groups(grant.claimValues()));
+    }
+  }
+
+  private void recordGroups(Writing writing, BrowserLogin login, Grant.Terms after) {
+    Grant.Terms before = terms(login);
+    ProviderSettings provider =
+        login.basis() instanceof BrowserLogin.OpenId user
+            ? providers.apply(login.realm(), user.provider())
+            : null;
+    if (before != null && provider != null) {
+      revoked.changeGroups(
+          writing,
+          login.realm(),
+          login.id(),
+          provider.groups(before.claimValues()),
+          provider.groups(after.claimValues()));
+    }
+  }
+
   /** Returns whether an older release has stored grants that are too large to be used. */
   boolean hasOversized() {
     return !oversized.isEmpty();
@@ -182,6 +234,7 @@ final class LoginTable {
       change(
           writing -> {
             if (exists(login)) {
+              recordGroups(writing, login, grant.terms());
               writing.put(entry(login, GRANT, grant.write()));
             }
           });

@@ -6,6 +6,7 @@ import io.starling.settings.Secret;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +21,22 @@ record Logouts(LoginTable table, Providers providers) {
    * create by logging in at the same time. The refresh token is revoked in the background.
    */
   void logOut(BrowserLogin login) {
+    end(login, table::end);
+  }
+
+  /** Like {@link #logOut(BrowserLogin)}, but also ends the work that the logins have started. */
+  void revoke(BrowserLogin login) {
+    end(login, table::revoke);
+  }
+
+  private void end(BrowserLogin login, Consumer<List<BrowserLogin>> removal) {
     if (!(login.basis() instanceof OpenId own)) {
-      table.end(List.of(login));
+      removal.accept(List.of(login));
       return;
     }
     Grant grant = table.grant(login);
     String session = own.sessionId();
-    table.end(
+    removal.accept(
         table
             .ofUser(login.realm(), login.authid())
             .filter(

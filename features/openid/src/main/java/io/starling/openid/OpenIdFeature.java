@@ -74,7 +74,12 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     this.settings = settings;
     this.node = node;
     this.providers = new Providers(node, clock);
-    this.table = new LoginTable(node.secrets(), settings.loginsPerUser());
+    this.table =
+        new LoginTable(
+            node.secrets(),
+            settings.loginsPerUser(),
+            node.tickets().revoked(),
+            providers::settings);
     this.olderNodes = new OlderNodes(node, table);
     this.validity =
         new LoginValidity(
@@ -191,7 +196,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
                 + " providers");
       }
       if (before == null || endsLogins(edit)) {
-        loginsAt(edit.document()).forEach(login -> table.remove(writing, login));
+        loginsAt(edit.document()).forEach(login -> table.revoke(writing, login));
       } else {
         ended.providerEdited(realm, before.content(), edit.document().content(), writing);
       }

@@ -54,7 +54,7 @@ record OwnLogins(Verification verification, LoginValidity validity) {
       throw new ApiError(404, "no_such_login", "you have no login with this id");
     }
     // The provider is not told, because it may end the current login together with these.
-    validity.table().end(ended);
+    validity.table().revoke(ended);
     return new Answer(200, Map.of("revoked", ended.size()), Map.of());
   }
 

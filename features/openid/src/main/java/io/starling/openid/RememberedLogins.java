@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -154,14 +155,16 @@ final class RememberedLogins implements LoginCookieHeaders.Issuer {
    */
   void follow(Change change, SecretStore.Writing writing) {
     if (change instanceof Change.UserChanged user) {
-      User after = user.after();
-      if (after == null || !after.enabled() || user.changesCredentials()) {
+      if (user.endsCredentials()) {
+        // A disabled user's work only pauses.
+        BiConsumer<SecretStore.Writing, BrowserLogin> end =
+            user.locksOut() ? table::remove : table::revoke;
         Stream.concat(
                 Stream.of(user.realm()),
                 validity.directory().relyingOn(user.realm(), user.username()).stream()
                     .map(Realm::uri))
             .flatMap(realm -> table.ofUser(realm, user.username()))
-            .forEach(login -> table.remove(writing, login));
+            .forEach(login -> end.accept(writing, login));
       }
     }
   }

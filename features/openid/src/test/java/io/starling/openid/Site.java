@@ -17,6 +17,7 @@ import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.router.Router;
 import io.starling.router.port.Tracer;
+import io.starling.security.ticket.RevokedCredentials;
 import io.starling.settings.Schema;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.uri.Uri;
@@ -80,6 +81,8 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
   FakeProvider provider;
   SmallNode node;
   OpenIdFeature feature;
+  RevokedCredentials revoked;
+  Router router;
   Path data;
 
   /** The section {@code openid.remember} that the next start reads. */
@@ -127,6 +130,7 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
   }
 
   private Feature features(Section written, FeatureContext context) {
+    revoked = context.tickets().revoked();
     OpenIdSettings limits = written.section("openid").as(OpenIdSettings.class);
     feature =
         new OpenIdFeature(
@@ -134,6 +138,7 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
             inCluster(context),
             now::get);
     return new Both(
+        started -> router = started,
         feature,
         new GatewayFeature(
             Schema.defaults(GatewaySettings.class), context, List.of("/ws"), Tracer.NONE));
@@ -266,7 +271,8 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
         Map.of("realm", REALM, "provider", "company", "outcome", outcome));
   }
 
-  private record Both(Feature logins, Feature gateway) implements Feature {
+  private record Both(Consumer<Router> onStart, Feature logins, Feature gateway)
+      implements Feature {
 
     @Override
     public List<AdminProcedure> procedures() {
@@ -286,6 +292,7 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
 
     @Override
     public void start(Router router) {
+      onStart.accept(router);
       logins.start(router);
       gateway.start(router);
     }

@@ -33,7 +33,8 @@ public interface Authenticator {
 
   /**
    * Returns the identity that a session should have now. It differs from the principal if the
-   * user's groups have changed since the login. The router asks whenever permissions change.
+   * user's groups have changed since the login. The router asks whenever permissions change, and
+   * before it acts for a session that has ended. Any thread can ask.
    */
   default Principal current(Uri realm, Principal principal) {
     return principal;

@@ -8,6 +8,7 @@ import io.starling.security.authentication.CookieLogins.Kind;
 import io.starling.security.authentication.CookieLogins.Login;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Role;
+import io.starling.security.ticket.RevokedCredentials;
 import io.starling.security.token.TokenException;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -27,9 +28,11 @@ final class CookieMethod implements Method {
   private static final List<Integer> RETRIES = List.of(50, 450);
 
   private final LoginPolicy policy;
+  private final RevokedCredentials revoked;
   private volatile CookieLogins logins = CookieLogins.NONE;
 
-  CookieMethod(LoginPolicy policy) {
+  CookieMethod(LoginPolicy policy, RevokedCredentials revoked) {
+    this.revoked = revoked;
     this.policy = policy;
   }
 
@@ -117,18 +120,28 @@ final class CookieMethod implements Method {
         : new Accept(accept.principal().withCredential(CookieLogins.CREDENTIAL_PREFIX + id));
   }
 
-  /** Returns the identity of an OpenID session with the groups that its login has now. */
+  /**
+   * Returns the identity of an OpenID session with the groups that its login has now, or had at its
+   * end.
+   */
   Principal current(Uri realm, Principal principal) {
     String id = CookieLogins.idOf(principal);
     Login login = id == null ? null : logins.find(realm, id);
-    if (login == null || login.kind() != Kind.OPENID_USER) {
+    if (id == null || (login != null && login.kind() != Kind.OPENID_USER)) {
       return principal;
+    }
+    if (login == null) {
+      return withGroups(principal, revoked.remainingGroups(realm, principal));
     }
     Set<String> groups = new TreeSet<>(login.roles());
     String[] idAndRole = String.valueOf(principal.credential()).split(" ", 2);
     if (idAndRole.length == 2) {
       groups.retainAll(Set.of(idAndRole[1]));
     }
+    return withGroups(principal, groups);
+  }
+
+  private static Principal withGroups(Principal principal, Set<String> groups) {
     return groups.equals(principal.rights().roles())
         ? principal
         : principal.withRights(Principal.Rights.vouched(principal.authid(), groups));

@@ -170,7 +170,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
             nanoTime);
     this.dynamic = new DynamicMethod(policy, procedures, methods, this::policyOf);
     PasswordMethod password = new PasswordMethod(passwords);
-    this.cookies = new CookieMethod(policy);
+    this.cookies = new CookieMethod(policy, tickets.revoked());
     methods.put(AuthMethod.COOKIE, cookies);
     methods.put(AuthMethod.TRUST, new TrustMethod());
     methods.put(AuthMethod.PASSWORD, password);
@@ -445,7 +445,9 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
     Principal principal = cookies.current(realm, before);
     Realm present = directory.realm(realm);
     String current =
-        present == null || !principal.authprovider().equals(LoginPolicy.PROVIDER)
+        present == null
+                || (principal.rights().isVouched()
+                    && !principal.authprovider().equals(LoginPolicy.PROVIDER))
             ? null
             : Roles.current(present, principal.rights().shared());
     return current == null ? principal : principal.withAuthrole(current);

@@ -4,6 +4,7 @@ import io.starling.router.port.Principal;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.OwnToken;
 import io.starling.security.oauth.RevokedTokens;
+import io.starling.security.token.CookieCredential;
 import io.starling.security.token.SecretStore;
 import io.starling.store.Insistence;
 import io.starling.wamp.text.FailureText;
@@ -13,18 +14,21 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stored records of revoked tickets and tokens, for work that outlives its session. Without them, a
- * revoked ticket looks like a replaced one, and a revoked token soon looks like an expired one.
+ * Stored records of revoked tickets, tokens and browser logins, for work that outlives its session.
+ * Without them, a revoked ticket looks like a replaced one, and a revoked token soon looks like an
+ * expired one.
  *
  * <p>No quota refuses a record. Records count like tickets, so the quota refuses new tickets
  * instead.
@@ -44,6 +48,8 @@ public final class RevokedCredentials {
   static final String USER = "user ";
   static final String KEY = "key ";
   private static final String TOKEN = "token ";
+  private static final String LOGIN = "login ";
+  private static final String GROUP = "group ";
 
   private final SecurityDirectory directory;
   private final ValidTickets valid;
@@ -85,17 +91,65 @@ public final class RevokedCredentials {
     isWanted = realms;
   }
 
-  /** Returns whether a record says that a session's ticket or token was revoked. */
+  /**
+   * Returns whether a session's credential was revoked. This is the rule for all work that outlives
+   * its session. Expiry and replacement are no revocation, and neither is the logout of a cookie's
+   * session.
+   */
   public boolean contains(Uri realm, Principal who) {
-    return recordsAbout(realm, who).findAny().isPresent();
+    return revocationsOf(realm, who).findAny().isPresent();
   }
 
-  private Stream<String> recordsAbout(Uri realm, Principal who) {
+  /** Returns a session's groups, without those that its browser login has lost since. */
+  public Set<String> remainingGroups(Uri realm, Principal who) {
+    String login = CookieCredential.loginOf(who.credential());
+    return who.rights().roles().stream()
+        .filter(group -> login == null || !of(realm).containsKey(nameOf(login, group)))
+        .collect(Collectors.toSet());
+  }
+
+  /** Records that a browser login is revoked, in the change that removes it. */
+  public void addLogin(SecretStore.Writing writing, Uri realm, String login) {
+    add(writing, realm, LOGIN + login, 0);
+  }
+
+  /** Records the groups that a browser login loses, so that its end does not bring them back. */
+  public void changeGroups(
+      SecretStore.Writing writing, Uri realm, String login, Set<String> before, Set<String> after) {
+    before.stream()
+        .filter(group -> !after.contains(group))
+        .forEach(group -> add(writing, realm, nameOf(login, group), 0));
+    after.stream()
+        .map(group -> nameOf(login, group))
+        .filter(name -> secrets.find(realm, KIND, name) != null)
+        .forEach(name -> writing.remove(realm, KIND, name));
+    if (after.isEmpty()) {
+      addLogin(writing, realm, login);
+    }
+  }
+
+  private static String nameOf(String login, String group) {
+    return GROUP + login + " " + group;
+  }
+
+  private Stream<String> lostGroupsOf(Uri realm, Principal who) {
+    String login = CookieCredential.loginOf(who.credential());
+    return login == null
+        ? Stream.empty()
+        : who.rights().roles().stream()
+            .map(group -> nameOf(login, group))
+            .filter(of(realm)::containsKey);
+  }
+
+  private Stream<String> revocationsOf(Uri realm, Principal who) {
     Map<String, Long> present = of(realm);
     Stream<String> names = Stream.empty();
     OwnToken token = OwnToken.of(who);
     String ticket = Ticket.idOf(who);
-    if (token != null) {
+    String login = CookieCredential.loginOf(who.credential());
+    if (login != null) {
+      names = Stream.of(LOGIN + login);
+    } else if (token != null) {
       names = Stream.of(TOKEN + token.id(), TOKEN + token.login(), KEY + token.keyId());
     } else if (ticket != null) {
       String user = USER + who.authid();
@@ -117,7 +171,9 @@ public final class RevokedCredentials {
     Map<String, Long> noted = new HashMap<>(of(realm));
     return needed -> {
       if (!noted.isEmpty()) {
-        needed.flatMap(who -> recordsAbout(realm, who)).forEach(noted::remove);
+        needed
+            .flatMap(who -> Stream.concat(revocationsOf(realm, who), lostGroupsOf(realm, who)))
+            .forEach(noted::remove);
         changeLater(
             List.copyOf(noted.entrySet()),
             (writing, old) -> {
