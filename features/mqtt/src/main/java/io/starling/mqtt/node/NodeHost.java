@@ -234,7 +234,7 @@ final class NodeHost implements Host {
   public boolean isUserDeleted(Owner owner) {
     String user = owner.user();
     return user != null
-        && node.directory().createdMillis(Uri.of(owner.realm()), user) > owner.userCreatedMillis();
+        && node.directory().isDeleted(Uri.of(owner.realm()), user, owner.userCreatedMillis());
   }
 
   @Override
@@ -260,7 +260,11 @@ final class NodeHost implements Host {
 
   @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
-    SessionCounterpart.publishWill(services(), owner, will, () -> storeThread.execute(then));
+    if (isUserDeleted(owner)) { // The will would have the permissions of the name's next holder.
+      storeThread.execute(then);
+    } else {
+      SessionCounterpart.publishWill(services(), owner, will, () -> storeThread.execute(then));
+    }
   }
 
   @Override
