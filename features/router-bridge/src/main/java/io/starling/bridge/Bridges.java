@@ -78,10 +78,12 @@ final class Bridges implements DocumentHandler<StoredBridge> {
             new RunIds(node),
             new Places(node),
             new Clearings(node),
+            new RunAsUsers(node.secrets()),
             new RealmBindings<>(kind.name(), node.documents(), StoredBridge::realms));
     this.runner = new JobRunner<>(node, kind.name(), LegacyOwners::owner, (each, _) -> run(each));
     this.documents = new DocumentStore<>(kind, node.documents(), this);
     documents.open();
+    services.users().follow(documents);
   }
 
   /** Loads the files of the configuration, and runs the bridges that this node owns. */
@@ -148,6 +150,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
   public void commit(List<Edit<StoredBridge>> edits, SecretStore.Writing writing) {
     services.bindings().commit(edits, writing);
     for (Edit<StoredBridge> edit : edits) {
+      services.users().commit(edit, writing);
       for (SpanId ended : new BridgeEdit(this, node, edit).endedSpans()) {
         services.places().forget(ended, writing);
       }

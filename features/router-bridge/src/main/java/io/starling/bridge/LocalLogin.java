@@ -3,11 +3,11 @@ package io.starling.bridge;
 import io.starling.client.auth.Authentication;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How a bridge joins its local realm. It needs no credentials, because the node recognises the
@@ -18,10 +18,15 @@ import org.jspecify.annotations.Nullable;
  */
 record LocalLogin(String name, Map<String, Object> authExtra) implements Authentication {
 
-  static LocalLogin of(BridgeDocument bridge, SpanDocument shared, @Nullable Realm realm) {
+  static LocalLogin of(BridgeDocument bridge, SpanDocument shared, SecurityDirectory directory) {
+    Realm realm = directory.realm(shared.realm());
     return shared
         .runAs()
-        .map(user -> new LocalLogin(user, NodeLogins.asUser(realm, user)))
+        .map(
+            user ->
+                new LocalLogin(
+                    user,
+                    NodeLogins.asUser(realm, user, directory.createdMillis(shared.realm(), user))))
         .orElseGet(() -> new LocalLogin("bridge." + bridge.name(), NodeLogins.asBridge()));
   }
 

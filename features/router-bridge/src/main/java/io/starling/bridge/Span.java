@@ -63,6 +63,7 @@ final class Span {
       RunIds runs,
       Places places,
       Clearings clearings,
+      RunAsUsers users,
       RealmBindings<StoredBridge> bindings) {}
 
   private final BridgeDocument bridge;
@@ -142,7 +143,7 @@ final class Span {
   private void run() {
     try {
       while (true) {
-        while (!servesRealm()) {
+        while (detachment() != null) {
           Thread.sleep(RETRY_PERIOD);
         }
         Instant began = Instant.now();
@@ -153,7 +154,7 @@ final class Span {
         } catch (RuntimeException failed) {
           disconnected(String.valueOf(failed.getMessage()));
         }
-        if (servesRealm()) {
+        if (detachment() == null) {
           outage.start();
           Thread.sleep(pause(Duration.between(began, since)));
         }
@@ -179,8 +180,8 @@ final class Span {
         WampClient there =
             await(services.dialer().join(bridge, shared, all.listener(ledger.in(), "")));
         WampClient here = await(joinLocally(inner, all.listener(ledger.out(), asLocalUser())))) {
-      if (!servesRealm()) { // It was recreated while the sessions were opening.
-        disconnected("the local realm was deleted");
+      if (detachment() != null) { // It was recreated while the sessions were opening.
+        disconnected("the local realm or user was deleted");
         return;
       }
       String remoteName =
@@ -222,12 +223,22 @@ final class Span {
 
   private CompletableFuture<WampClient> joinLocally(
       InnerConnection inner, SessionListener listener) {
-    LocalLogin login = LocalLogin.of(bridge, shared, node.directory().realm(shared.realm()));
+    LocalLogin login = LocalLogin.of(bridge, shared, node.directory());
     return inner.join(node, shared.realm(), login, services.dialer().limits(), listener);
   }
 
-  private boolean servesRealm() {
-    return services.bindings().serves(bridge.name(), shared.realm());
+  /** Returns why the span must not connect until an administrator agrees, or null. */
+  private @Nullable String detachment() {
+    if (!services.bindings().serves(bridge.name(), shared.realm())) {
+      return services.bindings().refusal(bridge.name(), shared.realm());
+    }
+    return services.users().isDeleted(bridge.name(), shared)
+        ? "the run_as user "
+            + shared.runAs().orElseThrow()
+            + " was deleted. To act for a new user of that name, run 'starling bridge resume "
+            + bridge.name()
+            + "' or load the document again"
+        : null;
   }
 
   private static <T> T await(CompletableFuture<T> future)
@@ -385,9 +396,9 @@ final class Span {
     String reason = outageReason;
     Crossings all = crossings;
     Instant second = since.truncatedTo(ChronoUnit.SECONDS);
-    if (!servesRealm()) {
-      String refusal = services.bindings().refusal(bridge.name(), shared.realm());
-      return new SpanState(SpanState.Kind.REALM_DELETED, second, refusal, Map.of(), true);
+    String refusal = detachment();
+    if (refusal != null) {
+      return new SpanState(SpanState.Kind.DETACHED, second, refusal, Map.of(), true);
     }
     if (reason != null) {
       return new SpanState(SpanState.Kind.DOWN, second, reason, Map.of(), !reason.equals(NOT_YET));

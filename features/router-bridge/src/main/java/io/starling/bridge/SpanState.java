@@ -29,7 +29,7 @@ record SpanState(
           "is blocked and retrying: "
               + problem()
               + ". Fix the cause, or drop a refused event with 'starling bridge skip'";
-      case REALM_DELETED -> "is blocked: " + problem();
+      case DETACHED -> "is blocked: " + problem();
       case OPEN ->
           refused().entrySet().stream()
               .map(each -> each.getKey() + ": " + each.getValue())
@@ -43,12 +43,12 @@ record SpanState(
     OPEN,
     /** Connected, but durable events cannot cross. */
     BLOCKED,
-    /** The local realm was deleted, so the span does not connect. */
-    REALM_DELETED,
+    /** The local realm or user was deleted, so the span does not connect. */
+    DETACHED,
     DOWN;
 
     String label() {
-      return (this == REALM_DELETED ? BLOCKED : this).name().toLowerCase(Locale.ROOT);
+      return (this == DETACHED ? BLOCKED : this).name().toLowerCase(Locale.ROOT);
     }
   }
 }

@@ -66,9 +66,16 @@ class BridgeAccessTest {
 
       sites.root.call("starling.user.delete", "shop", "gate").join();
 
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> SmallNode.outcome(caller, "com.granted").contains("not_authorized"));
+      sites.root.call("starling.user.add", "shop", Map.of("username", "gate")).join();
+      Map<String, ?> grant =
+          Map.of(
+              "permissions", List.of("wamp.call"), "roles", List.of("gate"), "uri", "com.granted");
+      sites.root.call("starling.grant.create", "shop", grant).join();
+
+      await().until(() -> sites.status().toString().contains("run_as user gate was deleted"));
+      assertThat(SmallNode.outcome(caller, "com.granted")).doesNotContain("done");
+      sites.root.call("starling.bridge.resume", "b").join();
+      await().until(() -> SmallNode.outcome(caller, "com.granted").equals("done[ok]"));
     }
   }
 

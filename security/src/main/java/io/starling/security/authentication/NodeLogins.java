@@ -11,7 +11,6 @@ import io.starling.security.model.User;
 import io.starling.wamp.auth.ChannelBinding;
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.uri.Uri;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +35,8 @@ public final class NodeLogins {
   private static final String AS_EXTERNAL_USER = "as_external_user_with_groups";
 
   private static final String USER_CREATED = "user_created";
+
+  private static final String ENDPOINT = "endpoint";
 
   /** Equal to nothing but itself, and so is the origin that has it. */
   private static final class Own implements ChannelBindings {
@@ -65,21 +66,16 @@ public final class NodeLogins {
   /**
    * Returns the {@code authextra} of a session that has the permissions of the user named by its
    * authid. The session may do nothing while that user is missing or disabled.
+   *
+   * @param createdMillis hides the stored events that were addressed to an earlier user of that
+   *     name
    */
-  public static Map<String, Object> asUser(@Nullable Realm realm, String username) {
+  public static Map<String, Object> asUser(
+      @Nullable Realm realm, String username, long createdMillis) {
     User user = realm == null ? null : realm.user(username);
     Roles roles = realm == null || user == null ? null : Roles.of(realm, user, null);
-    return Map.of(AS_USER_WITH_ROLE, roles == null ? NAME : roles.name());
-  }
-
-  /**
-   * Like {@link #asUser(Realm, String)}, for a session that must not get stored events that were
-   * addressed to an earlier user of that name.
-   */
-  public static Map<String, Object> asUser(Realm realm, String username, long createdMillis) {
-    Map<String, Object> extra = new HashMap<>(asUser(realm, username));
-    extra.put(USER_CREATED, createdMillis);
-    return extra;
+    return Map.of(
+        AS_USER_WITH_ROLE, roles == null ? NAME : roles.name(), USER_CREATED, createdMillis);
   }
 
   /**
@@ -88,6 +84,21 @@ public final class NodeLogins {
    */
   public static Map<String, Object> asExternalUser(Set<String> groups, long createdMillis) {
     return Map.of(AS_EXTERNAL_USER, groups.stream().sorted().toList(), USER_CREATED, createdMillis);
+  }
+
+  /**
+   * Returns the {@code authextra} of an HTTP endpoint's session, which has the permissions of a
+   * role.
+   *
+   * @param endpoint becomes the session's credential, and so tells apart endpoints with one authid
+   */
+  public static Map<String, Object> asEndpoint(String role, String endpoint) {
+    return Map.of(AS_EXTERNAL_USER, List.of(role), ENDPOINT, endpoint);
+  }
+
+  /** Returns whether an authmethod is that of the node's own sessions. */
+  public static boolean isOwn(String authmethod) {
+    return authmethod.equals(NAME);
   }
 
   /** Lets an authenticator judge all others. */
@@ -127,7 +138,8 @@ public final class NodeLogins {
       boolean isAnonymous = groups.equals(List.of(Role.ANONYMOUS.toString())); // Never a group.
       Rights rights = isAnonymous ? Rights.ANONYMOUS : Rights.vouched(authid, Set.copyOf(groups));
       String role = String.join(",", groups);
-      return new Principal(authid, role, NAME, NAME, Map.of(), rights, null, created);
+      String endpoint = (String) hello.authExtra().get(ENDPOINT);
+      return new Principal(authid, role, NAME, NAME, Map.of(), rights, endpoint, created);
     }
     if (hello.authExtra().get(AS_USER_WITH_ROLE) instanceof String role) {
       Rights rights = new Rights(authid, Set.of("all"));

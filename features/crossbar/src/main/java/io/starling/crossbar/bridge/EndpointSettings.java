@@ -99,6 +99,11 @@ public record EndpointSettings(
     }
   }
 
+  /** Returns a name that no other endpoint has. Tasks store it, so it must not change. */
+  String name() {
+    return path + listeners.stream().sorted().toList();
+  }
+
   /** Returns whether a request path is the endpoint's path, or below it. */
   boolean serves(String requestPath) {
     return requestPath.startsWith(path)

@@ -45,7 +45,7 @@ public final class HttpBridge implements Feature {
     this.endpoints =
         settings.endpoints().stream()
             .sorted(Comparator.comparingInt(it -> -it.path().length()))
-            .map(it -> new Endpoint(it, new RoleSession(node, Uri.of(it.realm()), it.role())))
+            .map(it -> new Endpoint(it, new RoleSession(node, it)))
             .toList();
   }
 

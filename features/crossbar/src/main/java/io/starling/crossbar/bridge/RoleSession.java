@@ -6,7 +6,6 @@ import io.starling.kit.session.UserSession;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Role;
 import io.starling.wamp.uri.Uri;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +21,14 @@ final class RoleSession implements AutoCloseable {
   private final FeatureContext node;
   private final Uri realmUri;
   private final String role;
+  private final String endpoint;
   private @Nullable CompletableFuture<UserSession> current;
 
-  RoleSession(FeatureContext node, Uri realmUri, String role) {
+  RoleSession(FeatureContext node, EndpointSettings settings) {
     this.node = node;
-    this.realmUri = realmUri;
-    this.role = role;
+    this.realmUri = Uri.of(settings.realm());
+    this.role = settings.role();
+    this.endpoint = settings.name();
   }
 
   Uri realm() {
@@ -41,7 +42,10 @@ final class RoleSession implements AutoCloseable {
    */
   synchronized CompletableFuture<UserSession> get() {
     if (current == null || hasEnded(current)) {
-      current = UserSession.open(node::connect, node.origin(), identity(), _ -> {});
+      requireRole();
+      current =
+          UserSession.openAsEndpoint(
+              node::connect, node.origin(), realmUri, AUTHID, role, endpoint);
     }
     return current;
   }
@@ -51,7 +55,7 @@ final class RoleSession implements AutoCloseable {
         && (session.isCompletedExceptionally() || session.resultNow().interrupted().isDone());
   }
 
-  private UserSession.Identity identity() {
+  private void requireRole() {
     Realm realm = node.directory().realm(realmUri);
     if (realm == null) {
       throw ApiError.busy("the endpoint's realm " + realmUri + " does not exist");
@@ -59,7 +63,6 @@ final class RoleSession implements AutoCloseable {
     if (!role.equals(Role.ANONYMOUS.toString()) && realm.effectiveGroup(role) == null) {
       throw ApiError.busy("the endpoint's role " + role + " is not a group of " + realmUri);
     }
-    return new UserSession.Identity(realm, AUTHID, 0, Set.of(role));
   }
 
   @Override

@@ -98,6 +98,18 @@ public final class UserSession implements AutoCloseable {
     return new UserSession(memory).join(connector, origin, realm, authid, NodeLogins.asBridge());
   }
 
+  /** Like {@link #open}, for an HTTP endpoint; see {@link NodeLogins#asEndpoint}. */
+  public static CompletableFuture<UserSession> openAsEndpoint(
+      ActingSession.Connector connector,
+      Origin origin,
+      Uri realm,
+      String authid,
+      String role,
+      String endpoint) {
+    return new UserSession(_ -> {})
+        .join(connector, origin, realm, authid, NodeLogins.asEndpoint(role, endpoint));
+  }
+
   private CompletableFuture<UserSession> join(
       ActingSession.Connector connector,
       Origin origin,
