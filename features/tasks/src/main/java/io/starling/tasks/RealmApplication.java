@@ -18,6 +18,7 @@ import io.starling.router.port.Privilege;
 import io.starling.router.port.RealmRights;
 import io.starling.router.port.TaskCall;
 import io.starling.router.port.TaskUris;
+import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.Roles;
 import io.starling.security.directory.Realm;
 import io.starling.tasks.run.Application;
@@ -157,6 +158,13 @@ final class RealmApplication implements Application {
     return caller.toPrincipal(rightsOf(caller));
   }
 
+  /** A stored user's rights already refer to their present groups. An external user's list them. */
+  private Caller current(Caller stored) {
+    return stored.grantee().kind() == Caller.Kind.EXTERNAL
+        ? Caller.of(router.current(realm, principalOf(stored)), stored.createdMillis())
+        : stored;
+  }
+
   private Rights rightsOf(Caller caller) {
     return rights.get(
         caller.grantee(),
@@ -178,7 +186,7 @@ final class RealmApplication implements Application {
     Caller caller = mandate.caller();
     Realm present = node.directory().realm(realm);
     if (caller.grantee().kind() == Caller.Kind.USER && present != null) {
-      if (node.directory().createdMillis(realm, caller.authid()) > caller.createdMillis()) {
+      if (node.directory().isDeleted(realm, caller.authid(), caller.createdMillis())) {
         return Standing.USER_DELETED;
       }
       if (present.user(caller.grantee().subject()) == null) {
@@ -188,7 +196,7 @@ final class RealmApplication implements Application {
     if (node.tickets().revoked().contains(realm, principalOf(caller))) {
       return Standing.REVOKED;
     }
-    if (!mayCall(caller, mandate)) {
+    if (!mayCall(current(caller), mandate)) {
       return Standing.FORBIDDEN;
     }
     return unconfirmed.getIfPresent(mandate) == null ? Standing.ALLOWED : Standing.UNCONFIRMED;
@@ -234,23 +242,37 @@ final class RealmApplication implements Application {
             rightsOf(caller), Privilege.READ_TASKS, mandate.procedure(), MatchPolicy.EXACT);
   }
 
-  /** A limited credential does not own the tasks that its user has started with a wider one. */
+  /** A worker can have answered for any role of the start, so the credential needs them all. */
+  @Override
+  public boolean mayReadOutput(Caller caller, Mandate mandate) {
+    return readsAll(caller, mandate) || covers(caller, current(mandate.caller()));
+  }
+
   @Override
   public boolean owns(Caller caller, Mandate mandate) {
     Caller owner = mandate.caller();
+    return caller.grantee().kind() == Caller.Kind.OPERATOR
+        || (caller.isSameAs(owner) && (covers(caller, owner) || lacksOnlyLostRoles(caller, owner)));
+  }
+
+  /** Returns whether a credential has at least the roles of another one of its user. */
+  private boolean covers(Caller caller, Caller owner) {
     Realm present = node.directory().realm(realm);
-    boolean isSameUser =
-        caller.grantee().kind() == owner.grantee().kind()
-            && caller.user().equals(owner.user())
-            && caller.createdMillis() <= owner.createdMillis();
-    return switch (caller.grantee().kind()) {
-      case OPERATOR -> true;
-      case USER ->
-          isSameUser
-              && present != null
-              && Roles.covers(present, principalOf(caller), Roles.limitOf(rightsOf(owner)));
-      case ANONYMOUS, EXTERNAL ->
-          isSameUser && caller.grantee().roles().containsAll(owner.grantee().roles());
-    };
+    return caller.grantee().kind() == Caller.Kind.USER
+        ? present != null
+            && Roles.covers(present, principalOf(caller), Roles.limitOf(rightsOf(owner)))
+        : caller.grantee().roles().containsAll(owner.grantee().roles());
+  }
+
+  /** Only their latest login says which roles an external user still has. */
+  private boolean lacksOnlyLostRoles(Caller caller, Caller owner) {
+    if (caller.grantee().kind() != Caller.Kind.USER) {
+      return !caller.isAnonymous() && !NodeLogins.isOwn(owner.authmethod());
+    }
+    Realm present = node.directory().realm(realm);
+    Rights limited = rightsOf(owner);
+    return present != null
+        && !Roles.limitOf(limited).isEmpty()
+        && Roles.covers(present, principalOf(caller), Roles.groupsOf(present, limited));
   }
 }

@@ -118,7 +118,7 @@ final class StartProcedure implements Services.Service {
 
   private Request.Start read(
       ServiceCall call, Mandate mandate, byte[] question, TaskPolicy policy) {
-    ClientFormat.requireKeywords(call, "key", "delay");
+    ClientFormat.requireKeywords(call, "key", "delay", TaskUris.KEY_SOURCE);
     if (call.args().size() > 3
         || !(argument(call, 1, List.of()) instanceof List<?> args)
         || !(argument(call, 2, Map.of()) instanceof Map<?, ?> kwargs)) {
@@ -142,12 +142,13 @@ final class StartProcedure implements Services.Service {
             : UUID.nameUUIDFromBytes(codec.write(canonical(List.of(args, kwargs)))).toString();
     Input input =
         new Input(Payloads.pack(codec.payload(args, kwargs)), question, digest, call.trace());
-    return new Request.Start(
-        key == null ? UUID.randomUUID() : idOf(call.realm(), mandate, key),
-        mandate,
-        delayMillis(call),
-        policy.deadline(),
-        input);
+    String source = ClientFormat.text(call, TaskUris.KEY_SOURCE);
+    if (key == null && !source.isEmpty()) {
+      throw new IllegalArgumentException(TaskUris.KEY_SOURCE + ": needs a key");
+    }
+    UUID plainId = key == null ? UUID.randomUUID() : idOf(call.realm(), mandate, key);
+    UUID id = within(within(plainId, "endpoint", mandate.caller().endpoint()), "source", source);
+    return new Request.Start(id, mandate, delayMillis(call), policy.deadline(), input, plainId);
   }
 
   private static Object argument(ServiceCall call, int index, Object fallback) {
@@ -189,6 +190,14 @@ final class StartProcedure implements Services.Service {
             mandate.procedure().text(),
             text);
     return TaskIds.of(node.loginSecret().hmac(Json.write(name)));
+  }
+
+  /** Returns the id within an endpoint or source; unchanged if the name is empty. */
+  private UUID within(UUID id, String kind, String name) {
+    return name.isEmpty()
+        ? id
+        : TaskIds.of(
+            node.loginSecret().hmac(Json.write(List.of("task " + kind, name, TaskIds.text(id)))));
   }
 
   private static long delayMillis(ServiceCall call) {

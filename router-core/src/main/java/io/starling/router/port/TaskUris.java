@@ -44,5 +44,8 @@ public final class TaskUris {
   /** The keyword argument with which a progressive result saves a checkpoint. */
   public static final String CHECKPOINT = "x_checkpoint";
 
+  /** The keyword of {@link #START} that keeps one user's sources of keys apart. */
+  public static final String KEY_SOURCE = "key_source";
+
   private TaskUris() {}
 }

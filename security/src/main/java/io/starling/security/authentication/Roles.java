@@ -121,15 +121,18 @@ public record Roles(String name, Set<String> groups) {
 
   /**
    * Returns whether a stored user's credential has at least the roles of one of that user's tickets
-   * or consumers. The role that its session has asked for does not matter.
+   * or consumers. The role that its session has asked for does not matter, and a role that the
+   * credential names counts even if the user has lost it.
    *
    * @param limit the groups that the ticket or consumer is limited to; empty for none
    */
   public static boolean covers(Realm realm, Principal session, Set<String> limit) {
     Set<String> own = session.roleLimit();
-    return own.isEmpty()
-        || (!limit.isEmpty()
-            && groupsOf(realm, new Rights(session.authid(), own)).containsAll(limit));
+    if (own.isEmpty() || limit.isEmpty()) {
+      return own.isEmpty();
+    }
+    Set<String> held = groupsOf(realm, new Rights(session.authid(), own));
+    return limit.stream().allMatch(group -> own.contains(group) || held.contains(group));
   }
 
   /** Returns the roles of a user, or null when they may not have the one that is asked for. */

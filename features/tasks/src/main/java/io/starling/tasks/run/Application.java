@@ -22,7 +22,7 @@ public interface Application {
     /** A dynamic authorizer has recently refused or failed. The router reviews running attempts. */
     UNCONFIRMED,
     FORBIDDEN,
-    /** The ticket or token that started the task was revoked. */
+    /** The credential that started the task was revoked. */
     REVOKED,
     USER_DELETED
   }
@@ -50,6 +50,9 @@ public interface Application {
   Consumer<Stream<Caller>> planDeletionOfRevocations();
 
   boolean mayRead(Caller caller, Mandate mandate);
+
+  /** Returns whether a caller who may read a task also gets what its worker has sent. */
+  boolean mayReadOutput(Caller caller, Mandate mandate);
 
   boolean mayList(Caller caller, Mandate mandate);
 

@@ -24,13 +24,7 @@ public sealed interface Request {
 
   static Request from(Fields in) {
     return switch (in.text()) {
-      case "start" ->
-          new Start(
-              in.id(),
-              Mandate.from(in.nested()),
-              in.number(),
-              Duration.ofMillis(in.number()),
-              Input.from(in.nested()));
+      case "start" -> Start.from(in);
       case "get" -> new Get(in.id(), Caller.from(in.nested()), Detail.valueOf(in.text()));
       case "follow" -> new Follow(in.id(), Caller.from(in.nested()), in.text(), in.number());
       case "cancel" -> new Cancel(in.id(), Caller.from(in.nested()));
@@ -50,9 +44,30 @@ public sealed interface Request {
     INPUT_AND_OUTCOME
   }
 
-  /** Stores a task, unless one has its id. */
-  record Start(UUID id, Mandate mandate, long delayMillis, Duration deadline, Input input)
+  /**
+   * Stores a task, unless one has its id.
+   *
+   * @param plainId the id that older nodes derive from the key, without its endpoint or source
+   */
+  record Start(
+      UUID id, Mandate mandate, long delayMillis, Duration deadline, Input input, UUID plainId)
       implements Request {
+
+    public Start(UUID id, Mandate mandate, long delayMillis, Duration deadline, Input input) {
+      this(id, mandate, delayMillis, deadline, input, id);
+    }
+
+    private static Start from(Fields in) {
+      UUID id = in.id();
+      return new Start(
+          id,
+          Mandate.from(in.nested()),
+          in.number(),
+          Duration.ofMillis(in.number()),
+          Input.from(in.nested()),
+          in.hasNext() ? in.id() : id);
+    }
+
     @Override
     public List<?> toValues() {
       return List.of(
@@ -61,7 +76,8 @@ public sealed interface Request {
           mandate.toValues(),
           delayMillis,
           deadline.toMillis(),
-          input.toValues());
+          input.toValues(),
+          Fields.of(plainId));
     }
   }
 

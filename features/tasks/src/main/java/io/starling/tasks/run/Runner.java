@@ -155,16 +155,17 @@ final class Runner implements TaskTable.Listener {
 
   private boolean waits(Request.Follow follow, Consumer<Reply> then) {
     return followers.await(
-        find(follow.id(), follow.caller()),
+        findOutput(follow.id(), follow.caller()),
         follow,
         () -> handle(follow.withoutWait(), false, then));
   }
 
   private Object execute(Request request, TaskViews views) throws IOException {
     return switch (request) {
-      case Request.Start start -> Map.of("id", TaskIds.text(start.id()), "created", start(start));
-      case Request.Get get -> views.details(find(get.id(), get.caller()), get.detail());
-      case Request.Follow follow -> views.page(find(follow.id(), follow.caller()), follow.after());
+      case Request.Start start -> start(start);
+      case Request.Get get -> views.details(find(get), get.detail());
+      case Request.Follow follow ->
+          views.page(findOutput(follow.id(), follow.caller()), follow.after());
       case Request.Cancel cancel ->
           views.summary(cancel(find(cancel.id(), cancel.caller()), cancel.caller()));
       case Request.Retry retry -> views.summary(retry(find(retry.id(), Caller.OPERATOR)));
@@ -175,6 +176,25 @@ final class Runner implements TaskTable.Listener {
               .map(row -> row.getValue().view(row.getKey(), context.machine().name()))
               .toList();
     };
+  }
+
+  private Task find(Request.Get get) {
+    Task task = find(get.id(), get.caller());
+    Phase phase = task.state().phase();
+    boolean showsAnswer =
+        get.detail() != Request.Detail.ERROR_URI
+            && (phase == Phase.COMPLETED || phase == Phase.FAILED);
+    return showsAnswer ? findOutput(get.id(), get.caller()) : task;
+  }
+
+  private Task findOutput(UUID id, Caller caller) {
+    Task task = find(id, caller);
+    if (!context.application().mayReadOutput(caller, task.state().mandate())) {
+      throw new TaskRefusal(
+          WampUris.NOT_AUTHORIZED,
+          "reading a task's output or outcome needs all roles that started it");
+    }
+    return task;
   }
 
   private Task find(UUID id, Caller caller) {
@@ -193,23 +213,35 @@ final class Runner implements TaskTable.Listener {
     throw new TaskRefusal(Reply.NO_SUCH_TASK);
   }
 
-  /** Returns false if the task exists. */
-  private boolean start(Request.Start start) throws IOException {
+  private static Map<String, ?> started(UUID id, boolean isNew) {
+    return Map.of("id", TaskIds.text(id), "created", isNew);
+  }
+
+  private boolean repeats(Request.Start start, Task known) throws IOException {
+    Mandate mandate = start.mandate();
+    Input first = Input.from(new Fields(context.log().read(known.part(Slot.INPUT))));
+    return first.digest().equals(start.input().digest())
+        && (mandate.equals(known.state().mandate())
+            || context.application().owns(mandate.caller(), known.state().mandate()));
+  }
+
+  private Map<String, ?> start(Request.Start start) throws IOException {
     Mandate mandate = start.mandate();
     if (context.application().standing(mandate) == Application.Standing.REVOKED) {
       throw new TaskRefusal(WampUris.NOT_AUTHORIZED, "the session's ticket or token was revoked");
     }
     Task known = context.table().find(start.id());
     if (known != null && known.isKept(context.slowestNow())) {
-      Input first = Input.from(new Fields(context.log().read(known.part(Slot.INPUT))));
-      if (!first.digest().equals(start.input().digest())
-          || !(mandate.equals(known.state().mandate())
-              || context.application().owns(mandate.caller(), known.state().mandate()))) {
+      if (!repeats(start, known)) {
         throw new TaskRefusal(
             TaskUris.KEY_CONFLICT,
             "a task with this key has other arguments, or was started with wider permissions");
       }
-      return false;
+      return started(start.id(), false);
+    }
+    Task earlier = context.table().find(start.plainId());
+    if (earlier != null && earlier.isKept(context.slowestNow()) && repeats(start, earlier)) {
+      return started(start.plainId(), false);
     }
     if (compactor.hasUnreplicatedFloor()) {
       throw new TaskRefusal(Reply.NO_RUNNER); // The next runner would use a lower round.
@@ -235,7 +267,7 @@ final class Runner implements TaskTable.Listener {
             Lineage.EMPTY);
     context.log().put(state, Slot.INPUT, start.input().toValues());
     context.counters().started().increment();
-    return true;
+    return started(start.id(), true);
   }
 
   private void requireRoom(Request.Start start) {

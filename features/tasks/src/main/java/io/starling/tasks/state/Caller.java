@@ -2,15 +2,17 @@ package io.starling.tasks.state;
 
 import io.starling.router.port.Principal;
 import io.starling.router.port.Principal.Rights;
+import io.starling.security.authentication.NodeLogins;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
 /**
- * The stored form of a {@link Principal}. It contains no secret.
+ * The stored form of a {@link Principal}. It contains no secret. The roles are those of the login,
+ * so look up the present ones before you act on them.
  *
- * @param credential the name of a ticket or token; empty for none
+ * @param credential the name of a ticket, token, browser login or HTTP endpoint; empty for none
  */
 public record Caller(
     String authid,
@@ -88,6 +90,28 @@ public record Caller(
   public boolean isAnonymous() {
     return grantee.kind == Kind.ANONYMOUS
         || (authmethod.equals("anonymous") && !authprovider.equals("dynamic"));
+  }
+
+  /** Returns the HTTP bridge endpoint that calls. Empty for none, and for that of an older node. */
+  public String endpoint() {
+    return NodeLogins.isOwn(authmethod) ? credential : "";
+  }
+
+  /** Returns whether this is the user or endpoint that has started a task, whatever its roles. */
+  public boolean isSameAs(Caller owner) {
+    return grantee.kind == owner.grantee.kind
+        && user().equals(owner.user())
+        && createdMillis <= owner.createdMillis
+        && sharesEndpointWith(owner);
+  }
+
+  private boolean sharesEndpointWith(Caller owner) {
+    if (owner.endpoint().isEmpty()) {
+      return true;
+    }
+    return endpoint().isEmpty()
+        ? isAnonymous() || NodeLogins.isOwn(authmethod)
+        : endpoint().equals(owner.endpoint());
   }
 
   /** Returns the name under which tasks take turns and use room. Anonymous callers share one. */

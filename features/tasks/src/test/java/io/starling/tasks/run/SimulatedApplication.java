@@ -93,6 +93,11 @@ final class SimulatedApplication implements Application {
   }
 
   @Override
+  public boolean mayReadOutput(Caller caller, Mandate mandate) {
+    return mayRead(caller, mandate);
+  }
+
+  @Override
   public boolean mayList(Caller caller, Mandate mandate) {
     return true;
   }
