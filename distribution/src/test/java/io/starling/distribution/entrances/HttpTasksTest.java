@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
@@ -21,12 +22,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gateway action {@code wamp_task}. Tasks start on node a, and are read on node b. */
@@ -52,6 +55,15 @@ class HttpTasksTest extends TaskCluster {
             /open: {security: {}, post: {action: {type: wamp_task, procedure: jobs.open}}}
             /token: {security: {type: oauth2}, post: {action: {type: wamp_task, procedure: jobs.token}}}
             /revoked: {security: {type: oauth2}, post: {action: {type: wamp_task, procedure: jobs.revoked}}}
+            /order:
+              security: {type: signature, scheme: github, secret: {secret: hush}, user: ann, password: {secret: hush}}
+              post: {action: {type: wamp_task, procedure: jobs.order, args: ["{{request.body}}"]}}
+            /orders/:shop:
+              security: {type: signature, scheme: github, secret: {secret: hush}, user: ann, password: {secret: hush}}
+              post: {action: {type: wamp_task, procedure: jobs.order, args: ["{{request.body}}"]}}
+            /events/:shop:
+              security: {type: signature, scheme: github, secret: {secret: hush}, user: ann, password: {secret: hush}}
+              post: {action: {type: wamp_publish, topic: hooks.received, args: ["{{request.body}}"]}}
             /hook:
               security: {type: signature, scheme: github, secret: {secret: hush}, user: ann, password: {secret: hush}}
               post: {action: {type: wamp_task, procedure: jobs.hook, args: ["{{request.body}}"]}}
@@ -351,14 +363,89 @@ class HttpTasksTest extends TaskCluster {
     return new String[] {"Authorization", "Bearer " + at(tokens, "access_token")};
   }
 
-  @Test
-  void aRedeliveredWebhookStartsOneTask() throws GeneralSecurityException {
+  private void deliver(String path, String id, String body) throws GeneralSecurityException {
     Mac mac = Mac.getInstance("HmacSHA256");
     mac.init(new SecretKeySpec(PASSWORD.getBytes(UTF_8), "HmacSHA256"));
+    String signature = "sha256=" + HexFormat.of().formatHex(mac.doFinal(body.getBytes(UTF_8)));
+    String[] headers = {"X-Hub-Signature-256", signature, "X-GitHub-Delivery", id};
+    assertThat(send(a, "ann", "POST", path, body, headers).statusCode()).isEqualTo(204);
+  }
+
+  private int orders() {
+    CallRequest list =
+        CallRequest.to("starling.task.list").withKwargs(Map.of("procedure", "jobs.order"));
+    return ((List<?>) ((Map<?, ?>) worker.call(list).join().value()).get("tasks")).size();
+  }
+
+  @Test
+  void eachWebhookPathStartsItsOwnTask() throws GeneralSecurityException {
+    int before = orders();
+    for (String path : List.of("order", "order/", "orders/a", "orders/b", "orders/%62")) {
+      deliver("/shop/" + path, "1001", "[1]");
+    }
+    assertThat(orders() - before).isEqualTo(3);
+  }
+
+  /** An earlier release used the delivery id as the user's plain key. */
+  @Test
+  void aRedeliveryFindsTheTaskOfAnEarlierRelease() throws GeneralSecurityException {
+    worker
+        .call(
+            CallRequest.to("starling.task.start")
+                .withArgs("jobs.order", List.of(7))
+                .withKwargs(Map.of("key", "old")))
+        .join();
+    int before = orders();
+
+    deliver("/shop/orders/a", "old", "7");
+    assertThat(orders()).isEqualTo(before);
+    deliver("/shop/orders/b", "old", "8");
+    assertThat(orders()).isEqualTo(before + 1);
+  }
+
+  @Test
+  void eachWebhookPathPublishesItsOwnEvent() throws GeneralSecurityException {
+    List<Object> received = new CopyOnWriteArrayList<>();
+    worker.subscribe("hooks.received", event -> received.add(event.value())).join();
+
+    deliver("/shop/events/a", "1001", "1");
+    deliver("/shop/events/b", "1001", "2");
+    deliver("/shop/events/a", "1001", "3");
+    deliver("/shop/events/a", "1002", "4");
+
+    await().until(() -> received.contains(4L));
+    assertThat(received).containsExactly(1L, 2L, 4L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/north, /south", "/east, /west"})
+  void eachBridgeEndpointOwnsItsTasksAndKeys(String own, String other) {
+    Map<String, ?> key = Map.of("key", "1001");
+    String started = bridge(a, own, "start", key, "jobs.open");
+    String id = (String) ((Map<?, ?>) ((List<?>) at(started, "args")).getFirst()).get("id");
+
+    for (String verb : List.of("get", "follow", "cancel")) {
+      assertThat(bridge(b, other, verb, Map.of(), id)).contains("no_such_task");
+    }
+    assertThat(bridge(b, other, "list", Map.of())).doesNotContain(id);
+    assertThat(bridge(b, other, "start", key, "jobs.open")).contains("\"created\":true");
+    assertThat(bridge(b, own, "start", key, "jobs.open")).contains(id);
+    assertThat(bridge(b, own, "cancel", Map.of(), id)).contains("canceled");
+  }
+
+  private static String bridge(
+      TestNode node, String path, String verb, Map<String, ?> kwargs, Object... args) {
+    Object call =
+        Map.of("procedure", "starling.task." + verb, "args", List.of(args), "kwargs", kwargs);
+    return new HttpApi(node.node().listeners())
+        .send("POST", path, Json.write(call), "Content-Type", "application/json")
+        .body();
+  }
+
+  @Test
+  void aRedeliveredWebhookStartsOneTask() throws GeneralSecurityException {
     for (String body : List.of("[1]", "[1]", "[2]")) {
-      String signature = "sha256=" + HexFormat.of().formatHex(mac.doFinal(body.getBytes(UTF_8)));
-      String[] headers = {"X-Hub-Signature-256", signature, "X-GitHub-Delivery", "first"};
-      assertThat(send(a, "ann", "POST", "/shop/hook", body, headers).statusCode()).isEqualTo(204);
+      deliver("/shop/hook", "first", body);
     }
     assertThat(worker.call("starling.task.list").join().args().toString())
         .containsOnlyOnce("procedure=jobs.hook");

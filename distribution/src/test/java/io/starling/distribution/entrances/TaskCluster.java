@@ -37,6 +37,12 @@ abstract class TaskCluster {
   private static final String CONFIGURATION =
       """
       cluster: {link: {silence: 1m}}
+      http-bridge:
+        endpoints:
+          - {type: caller, path: /north, realm: shop, role: resource_owners}
+          - {type: caller, path: /south, realm: shop, role: resource_owners}
+          - {type: caller, path: /east, realm: shop, role: anonymous}
+          - {type: caller, path: /west, realm: shop, role: anonymous}
       secrets: {hush: {file: "%s", realms: [shop]}}
       realms:
         - uri: shop
@@ -54,6 +60,7 @@ abstract class TaskCluster {
             - {usernames: [anonymous], authmethod: anonymous}
           grants:
             - {roles: [resource_owners], permissions: [wamp.call, wamp.register], uri: jobs, match: prefix}
+            - {roles: [resource_owners], permissions: [wamp.publish, wamp.subscribe], uri: hooks.received}
             - {roles: [anonymous], permissions: [wamp.call], uri: jobs.open, match: prefix}
       """;
 

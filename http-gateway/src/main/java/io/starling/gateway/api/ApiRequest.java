@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
+import io.starling.documents.json.Json;
 import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
 import io.starling.gateway.api.Endpoint.Reply;
@@ -34,12 +35,15 @@ import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -262,12 +266,28 @@ final class ApiRequest {
     }
   }
 
+  /**
+   * Names the webhook path, however the request spells it. Each sender numbers its own deliveries.
+   */
+  private String deliverySource() {
+    String name =
+        Json.write(
+            Arrays.asList(
+                endpoint.specification(),
+                endpoint.path(),
+                request.get("bindings"),
+                request.get("path_info")));
+    return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
   private CompletableFuture<CallOutcome> published(Action.Publish publish) {
     PublishOptions options = Arguments.publishOptions(publish.arguments(), context);
     String deliveryId = delivery == null ? null : delivery.id(request.get("body"));
     if (deliveryId != null) {
       Map<String, Object> attributes = new HashMap<>(options.attributes());
-      attributes.putIfAbsent("x_id", deliveryId);
+      if (attributes.putIfAbsent("x_id", deliveryId) == null) {
+        attributes.put(NamedPublications.SOURCE_OPTION, deliverySource());
+      }
       attributes.put(NamedPublications.LONG_OPTION, true);
       options = options.withAttributes(attributes);
     }
@@ -303,11 +323,11 @@ final class ApiRequest {
     TaskCalls calls = taskCalls(start.procedure(), timed());
     String key =
         delivery == null ? headers.get(TaskCalls.KEY_HEADER) : delivery.id(request.get("body"));
+    String source =
+        delivery != null && start.key() == null && key != null ? deliverySource() : null;
     CompletableFuture<CallOutcome> started =
-        calls.start(encoded(calls.input(start, context, key)), path, workBudget.memory());
-    return delivery != null && start.key() == null
-        ? started.thenApply(TaskCalls::acceptingRedelivery)
-        : started;
+        calls.start(encoded(calls.input(start, context, key, source)), path, workBudget.memory());
+    return source != null ? started.thenApply(TaskCalls::acceptingRedelivery) : started;
   }
 
   private void useTask(Action.UseTask use) {

@@ -56,13 +56,24 @@ record TaskCalls(ActingSession session, Uri procedure, CallOptions options) {
     return keywords;
   }
 
-  /** Returns the payload for {@link #start}. */
-  Payload input(Action.StartTask action, Context context, @Nullable String requestKey) {
+  /**
+   * Returns the payload for {@link #start}.
+   *
+   * @param source the webhook path whose delivery id is the key, or null
+   */
+  Payload input(
+      Action.StartTask action,
+      Context context,
+      @Nullable String requestKey,
+      @Nullable String source) {
+    Map<String, Object> keywords = keywords(action, context, requestKey);
+    if (source != null) {
+      keywords.put(TaskUris.KEY_SOURCE, source);
+    }
     List<?> args = Arguments.list(action.arguments().args(), context);
     Map<String, ?> kwargs = Arguments.map("kwargs", action.arguments().kwargs(), context);
     return Payload.of(
-        context.written(List.of(procedure.text(), args, kwargs)),
-        context.written(keywords(action, context, requestKey)));
+        context.written(List.of(procedure.text(), args, kwargs)), context.written(keywords));
   }
 
   CompletableFuture<CallOutcome> start(Payload input, String path, LongConsumer memory) {

@@ -50,6 +50,14 @@ public final class NamedPublications {
    */
   public static final String WINDOW_OPTION = "x_id_window";
 
+  /** The PUBLISH option that keeps one user's sources of long ids apart, such as webhook paths. */
+  public static final String SOURCE_OPTION = "x_id_source";
+
+  /** Starts the publisher of such an id. The hash of the source follows. */
+  private static final String SOURCE_SCOPE = LONG_SCOPE + "\3";
+
+  private static final int SOURCE_END = SOURCE_SCOPE.length() + hash("").length();
+
   private static final int WINDOW_IDS = 10_000;
 
   private static final String WINDOW_SCOPE = LONG_SCOPE + "\2";
@@ -96,7 +104,10 @@ public final class NamedPublications {
       }
       String scope = publisher.authmethod().equals(NODE_LOGIN) ? NODE_SCOPE : "";
       if (Boolean.TRUE.equals(attributes.get(LONG_OPTION))) {
-        scope = LONG_SCOPE + scope;
+        scope =
+            attributes.get(SOURCE_OPTION) instanceof String source
+                ? SOURCE_SCOPE + hash(source) + LONG_SCOPE + scope
+                : LONG_SCOPE + scope;
       } else if (scope.equals(NODE_SCOPE)
           && attributes.get(WINDOW_OPTION) instanceof String window
           && !attributes.containsKey(VIA)) {
@@ -133,11 +144,14 @@ public final class NamedPublications {
       // Only a publication that crossed a bridge keeps the prefix, and with it the long lifetime.
       boolean imitatesBridge = name.startsWith(BRIDGE_PREFIX) && !attributes.containsKey(VIA);
       return new Name(
-          authid,
-          topic,
-          name.length() <= TEXT_MAX && !imitatesBridge
-              ? name
-              : UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
+          authid, topic, name.length() <= TEXT_MAX && !imitatesBridge ? name : hash(name));
+    }
+
+    /** Returns the start of the publisher that names its source; empty if it has none. */
+    String source() {
+      return publisher.startsWith(SOURCE_SCOPE) && publisher.length() > SOURCE_END
+          ? publisher.substring(0, SOURCE_END)
+          : "";
     }
 
     /** Returns whether a router bridge has assigned the id. */
@@ -201,9 +215,14 @@ public final class NamedPublications {
     }
   }
 
+  private static String hash(String text) {
+    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  /** A user's sources share one table, so that many sources evict no other user's ids. */
   private record Owner(String publisher, boolean isBridge) {
     Owner(Name name) {
-      this(name.publisher(), name.isOfBridge());
+      this(name.publisher().substring(name.source().length()), name.isOfBridge());
     }
   }
 

@@ -42,7 +42,7 @@ final class PublisherIds {
 
   static UUID hash(Name name) {
     // A URI contains no space, so different pairs give different strings.
-    String both = name.topic().text() + ' ' + name.text();
+    String both = name.source() + name.topic().text() + ' ' + name.text();
     return UUID.nameUUIDFromBytes(both.getBytes(StandardCharsets.UTF_8));
   }
 
