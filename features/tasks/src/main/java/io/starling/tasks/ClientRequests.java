@@ -2,11 +2,11 @@ package io.starling.tasks;
 
 import io.starling.kit.FeatureContext;
 import io.starling.router.heap.HeapSize;
+import io.starling.router.heap.Lease;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Privilege;
 import io.starling.router.port.RealmRights;
-import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
 import io.starling.tasks.run.Reply;
 import io.starling.tasks.run.Request;
@@ -15,6 +15,7 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Submits the requests of clients, and charges each one until it is answered. */
 record ClientRequests(FeatureContext node, TaskStorage storage) {
 
-  private static final int REQUEST_MEMORY = 1 << 10;
+  private static final int REQUEST_OVERHEAD = 512;
 
   /** Every entry of a task repeats its caller. */
   private static final int CALLER_EXCESS_MAX = 16 << 10;
@@ -55,16 +56,15 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
   }
 
   void submit(ServiceCall call, Request request, Consumer<Reply> then) {
-    // A new task is in memory a second time while it waits for the disk.
-    long bytes =
-        REQUEST_MEMORY + (request instanceof Request.Start start ? 2L * start.input().size() : 0);
-    Reservation memory =
-        node.budget()
-            .account(
-                call.realm(),
-                request.waitMillis() > 0 ? MemoryHolder.FOLLOWERS : MemoryHolder.REQUESTS)
-            .open();
-    if (!memory.tryResize(bytes)) {
+    // A new task is in memory a second time while it waits for the disk. The call stays in memory
+    // until the reply, even if its caller has canceled it or left.
+    Object kept =
+        Arrays.asList(
+            request, request instanceof Request.Start start ? start.input() : null, call.options());
+    MemoryHolder holder = request.waitMillis() > 0 ? MemoryHolder.FOLLOWERS : MemoryHolder.REQUESTS;
+    Lease<?> memory =
+        Lease.withOverhead(kept, REQUEST_OVERHEAD, node.budget().account(call.realm(), holder));
+    if (memory == null) {
       call.decline(
           WampUris.UNAVAILABLE, "the realm has too many open requests about tasks; try again");
       return;
@@ -73,7 +73,7 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
         call.clusterName(),
         request,
         reply -> {
-          memory.close();
+          memory.release();
           then.accept(reply);
         });
   }

@@ -40,7 +40,6 @@ final class WorkerAnswers implements Consumer<Message> {
   private final TaskSettings settings;
   private final Consumer<Signal> signals;
   private final Runnable onForbidden;
-  private final PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
 
   WorkerAnswers(TaskSettings settings, Consumer<Signal> signals, Runnable onForbidden) {
     this.onForbidden = onForbidden;
@@ -85,13 +84,15 @@ final class WorkerAnswers implements Consumer<Message> {
               "the worker left or was unavailable (" + error.error() + ")",
               error.error().equals(WampUris.NETWORK_FAILURE));
       case Error error -> new Signal.Outcome(error.error(), Payloads.pack(payload));
-      case Result result when result.details().progress() ->
-          progress(TaskProgress.of(payload, reader));
+      case Result result when result.details().progress() -> progress(payload);
       default -> new Signal.Outcome(null, Payloads.pack(payload));
     };
   }
 
-  private Signal progress(TaskProgress progress) {
+  private Signal progress(Payload payload) {
+    // A reader keeps a copy of its largest input, so an attempt must not keep a reader.
+    PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
+    TaskProgress progress = TaskProgress.of(payload, reader);
     byte[] checkpoint =
         progress.hasCheckpoint()
             ? Payloads.pack(Payload.of(Collections.singletonList(progress.checkpoint()), Map.of()))

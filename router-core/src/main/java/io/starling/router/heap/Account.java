@@ -1,6 +1,9 @@
 package io.starling.router.heap;
 
-/** A session or a pending login, which pays for the memory that the node keeps for it. */
+/**
+ * A session, a pending login or a holder in a realm, which pays for the memory that the node keeps
+ * for it.
+ */
 public interface Account {
 
   /** Charges bytes. Returns false, and charges nothing, if the account has no room for them. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Code that stores a client's input takes a lease as its parameter, so its callers can neither skip
  * the charge nor choose the amount.
  *
- * <p>Threads: belongs to the account's loop.
+ * <p>Threads: one at a time, which must be allowed to use the account.
  */
 public final class Lease<T> {
 
@@ -33,6 +33,16 @@ public final class Lease<T> {
     long size = HeapSize.of(value);
     long due = Math.max(0, size - prepaid);
     return due == 0 || account.keep(due) ? new Lease<>(value, size, account, due) : null;
+  }
+
+  /**
+   * Measures and charges a value whose holder is not paid for yet.
+   *
+   * @param overhead the bytes of the holder's own objects, which no input can enlarge
+   * @return null if the account has no room
+   */
+  public static <T> @Nullable Lease<T> withOverhead(T value, int overhead, Account account) {
+    return of(value, -overhead, account);
   }
 
   /** Returns the value. */

@@ -147,6 +147,11 @@ final class ServiceRequest implements ServiceCall {
   }
 
   @Override
+  public CallOptions options() {
+    return options;
+  }
+
+  @Override
   public boolean isLong() {
     return arguments.isLong();
   }

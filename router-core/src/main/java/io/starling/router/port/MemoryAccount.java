@@ -1,5 +1,6 @@
 package io.starling.router.port;
 
+import io.starling.router.heap.Account;
 import io.starling.router.heap.UserTurns;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.CompletableFuture;
@@ -10,11 +11,23 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Threads: safe for all.
  */
-public record MemoryAccount(MemoryBudget budget, Uri realm, MemoryHolder holder) {
+public record MemoryAccount(MemoryBudget budget, Uri realm, MemoryHolder holder)
+    implements Account {
 
   /** Returns an account with a budget of its own that never refuses, for tools and tests. */
   public static MemoryAccount unlimited(MemoryHolder holder) {
     return new MemoryBudget(Long.MAX_VALUE, Long.MAX_VALUE).account(MemoryBudget.NO_REALM, holder);
+  }
+
+  @Override
+  public boolean keep(long bytes) {
+    return budget.take(this, bytes);
+  }
+
+  @Override
+  public void letGo(long bytes) {
+    budget.add(this, -bytes);
+    budget.serveWaiters();
   }
 
   /** Returns an empty reservation, which can grow. */

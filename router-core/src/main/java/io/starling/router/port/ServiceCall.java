@@ -1,5 +1,6 @@
 package io.starling.router.port;
 
+import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.message.WampUris;
@@ -171,5 +172,13 @@ public interface ServiceCall {
   /** Answers with an ERROR that says why. */
   default void error(Uri error, String text) {
     error(error, List.of(text), Map.of());
+  }
+
+  /**
+   * Returns the call's options. They stay in memory with this object, even after the call has
+   * ended.
+   */
+  default CallOptions options() {
+    return CallOptions.DEFAULT;
   }
 }

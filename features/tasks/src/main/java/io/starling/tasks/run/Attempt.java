@@ -146,7 +146,7 @@ final class Attempt {
       tail.add(item);
       count++;
       outputBytes += size;
-      isTailFull = tailBytes + size >= PART_BYTES || !context.room().attempts.tryAdd(size);
+      isTailFull = tailBytes + size >= PART_BYTES || !context.room().attempts.keep(size);
       tailBytes += isTailFull ? 0 : size;
     }
     if (progress.checkpoint() != null) {
@@ -155,7 +155,7 @@ final class Attempt {
     if (isTailFull) {
       saveOutput(true);
       tail.clear();
-      context.room().attempts.release(tailBytes);
+      context.room().attempts.letGo(tailBytes);
       tailBytes = 0;
       smallParts = 0;
     }

@@ -172,7 +172,9 @@ final class Dispatcher {
       waiting.hold(task);
       return true;
     }
-    long memory = ATTEMPT_MEMORY + task.sizeOf(Slot.INPUT) + task.sizeOf(Slot.CHECKPOINT);
+    int checkpointCopies = policy.detailsArg() == null ? 1 : 2;
+    long memory =
+        ATTEMPT_MEMORY + task.sizeOf(Slot.INPUT) + checkpointCopies * task.sizeOf(Slot.CHECKPOINT);
     if (!context.room().startAttempt(memory)) {
       return false;
     }

@@ -1,5 +1,6 @@
 package io.starling.tasks.run;
 
+import io.starling.router.heap.Lease;
 import io.starling.tasks.state.Task;
 import io.starling.wamp.message.WampUris;
 import java.util.ArrayList;
@@ -14,9 +15,9 @@ import java.util.function.BiPredicate;
 /** The requests that wait for news about a task. */
 final class Followers {
 
-  private static final int FOLLOWER_MEMORY = 1536;
+  private static final int FOLLOWER_OVERHEAD = 1 << 10;
 
-  private record Follower(String after, long until, Runnable answer) {}
+  private record Follower(Lease<Request.Follow> request, long until, Runnable answer) {}
 
   private final RealmContext context;
   private final BiPredicate<Task, String> isCurrent;
@@ -33,15 +34,15 @@ final class Followers {
     if (request.waitMillis() == 0 || !isCurrent.test(task, request.after())) {
       return false;
     }
-    if (!context.room().followers.tryAdd(FOLLOWER_MEMORY)) {
+    Lease<Request.Follow> lease =
+        Lease.withOverhead(request, FOLLOWER_OVERHEAD, context.room().followers);
+    if (lease == null) {
       throw new TaskRefusal(
           WampUris.UNAVAILABLE, "the realm has no memory for more followers; try again");
     }
     byTask
         .computeIfAbsent(task, _ -> new ArrayList<>())
-        .add(
-            new Follower(
-                request.after(), context.machine().uptime() + request.waitMillis(), answer));
+        .add(new Follower(lease, context.machine().uptime() + request.waitMillis(), answer));
     return true;
   }
 
@@ -64,10 +65,10 @@ final class Followers {
 
   private void answerDue(Task task, long uptime) {
     for (Follower follower : Objects.requireNonNullElse(byTask.remove(task), List.<Follower>of())) {
-      if (uptime < follower.until && isCurrent.test(task, follower.after)) {
+      if (uptime < follower.until && isCurrent.test(task, follower.request.value().after())) {
         byTask.computeIfAbsent(task, _ -> new ArrayList<>()).add(follower);
       } else {
-        context.room().followers.release(FOLLOWER_MEMORY);
+        follower.request.release();
         follower.answer.run();
       }
     }

@@ -1,5 +1,6 @@
 package io.starling.tasks.run;
 
+import io.starling.router.heap.Account;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
@@ -45,7 +46,7 @@ final class Room {
   private long running;
 
   /** One reservation for many items. Safe for all threads. */
-  static final class Meter {
+  static final class Meter implements Account {
 
     private final Reservation memory;
 
@@ -53,11 +54,13 @@ final class Room {
       this.memory = account.open();
     }
 
-    synchronized boolean tryAdd(long bytes) {
+    @Override
+    public synchronized boolean keep(long bytes) {
       return memory.tryResize(memory.bytes() + bytes);
     }
 
-    synchronized void release(long bytes) {
+    @Override
+    public synchronized void letGo(long bytes) {
       memory.resize(memory.bytes() - bytes);
     }
   }
@@ -100,16 +103,16 @@ final class Room {
   /** Charges a new attempt, if a quarter of the attempts' memory then remains for their output. */
   boolean startAttempt(long bytes) {
     long headroom = attempts.memory.bytes() / 3;
-    if (!attempts.tryAdd(bytes + headroom)) {
+    if (!attempts.keep(bytes + headroom)) {
       return false;
     }
-    attempts.release(headroom);
+    attempts.letGo(headroom);
     running++;
     return true;
   }
 
   void endAttempt(long bytes) {
-    attempts.release(bytes);
+    attempts.letGo(bytes);
     running--;
   }
 

@@ -40,7 +40,7 @@ final class SignalInbox implements Consumer<Signal> {
     boolean isOutput = signal instanceof Signal.Progress;
     boolean isPrepaid =
         waiting <= ALLOWANCE || (!isOutput && signal.size() <= Room.SMALL_RESULT_BYTES);
-    if (!isPrepaid && !context.room().output.tryAdd(size)) {
+    if (!isPrepaid && !context.room().output.keep(size)) {
       accept(
           isOutput && waiting - size >= LONG_BACKLOG
               ? new Signal.Lost("the worker sent output faster than it could be stored", false)
@@ -59,6 +59,6 @@ final class SignalInbox implements Consumer<Signal> {
 
   private void release(long size, long charged) {
     backlog.addAndGet(-size);
-    context.room().output.release(charged);
+    context.room().output.letGo(charged);
   }
 }
