@@ -2,6 +2,7 @@ package io.starling.router.broker;
 
 import io.starling.router.broker.FollowingMember.Beginning;
 import io.starling.router.broker.Members.Membership;
+import io.starling.router.heap.Lease;
 import io.starling.router.history.HistoryPages;
 import io.starling.router.history.HistoryTail;
 import io.starling.router.history.HistoryTails;
@@ -17,6 +18,7 @@ import io.starling.router.loop.Peer;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.meta.Refusal;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.Counter;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Decision;
 import io.starling.router.realm.Errors;
@@ -49,6 +51,9 @@ final class Follows {
 
   /** Like {@code now}, for client libraries that ask for a position on every topic. */
   private static final String LATEST = "latest";
+
+  /** A follower, and its entries in the tables of its history. */
+  private static final int FOLLOWER_OVERHEAD = 384;
 
   /** A SUBSCRIBE whose position is known. */
   private record Admission(
@@ -187,12 +192,26 @@ final class Follows {
           subscriber.peer, request, new Refusal(error, "the permission to subscribe was revoked"));
       return;
     }
+    if (subscriber.hasLeft()) {
+      return;
+    }
+    Peer peer = subscriber.peer;
+    Lease<Place> memory = Lease.withOverhead(beginning.beforeGap(), FOLLOWER_OVERHEAD, peer);
+    if (memory == null) {
+      loop.count(Counter.SUBSCRIPTIONS_REFUSED_LIMIT);
+      peer.refuse(
+          rules.settings().uri(),
+          request,
+          Errors.of(MessageType.SUBSCRIBE, request.request(), peer.memoryExceeded()));
+      return;
+    }
     Membership membership =
-        subscriber.hasLeft()
-            ? null
-            : subscriptions.admit(
-                subscriber, request, details(beginning.beforeGap()), admission.storedSince);
-    if (membership != null) {
+        subscriptions.admit(
+            subscriber, request, details(beginning.beforeGap()), admission.storedSince);
+    if (membership == null) {
+      memory.release();
+    } else {
+      membership.setFollowerMemory(memory);
       membership.follow(new FollowingMember(tails, membership, beginning, rules, subscriptions));
     }
     permit(membership, request, rules.hasAuthorizer(subscriber.peer) ? decision : null);

@@ -1,5 +1,6 @@
 package io.starling.router.broker;
 
+import io.starling.router.heap.Lease;
 import io.starling.router.history.Follower;
 import io.starling.router.loop.Mail;
 import io.starling.router.port.Access;
@@ -219,6 +220,7 @@ final class Members {
     private int index;
     private @Nullable Replay replay;
     private @Nullable Follower follower;
+    private @Nullable Lease<?> followerMemory;
     private boolean isFiltered;
     private @Nullable Permit permit;
 
@@ -299,7 +301,17 @@ final class Members {
       }
       if (next != null) {
         next.tail.add(next);
+      } else {
+        setFollowerMemory(null);
       }
+    }
+
+    /** Replaces the lease that lasts while the member reads from a history. */
+    void setFollowerMemory(@Nullable Lease<?> next) {
+      if (followerMemory != null) {
+        followerMemory.release();
+      }
+      followerMemory = next;
     }
   }
 

@@ -75,6 +75,8 @@ public final class CallsFromNodes {
     Rejection rejection = callee.home.take(call, callee, offer.payload());
     if (rejection != null) {
       calls.remove(call.number);
+    } else {
+      call.invoked();
     }
     return rejection;
   }

@@ -4,7 +4,10 @@ import io.starling.router.loop.LongMap;
 import io.starling.router.port.NodeMessage.Offered;
 import io.starling.router.port.Passage.Party;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.TaskUris;
+import io.starling.router.port.Told;
 import io.starling.wamp.uri.Uri;
+import java.util.Map;
 
 /**
  * A call whose caller is on another node.
@@ -12,6 +15,8 @@ import io.starling.wamp.uri.Uri;
  * <p>Threads: belongs to the callee's loop.
  */
 final class RemoteCall extends OfferedCall {
+
+  private static final Told OF_TASK = Told.of(null, -1, null, Map.of(TaskUris.DETAILS, true));
 
   final RemoteNode node;
 
@@ -35,6 +40,16 @@ final class RemoteCall extends OfferedCall {
     this.timeoutMillis = offered.timeoutMillis();
     this.receiveProgress = offered.receiveProgress();
     this.open = open;
+  }
+
+  /**
+   * Drops the custom attributes once the callee has them, because nothing on this node pays for
+   * them. A progressive call repeats them in each chunk.
+   */
+  void invoked() {
+    if (!progressive) {
+      told = told.attributes().containsKey(TaskUris.DETAILS) ? OF_TASK : Told.NOTHING;
+    }
   }
 
   @Override
