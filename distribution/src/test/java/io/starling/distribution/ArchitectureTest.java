@@ -10,6 +10,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -17,14 +18,24 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.starling.kit.delivery.DeliveryWindow;
+import io.starling.router.heap.Account;
+import io.starling.router.heap.NodeMemory;
+import io.starling.router.heap.RemoteRouteMemory;
+import io.starling.router.loop.MemoryLease;
 import io.starling.router.port.Access;
 import io.starling.router.port.RealmRights;
+import io.starling.router.port.Reservation;
+import io.starling.router.port.ValueMemory;
+import io.starling.router.session.SessionHandle;
 import io.starling.testing.FullTier;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,6 +104,18 @@ class ArchitectureTest {
               entry("testkit", Set.of("wamp", "router", "transport", "client"))));
 
   private static final Pattern EXPORT = Pattern.compile("exports ([a-z.]+);");
+
+  /** The methods that charge as many bytes as their caller says. */
+  private static final Map<Class<?>, Set<String>> CHARGING_METHODS =
+      Map.of(
+          Account.class, Set.of("keep", "reserve", "reserveWhenFree"),
+          Reservation.class, Set.of("resize", "tryResize", "accept"),
+          ValueMemory.Share.class, Set.of("accept"),
+          MemoryLease.class, Set.of("take", "overdraw"),
+          NodeMemory.Pool.class, Set.of("add"),
+          RemoteRouteMemory.class, Set.of("add"),
+          SessionHandle.class, Set.of("reserve"),
+          DeliveryWindow.class, Set.of("tryLease", "leaseOrWait", "request", "settle"));
 
   private static JavaClasses classes;
 
@@ -170,6 +193,42 @@ class ArchitectureTest {
                         access.getTargetOwner().isAssignableTo(RealmRights.class)
                             && Set.of("allow", "deny").contains(access.getName())))
             .because("Access.decide also knows when a dynamic authorizer has to be asked"));
+  }
+
+  /** The exceptions name each class with its number of calls, so a further call fails too. */
+  @Test
+  void keptMemoryIsMeasuredByALeaseAndNotSizedByHand() {
+    Map<String, Integer> calls = new TreeMap<>();
+    classes.stream()
+        .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+        .filter(ArchitectureTest::chargesANumber)
+        .map(
+            call ->
+                call.getOriginOwner()
+                    .getName()
+                    .replaceAll("io\\.starling\\.(\\w+)[\\w.]*\\.(\\w+).*", "$1/$2"))
+        .forEach(name -> calls.merge(name, 1, Integer::sum));
+    String section =
+        Sources.read(Path.of("../dev/contract/exceptions.txt"))
+            .split("\\[hand-sized reservations]", 2)[1]
+            .split("\n\\[", 2)[0];
+
+    assertThat(calls.entrySet().stream().map(Object::toString))
+        .as("use a Lease, or give a reason in dev/contract/exceptions.txt")
+        .containsExactlyInAnyOrderElementsOf(
+            Pattern.compile("\\w+/\\w+=\\d+")
+                .matcher(section)
+                .results()
+                .map(MatchResult::group)
+                .toList());
+  }
+
+  private static boolean chargesANumber(JavaAccess<?> call) {
+    return CHARGING_METHODS.entrySet().stream()
+        .anyMatch(
+            it ->
+                it.getValue().contains(call.getName())
+                    && call.getTargetOwner().isAssignableTo(it.getKey()));
   }
 
   @Test
