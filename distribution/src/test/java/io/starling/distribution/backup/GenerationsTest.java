@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +47,7 @@ class GenerationsTest {
   @TempDir private Path folder;
   private final Map<String, TestNode> running = new HashMap<>();
   private final Map<TestNode, WampClient> administrators = new HashMap<>();
+  private String backupEvery = "0s";
 
   /** Leaves a and b running. Their backup has one of two events, and a user who is now deleted. */
   @BeforeEach
@@ -156,6 +158,32 @@ class GenerationsTest {
     assertThat(events("c")).doesNotContain("after");
   }
 
+  @Test
+  void aRestoredCopyRotatesOnlyItsOwnScheduledBackups() throws IOException {
+    stopAll();
+    backupEvery = "1m";
+    load("c");
+    start("c");
+    await().until(() -> scheduledBackups().size() == 1);
+    stop("c");
+    Set<String> ofOriginal = scheduledBackups();
+
+    load("d");
+    start("d");
+
+    await().until(() -> scheduledBackups().size() == 2);
+    assertThat(scheduledBackups()).containsAll(ofOriginal);
+  }
+
+  private Set<String> scheduledBackups() throws IOException {
+    try (Stream<Path> files = Files.list(folder.resolve("backups"))) {
+      return files
+          .map(Path::toString)
+          .filter(it -> it.endsWith(".backup"))
+          .collect(Collectors.toSet());
+    }
+  }
+
   private void start(String name, String... joined) throws IOException {
     running.put(
         name,
@@ -164,6 +192,8 @@ class GenerationsTest {
             REALMS,
             "node.name=" + name,
             "store.backups=" + folder.resolve("backups"),
+            "store.backup-schedule.every=" + backupEvery,
+            "store.backup-schedule.keep=1",
             "cluster.name=test",
             "cluster.secret=0123456789abcdef",
             "cluster.join=" + Stream.of(joined).map(it -> '"' + address(it) + '"').toList(),

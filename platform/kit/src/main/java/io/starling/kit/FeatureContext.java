@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.data.ClusterContact;
+import io.starling.kit.data.ClusterIdentity;
 import io.starling.kit.data.StoredData;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
@@ -146,6 +147,11 @@ public interface FeatureContext {
 
   /** Returns a secret that all nodes of a cluster have. */
   LoginSecret loginSecret();
+
+  /** Returns the mark for resources outside the cluster. It changes when an empty node joins. */
+  default ClusterIdentity identity() {
+    return ClusterIdentity.of(loginSecret(), 0);
+  }
 
   /** Returns the tickets of users, and the keys that they are signed with. */
   Tickets tickets();

@@ -139,6 +139,7 @@ public final class Node {
         new NodeContext(
             configuration,
             administration,
+            newDisk.generation(),
             news,
             this::connect,
             this::loop,
@@ -157,7 +158,7 @@ public final class Node {
             features,
             new HashMap<>());
     context.openFeatures();
-    this.backups = new ScheduledBackups(configuration, administration, archive(), reports);
+    this.backups = new ScheduledBackups(configuration, administration, context, archive(), reports);
     features.add(backups);
     Extensions extensions = features.extensions();
     HistoryStorage histories = extensions.get(HistoryStorage.class, HistoryStorage.NONE);

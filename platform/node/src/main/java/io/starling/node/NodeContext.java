@@ -2,6 +2,7 @@ package io.starling.node;
 
 import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
+import io.starling.cluster.port.OwnGeneration;
 import io.starling.gateway.api.GatewaySettings;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
@@ -9,6 +10,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.data.ClusterContact;
+import io.starling.kit.data.ClusterIdentity;
 import io.starling.kit.data.StoredData;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
@@ -58,6 +60,7 @@ import java.util.function.Supplier;
 record NodeContext(
     Configuration configuration,
     Administration administration,
+    OwnGeneration generation,
     MemberNews members,
     ActingSession.Connector connector,
     Supplier<EventLoop> loops,
@@ -251,6 +254,11 @@ record NodeContext(
   @Override
   public LoginSecret loginSecret() {
     return administration.loginSecret();
+  }
+
+  @Override
+  public ClusterIdentity identity() {
+    return ClusterIdentity.of(loginSecret(), generation.get().id());
   }
 
   @Override

@@ -5,9 +5,9 @@ import io.starling.administration.backup.BackupSchedule;
 import io.starling.administration.backup.EventArchive;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
 import io.starling.kit.Periodic;
 import io.starling.node.config.Configuration;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the {@link BackupScheduler} of a node that has a schedule, and declares its alarm. */
@@ -31,6 +30,7 @@ final class ScheduledBackups implements Feature {
   ScheduledBackups(
       Configuration configuration,
       Administration administration,
+      FeatureContext node,
       EventArchive archive,
       NodeReports reports) {
     this.reports = reports;
@@ -38,15 +38,13 @@ final class ScheduledBackups implements Feature {
     Path folder = configuration.store().backups();
     BackupRotation.Source source =
         name -> administration.backups().createWithEvents(name, List.of(), archive).events().gaps();
-    // All members share the login secret, and a restore keeps it.
-    IntSupplier cluster = () -> ByteBuffer.wrap(administration.loginSecret().hmac(REPORT)).getInt();
     this.scheduler =
         folder == null || !schedule.isEnabled()
             ? null
             : new BackupScheduler(
                 configuration.node().name(),
                 schedule,
-                new BackupRotation(folder, cluster, schedule.keep(), source),
+                new BackupRotation(folder, () -> node.identity().id(), schedule.keep(), source),
                 () -> reports.ask(REPORT).byNode(),
                 InstantSource.system());
   }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +40,7 @@ class BackupSchedulerTest {
     BackupRotation rotation =
         new BackupRotation(
             own,
-            () -> cluster,
+            () -> HexFormat.of().toHexDigits(cluster),
             DAILY.keep(),
             name -> {
               attempts.add(node);

@@ -12,11 +12,10 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -37,17 +36,17 @@ public final class BackupRotation {
   }
 
   private final Path folder;
-  private final IntSupplier cluster;
+  private final Supplier<String> cluster;
   private final int keep;
   private final Source source;
 
   /**
    * Creates a rotation that keeps a number of complete backups.
    *
-   * @param cluster is part of each name, so that a cluster that has lost all its disks does not
-   *     replace its predecessor's backups with empty ones
+   * @param cluster is part of each name, so that a cluster that has lost all its disks, or a
+   *     restored copy, does not replace the backups of the original
    */
-  public BackupRotation(Path folder, IntSupplier cluster, int keep, Source source) {
+  public BackupRotation(Path folder, Supplier<String> cluster, int keep, Source source) {
     this.folder = folder;
     this.cluster = cluster;
     this.keep = keep;
@@ -93,7 +92,7 @@ public final class BackupRotation {
   }
 
   private String suffix() {
-    return "-" + HexFormat.of().toHexDigits(cluster.getAsInt()) + ".backup";
+    return "-" + cluster.get() + ".backup";
   }
 
   private DateTimeFormatter names() {
