@@ -56,8 +56,10 @@ final class Databases {
     return database == null ? outbox.connection() : database.url.address();
   }
 
-  Duration pollInterval(OutboxKeys outbox) throws IOException {
-    return of(outbox).pollInterval;
+  /** Returns zero if the outbox's connection is not configured. */
+  Duration pollInterval(OutboxKeys outbox) {
+    Database database = byName.get(outbox.connection());
+    return database == null ? Duration.ZERO : database.pollInterval;
   }
 
   Table open(OutboxKeys outbox) throws IOException {

@@ -150,7 +150,10 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
       switch (edit.action()) {
         case LOAD ->
             all.forEach(other -> refuseConflict(edit.document().content(), other.content()));
-        case DELETE -> runner.forget(edit.document(), writing);
+        case DELETE -> {
+          runner.forget(edit.document(), writing);
+          StoredRole.remove(node, edit.document(), writing);
+        }
         case PAUSE, RESUME -> {}
       }
     }

@@ -5,6 +5,7 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.job.Job;
 import io.starling.kit.report.Status;
+import io.starling.postgres.Ownership.Access;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.MemoryRefusal;
@@ -48,6 +49,7 @@ final class Relay implements Job {
   private final DocumentStore<OutboxKeys> documents;
   private final Totals totals;
   private final MemoryAccount memory;
+  private final Ownership ownership;
   private final Thread thread = Thread.ofVirtual().name("starling-postgres").unstarted(this::run);
   private final Backoff.Retries retries = BACKOFF.start(new Random());
   private long nextCount = System.nanoTime();
@@ -70,6 +72,12 @@ final class Relay implements Job {
     this.document = document;
     this.documents = documents;
     this.totals = totals;
+    this.ownership =
+        new Ownership(
+            new StoredRole(node, document, this::isWanted),
+            TableName.of(document.content().table()),
+            databases.pollInterval(document.content()),
+            System::nanoTime);
     this.memory = node.budget().account(document.realm(), MemoryHolder.BRIDGES);
   }
 
@@ -94,10 +102,12 @@ final class Relay implements Job {
 
   private void run() {
     while (isWanted()) {
-      try (Table table = databases.open(document.content());
-          RowPublisher publisher = new RowPublisher(node, document)) {
-        while (isWanted()) {
-          pause(poll(table, publisher));
+      try (Table table = databases.open(document.content())) {
+        ownership.connected(table);
+        try (RowPublisher publisher = new RowPublisher(node, document)) {
+          while (isWanted()) {
+            pause(poll(table, publisher));
+          }
         }
       } catch (IOException e) {
         counts = null;
@@ -112,6 +122,28 @@ final class Relay implements Job {
         return;
       }
     }
+    leaveTable();
+  }
+
+  /** Unless another relay of this cluster follows, the lease is no longer renewed. */
+  private void leaveTable() {
+    Document<OutboxKeys> next = documents.find(document.realm(), document.id());
+    boolean isPaused = next != null && next.isPaused();
+    boolean isLast = next == null || (next.equals(document) && node.memberNames().size() == 1);
+    if (isPaused || isLast) {
+      try (Table table = databases.open(document.content())) {
+        if (isPaused) {
+          ownership.reserve(table);
+        } else {
+          ownership.release(table);
+        }
+      } catch (IOException e) {
+        LOG.atDebug()
+            .addKeyValue("outbox", document.id())
+            .addKeyValue("error", e.getMessage())
+            .log("the lease on an outbox table is left to expire");
+      }
+    }
   }
 
   private void pause(Duration time) {
@@ -124,6 +156,23 @@ final class Relay implements Job {
   private Duration poll(Table table, RowPublisher publisher)
       throws IOException, InterruptedException {
     publisher.verify();
+    return switch (ownership.check(table)) {
+      case Access.Granted _ -> moveRows(table, publisher);
+      case Access.Undecided _ -> {
+        table.commit();
+        report(Status.State.IDLE, "");
+        yield databases.pollInterval(document.content());
+      }
+      case Access.Refused(String reason) -> {
+        table.commit();
+        counts = null;
+        yield blocked(reason);
+      }
+    };
+  }
+
+  private Duration moveRows(Table table, RowPublisher publisher)
+      throws IOException, InterruptedException {
     if (!table.tryLock()) {
       table.commit();
       return blocked("another node or outbox is reading the table");

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to an outbox table. The first request starts a transaction, and nothing outlasts
@@ -27,6 +29,29 @@ public interface Table extends AutoCloseable {
 
   /** The numbers of pending and failed rows, and the age of the first pending row. */
   record Counts(long pending, long failed, long oldestPendingSeconds) {}
+
+  /**
+   * The cluster that the database has recorded as the table's reader.
+   *
+   * @param cluster null if there is none, or if the table has no column for it
+   * @param lease changes with each renewal
+   * @param isWritable false if the columns or the privilege to update them are missing
+   */
+  record Owner(
+      @Nullable String cluster, @Nullable String lease, boolean isExpired, boolean isWritable) {}
+
+  /** Returns the owner at the start of the transaction. */
+  Owner owner() throws IOException;
+
+  /**
+   * Replaces the {@link #owner}, or returns false if another transaction has changed it.
+   *
+   * @param lease counts from now, on the database's clock; null for no end
+   */
+  boolean setOwner(String cluster, @Nullable Duration lease) throws IOException;
+
+  /** Returns the lowest id of a pending row, starting at an id. It takes no lock. */
+  Optional<Long> nextPending(long firstId) throws IOException;
 
   /** Becomes the table's only reader, or returns false if there is another. */
   boolean tryLock() throws IOException;

@@ -29,16 +29,27 @@ public record TableName(String schema, String table) {
     return "\"" + schema + "\".\"" + table + "\"";
   }
 
-  /** Returns the name of the table that records this table's realm. */
+  /** Returns the name of the table that records this table's realm and cluster. */
   public TableName owner() {
     return new TableName(schema, table + "_owner");
   }
 
-  /** Returns the SQL that creates both tables. */
+  /**
+   * Returns the SQL that creates both tables. It locks them in the same order as a running outbox.
+   */
   public String definition() {
     return String.format(
         Locale.ROOT,
         """
+        -- Starling records the first realm that reads the outbox, and refuses all others.
+        CREATE TABLE IF NOT EXISTS %3$s (
+          realm    text NOT NULL,
+          only_row boolean PRIMARY KEY DEFAULT true CHECK (only_row)
+        );
+        -- It also records the cluster, so that a test or a restored copy takes no rows.
+        ALTER TABLE %3$s
+          ADD COLUMN IF NOT EXISTS cluster     text,
+          ADD COLUMN IF NOT EXISTS lease_until timestamptz;
         CREATE TABLE IF NOT EXISTS %1$s (
           id          bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
           action      text NOT NULL DEFAULT 'publish' CHECK (action IN ('publish', 'set', 'remove', 'task')),
@@ -64,11 +75,6 @@ public record TableName(String schema, String table) {
         );
         CREATE INDEX IF NOT EXISTS %2$s_pending ON %1$s (id) WHERE error IS NULL;
         CREATE INDEX IF NOT EXISTS %2$s_failed ON %1$s (id) WHERE error IS NOT NULL;
-        -- Starling records the first realm that reads the outbox, and refuses all others.
-        CREATE TABLE IF NOT EXISTS %3$s (
-          realm    text NOT NULL,
-          only_row boolean PRIMARY KEY DEFAULT true CHECK (only_row)
-        );
         """,
         quoted(),
         table,

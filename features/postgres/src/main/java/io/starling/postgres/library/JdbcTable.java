@@ -11,11 +11,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The SQL of an outbox table. */
 final class JdbcTable implements Table {
@@ -51,6 +54,7 @@ final class JdbcTable implements Table {
   private final String realm;
   private final SecretMask mask;
   private boolean isInTransaction;
+  private Owner owner = new Owner(null, null, true, false);
 
   JdbcTable(Connection connection, TableName name, String realm, SecretMask mask) {
     this.connection = connection;
@@ -58,6 +62,35 @@ final class JdbcTable implements Table {
     this.ownerTable = name.owner().quoted();
     this.realm = realm;
     this.mask = mask;
+  }
+
+  @Override
+  public Owner owner() throws IOException {
+    if (!isInTransaction) {
+      beginAsOwner();
+    }
+    return owner;
+  }
+
+  @Override
+  public boolean setOwner(String cluster, @Nullable Duration lease) throws IOException {
+    Owner before = owner();
+    return update(
+            """
+            UPDATE {owner} SET cluster = ?, lease_until = coalesce(now() + ?::interval, 'infinity')
+            WHERE (cluster, lease_until) IS NOT DISTINCT FROM (?::text, ?::timestamptz)
+            """,
+            cluster,
+            lease == null ? null : lease.toMillis() + " ms",
+            before.cluster(),
+            before.lease())
+        > 0;
+  }
+
+  @Override
+  public Optional<Long> nextPending(long firstId) throws IOException {
+    String sql = "SELECT id FROM {table} WHERE error IS NULL AND id >= ? ORDER BY id LIMIT 1";
+    return query(sql, row -> row.getLong(1), firstId).stream().findFirst();
   }
 
   @Override
@@ -194,13 +227,13 @@ final class JdbcTable implements Table {
 
   /** A claim is committed by itself, so that a failed batch cannot undo it after publishing. */
   private void beginAsOwner() throws IOException {
-    List<String> owner = beginAndReadOwner();
-    if (owner.isEmpty()) {
-      update("INSERT INTO " + ownerTable + " (realm) VALUES (?) ON CONFLICT DO NOTHING", realm);
+    List<String> realms = beginAndReadOwner();
+    if (realms.isEmpty()) {
+      update("INSERT INTO {owner} (realm) VALUES (?) ON CONFLICT DO NOTHING", realm);
       commit();
-      owner = beginAndReadOwner();
+      realms = beginAndReadOwner();
     }
-    if (!owner.equals(List.of(realm))) {
+    if (!realms.equals(List.of(realm))) {
       commit();
       throw new IOException("the table belongs to another realm, which is named in " + ownerTable);
     }
@@ -209,14 +242,26 @@ final class JdbcTable implements Table {
   private List<String> beginAndReadOwner() throws IOException {
     isInTransaction = true;
     execute(BEGIN, PreparedStatement::execute);
-    return query("SELECT realm FROM " + ownerTable, row -> row.getString(1));
+    // The row is read as JSON, because an older table has only the realm.
+    return query(
+        """
+        SELECT realm, fields->>'cluster', fields->>'lease_until',
+          (fields->>'lease_until')::timestamptz > now(),
+          fields->'lease_until' IS NOT NULL AND has_table_privilege(owner.tableoid, 'UPDATE')
+        FROM {owner} AS owner, to_jsonb(owner) AS fields
+        """,
+        row -> {
+          owner =
+              new Owner(row.getString(2), row.getString(3), !row.getBoolean(4), row.getBoolean(5));
+          return row.getString(1);
+        });
   }
 
   private static Object array(Collection<Long> ids) {
     return ids.stream().mapToLong(Long::longValue).toArray();
   }
 
-  private <T> List<T> query(String sql, Step<ResultSet, T> reader, Object... parameters)
+  private <T> List<T> query(String sql, Step<ResultSet, T> reader, @Nullable Object... parameters)
       throws IOException {
     return execute(
         sql,
@@ -232,16 +277,17 @@ final class JdbcTable implements Table {
         parameters);
   }
 
-  private long update(String sql, Object... parameters) throws IOException {
+  private long update(String sql, @Nullable Object... parameters) throws IOException {
     return execute(sql, PreparedStatement::executeLargeUpdate, parameters);
   }
 
-  private <T> T execute(String sql, Step<PreparedStatement, T> step, Object... parameters)
+  private <T> T execute(String sql, Step<PreparedStatement, T> step, @Nullable Object... parameters)
       throws IOException {
     if (!isInTransaction) {
       beginAsOwner();
     }
-    try (PreparedStatement statement = connection.prepareStatement(sql.replace("{table}", table))) {
+    try (PreparedStatement statement =
+        connection.prepareStatement(sql.replace("{table}", table).replace("{owner}", ownerTable))) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setObject(i + 1, parameters[i]);
       }

@@ -1,0 +1,105 @@
+package io.starling.postgres;
+
+import io.starling.documents.json.Json;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.data.ClusterIdentity;
+import io.starling.kit.document.Document;
+import io.starling.security.token.SecretStore;
+import io.starling.wamp.text.FailureText;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers in the replicated store whether this cluster owns an outbox's table, or has seen
+ * another owner at work. Backups omit it, because a restored cluster must find that out by itself.
+ *
+ * <p>Threads: confined to one thread.
+ */
+final class StoredRole implements Ownership.Cluster {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StoredRole.class);
+  private static final String KIND = SecretStore.UNARCHIVED + "postgres_role";
+
+  private final FeatureContext node;
+  private final Document<OutboxKeys> outbox;
+  private final BooleanSupplier isCurrent;
+  private Ownership.@Nullable Role unsaved;
+
+  StoredRole(FeatureContext node, Document<OutboxKeys> outbox, BooleanSupplier isCurrent) {
+    this.node = node;
+    this.outbox = outbox;
+    this.isCurrent = isCurrent;
+  }
+
+  /** Removes the role, in the transaction that deletes its outbox. */
+  static void remove(
+      FeatureContext node, Document<OutboxKeys> outbox, SecretStore.Writing writing) {
+    writing.remove(outbox.realm(), KIND, key(node, outbox, node.identity().id()));
+  }
+
+  private static String key(FeatureContext node, Document<OutboxKeys> outbox, String cluster) {
+    return outbox.id() + " " + node.identity().generation() + " " + cluster;
+  }
+
+  @Override
+  public ClusterIdentity identity() {
+    return node.identity();
+  }
+
+  @Override
+  public boolean hasUsed(String id) {
+    return find(id) != null;
+  }
+
+  @Override
+  public Ownership.Role role() {
+    if (unsaved != null) {
+      return unsaved;
+    }
+    SecretStore.Entry saved = find(identity().id());
+    return Stream.of(Ownership.Role.values())
+        .filter(role -> saved != null && saved.value().equals(json(role)))
+        .findFirst()
+        .orElse(Ownership.Role.UNKNOWN);
+  }
+
+  @Override
+  public void setRole(Ownership.Role role) {
+    String key = key(node, outbox, identity().id());
+    try {
+      node.secrets()
+          .change(
+              writing -> {
+                if (isCurrent.getAsBoolean()) {
+                  writing.putUnmetered(
+                      new SecretStore.Entry(outbox.realm(), KIND, key, json(role), null));
+                }
+                return true;
+              });
+      unsaved = null;
+    } catch (RuntimeException notSaved) { // A full disk must not stop the outbox.
+      unsaved = role;
+      LOG.atWarn()
+          .addKeyValue("outbox", outbox.id())
+          .addKeyValue("error", FailureText.of(notSaved))
+          .log("cannot save which cluster owns an outbox table");
+    }
+  }
+
+  private SecretStore.@Nullable Entry find(String cluster) {
+    return node.secrets().find(outbox.realm(), KIND, key(node, outbox, cluster));
+  }
+
+  /** Includes the table, so that the role ends when the outbox is moved to another one. */
+  private String json(Ownership.Role role) {
+    OutboxKeys keys = outbox.content();
+    return Json.write(
+        new TreeMap<>(
+            Map.of("role", role.name(), "connection", keys.connection(), "table", keys.table())));
+  }
+}
