@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole nodes meet a node into which a backup was loaded. */
 @FullTier
 @InVirtualTime
-class GenerationsTest {
+class RestoredNodeTest {
 
   private static final String REALMS =
       """
