@@ -130,6 +130,31 @@ class RecreatedRealmMqttTest {
     }
   }
 
+  @Test
+  void aNamesakeDoesNotPublishTheDelayedWillOfADeletedUser() {
+    TestClient watcher = subscriber(current, "will");
+    TestClient old = current.open(5);
+    old.send(
+        old.connectPacket(
+            WILL | Wire.USER | Wire.PASSWORD,
+            sized(SESSION_EXPIRY, 1000L),
+            "d",
+            sized(WILL_DELAY, 3L),
+            "will",
+            "gone",
+            "ann",
+            "secret"));
+    connected(old).drop();
+    nodes.settle();
+
+    current.store().deleteUser("ann");
+    stale.store().deleteUser("ann");
+    connected(resumeAsAnn("d"));
+    passSeconds(5, current, stale);
+
+    assertThat(watcher.received()).isEmpty();
+  }
+
   private TestClient resumeAsAnn(String id) {
     TestClient client = current.open(4);
     return client.send(

@@ -208,6 +208,6 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
     SessionCounterpart.publishWill(
-        Objects.requireNonNull(router), owner, will, () -> execute(_ -> then.run()));
+        this, Objects.requireNonNull(router), owner, will, () -> execute(_ -> then.run()));
   }
 }

@@ -260,11 +260,7 @@ final class NodeHost implements Host {
 
   @Override
   public void publishWill(Owner owner, DelayedWill will, Runnable then) {
-    if (isUserDeleted(owner)) { // The will would have the permissions of the name's next holder.
-      storeThread.execute(then);
-    } else {
-      SessionCounterpart.publishWill(services(), owner, will, () -> storeThread.execute(then));
-    }
+    SessionCounterpart.publishWill(this, services(), owner, will, () -> storeThread.execute(then));
   }
 
   @Override

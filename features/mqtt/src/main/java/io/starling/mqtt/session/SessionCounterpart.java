@@ -1,5 +1,6 @@
 package io.starling.mqtt.session;
 
+import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.mqtt.persistent.state.DelayedWill;
 import io.starling.mqtt.persistent.state.Owner;
@@ -25,7 +26,12 @@ public final class SessionCounterpart implements SessionPeers {
   }
 
   /** Publishes a delayed will with the permissions of its client. */
-  public static void publishWill(Services router, Owner owner, DelayedWill will, Runnable then) {
+  public static void publishWill(
+      Host host, Services router, Owner owner, DelayedWill will, Runnable then) {
+    if (host.isUserDeleted(owner)) { // The permissions would be those of the name's next holder.
+      then.run();
+      return;
+    }
     String user = owner.user();
     Principal.Rights rights =
         will.isVouched()
