@@ -112,6 +112,9 @@ class ReleasedProgramsTest {
             return new OutsideAuthorizer(Uri.of("com.decide"), null, Duration.ofSeconds(10));
           }
         };
+    assertThat(rights.allowByName(Principal.Rights.ANONYMOUS, Authorizer.Action.CALL, REALM))
+        .as("a permission that the program has not decided on")
+        .isFalse();
     Ports open = Ports.open(RealmDirectory.of(List.of(RealmSettings.lenient(REALM))));
     Ports ports = new Ports(open.realms(), open.authenticator(), realm -> rights, open.services());
 

@@ -81,6 +81,14 @@ class DirectoryAuthorizerTest {
   }
 
   @Test
+  void aBridgeIsGrantedNothingByName() {
+    defineRealm();
+
+    assertThat(may(Rights.BRIDGE)).isTrue();
+    assertThat(rights.allowByName(Rights.BRIDGE, Action.CALL, X)).isFalse();
+  }
+
+  @Test
   void grantCountsFromTheMomentItIsMade() {
     defineRealm();
     assertThat(may(BOB)).isFalse();
