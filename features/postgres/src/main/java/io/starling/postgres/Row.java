@@ -9,6 +9,7 @@ import io.starling.router.memory.NamedPublications;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.ReceiverLists;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.message.TraceContext;
@@ -17,8 +18,6 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,24 +103,10 @@ public record Row(
       throw new IllegalArgumentException(
           "receivers: the only keys are " + String.join(", ", LISTS));
     }
-    return new Receivers(
-        null,
-        names(lists, "exclude_authid"),
-        names(lists, "exclude_authrole"),
-        null,
-        names(lists, "eligible_authid"),
-        names(lists, "eligible_authrole"));
-  }
-
-  /** SQL's aggregate of no rows is null, which must not address all users. */
-  private static @Nullable Set<String> names(Map<?, ?> lists, String name) {
-    if (!lists.containsKey(name)) {
-      return null;
+    try {
+      return ReceiverLists.computed(lists);
+    } catch (IllegalArgumentException invalid) {
+      throw new IllegalArgumentException("receivers: " + invalid.getMessage(), invalid);
     }
-    if (lists.get(name) instanceof List<?> list
-        && list.stream().allMatch(String.class::isInstance)) {
-      return list.stream().map(String.class::cast).collect(Collectors.toSet());
-    }
-    throw new IllegalArgumentException("receivers: " + name + " must be a list of strings");
   }
 }

@@ -6,6 +6,7 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.ReceiverLists;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes of expressions what a message of WAMP has. */
@@ -25,16 +27,8 @@ final class Arguments {
 
   /** Those of events. */
   static final Set<String> OF_EVENTS =
-      Set.of(
-          "exclude_me",
-          "disclose_me",
-          "retain",
-          "exclude",
-          "exclude_authid",
-          "exclude_authrole",
-          "eligible",
-          "eligible_authid",
-          "eligible_authrole");
+      Stream.concat(Stream.of("exclude_me", "disclose_me", "retain"), ReceiverLists.NAMES.stream())
+          .collect(Collectors.toUnmodifiableSet());
 
   private Arguments() {}
 
@@ -79,32 +73,16 @@ final class Arguments {
         .withExcludeMe(flag(options, "exclude_me", true))
         .withDiscloseMe(flag(options, "disclose_me", false))
         .withRetain(flag(options, "retain", false))
-        .withReceivers(
-            new Receivers(
-                all(options, "exclude", Long.class),
-                all(options, "exclude_authid", String.class),
-                all(options, "exclude_authrole", String.class),
-                all(options, "eligible", Long.class),
-                all(options, "eligible_authid", String.class),
-                all(options, "eligible_authrole", String.class)))
+        .withReceivers(receivers(options))
         .withAttributes(attributes(options));
   }
 
-  /** Returns the elements of a list, or a single one; null when there is no list. */
-  private static <T> @Nullable Set<T> all(Map<String, ?> options, String name, Class<T> type) {
-    Object said = options.get(name);
-    if (said == null) {
-      return null;
+  private static Receivers receivers(Map<?, ?> options) {
+    try {
+      return ReceiverLists.computed(options);
+    } catch (IllegalArgumentException invalid) {
+      throw new ExpressionException("options." + invalid.getMessage());
     }
-    List<?> list = said instanceof List<?> several ? several : List.of(said);
-    if (list.stream().allMatch(type::isInstance)) {
-      return list.stream().map(type::cast).collect(Collectors.toUnmodifiableSet());
-    }
-    throw new ExpressionException(
-        "options."
-            + name
-            + " must be a list of "
-            + (type.equals(Long.class) ? "numbers" : "texts"));
   }
 
   /** Reads a time limit. */

@@ -138,7 +138,12 @@ final class OperationReader {
     String options = pointer(at.child("options"));
     written.checkOptions(
         arguments.options(), options, Arguments.OF_EVENTS, Arguments::publishOptions);
-    return new Action.Publish(uri(keys.topic(), at.child("topic")), arguments);
+    return new Action.Publish(
+        uri(keys.topic(), at.child("topic")),
+        new Endpoint.Arguments(
+            WrittenValues.withoutBlankExclusions(arguments.options()),
+            arguments.args(),
+            arguments.kwargs()));
   }
 
   private Expression uri(Expression said, Location at) {

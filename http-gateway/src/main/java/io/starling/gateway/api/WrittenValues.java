@@ -79,6 +79,16 @@ final class WrittenValues {
     return (object instanceof Members || object.isConstant()) && !written(object).containsKey(name);
   }
 
+  /** A stored specification can have a blank {@code exclude} key, which excludes no session. */
+  static Expression withoutBlankExclusions(Expression options) {
+    Map<String, Expression> rest = written(options);
+    return rest.entrySet()
+            .removeIf(
+                it -> it.getKey().startsWith("exclude") && it.getValue().equals(new Constant(null)))
+        ? new Members(rest)
+        : options;
+  }
+
   private static Map<String, Expression> written(Expression object) {
     Map<String, Expression> written = new LinkedHashMap<>();
     switch (object) {

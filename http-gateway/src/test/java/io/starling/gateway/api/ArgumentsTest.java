@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.expression.ExpressionException;
 import io.starling.wamp.message.Receivers;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,17 @@ class ArgumentsTest {
     assertThat(Arguments.publishOptions(Map.of()).receivers()).isEqualTo(Receivers.ALL);
     assertThatThrownBy(() -> Arguments.publishOptions(Map.of("eligible", List.of("1"))))
         .isInstanceOf(ExpressionException.class)
-        .hasMessage("options.eligible must be a list of numbers");
+        .hasMessage("options.eligible must be a list of session ids");
+  }
+
+  @Test
+  void aNullOrBlankListNeverMeansEveryone() {
+    for (String list : List.of("eligible", "eligible_authid", "exclude_authrole")) {
+      for (Object value : Arrays.asList(null, "", " ", Arrays.asList("ann", null), List.of(""))) {
+        assertThatThrownBy(() -> Arguments.publishOptions(Collections.singletonMap(list, value)))
+            .isInstanceOf(ExpressionException.class)
+            .hasMessageStartingWith("options." + list);
+      }
+    }
   }
 }

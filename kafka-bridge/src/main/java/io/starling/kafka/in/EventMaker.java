@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
-import io.starling.documents.expression.ValueText;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.rule.EventOptions;
 import io.starling.kafka.rule.IncomingRule;
@@ -15,14 +14,11 @@ import io.starling.router.port.Reservation;
 import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
 import io.starling.wamp.message.PublishOptions;
-import io.starling.wamp.message.Receivers;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -96,14 +92,7 @@ final class EventMaker {
   private static PublishOptions options(EventOptions options, Map<String, ?> context) {
     return PublishOptions.DEFAULT
         .withRetain(isTrue(options.retain(), context))
-        .withReceivers(
-            new Receivers(
-                null,
-                texts(options.excludeAuthid(), context),
-                texts(options.excludeAuthrole(), context),
-                null,
-                texts(options.eligibleAuthid(), context),
-                texts(options.eligibleAuthrole(), context)));
+        .withReceivers(options.receivers(context));
   }
 
   /** Headers are texts, so these count as well. */
@@ -114,19 +103,6 @@ final class EventMaker {
       case String text when text.equals("true") -> true;
       case String text when text.equals("false") -> false;
       default -> throw new ExpressionException("retain must be true or false");
-    };
-  }
-
-  private static @Nullable Set<String> texts(@Nullable Expression option, Map<String, ?> context) {
-    return switch (option == null ? null : option.valueIn(context)) {
-      case null -> null;
-      case String text -> Set.of(text);
-      case List<?> list -> {
-        Set<String> texts = new HashSet<>();
-        list.forEach(one -> texts.add(ValueText.of(one)));
-        yield texts;
-      }
-      default -> throw new ExpressionException("the event's receivers must be a list of strings");
     };
   }
 }

@@ -1,36 +1,48 @@
 package io.starling.kafka.rule;
 
 import io.starling.documents.expression.Expression;
+import io.starling.documents.expression.ExpressionException;
+import io.starling.documents.expression.ValueText;
+import io.starling.wamp.message.ReceiverLists;
+import io.starling.wamp.message.Receivers;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of the events that records become; null for those that a rule does not have. The lists
- * may also be single texts.
+ * The options of the events that records become.
  *
- * @param retain whether an event is retained
- * @param eligibleAuthid whose sessions get it alone
- * @param eligibleAuthrole the roles of those who get it alone
- * @param excludeAuthid whose sessions do not get it
- * @param excludeAuthrole the roles of those who do not get it
+ * @param retain whether an event is retained; null if the rule does not say
+ * @param lists the rule's receiver lists, by the names of their options
  */
-public record EventOptions(
-    @Nullable Expression retain,
-    @Nullable Expression eligibleAuthid,
-    @Nullable Expression eligibleAuthrole,
-    @Nullable Expression excludeAuthid,
-    @Nullable Expression excludeAuthrole) {
+public record EventOptions(@Nullable Expression retain, Map<String, Expression> lists) {
 
   /** Returns all that a rule has. */
   public List<Expression> all() {
-    return Stream.of(retain, eligibleAuthid, eligibleAuthrole, excludeAuthid, excludeAuthrole)
-        .<Expression>mapMulti(
-            (option, there) -> {
-              if (option != null) {
-                there.accept(option);
-              }
-            })
-        .toList();
+    return Stream.concat(Stream.ofNullable(retain), lists.values().stream()).toList();
+  }
+
+  /**
+   * Computes the receivers of a record's event.
+   *
+   * @throws ExpressionException if a list is missing, blank or invalid
+   */
+  public Receivers receivers(Map<String, ?> context) {
+    Map<String, @Nullable Object> values = new HashMap<>();
+    lists.forEach((name, list) -> values.put(name, withNames(list.valueIn(context))));
+    try {
+      return ReceiverLists.computed(values);
+    } catch (IllegalArgumentException invalid) {
+      throw new ExpressionException("options." + invalid.getMessage());
+    }
+  }
+
+  /** Records often identify users by numbers. */
+  private static @Nullable Object withNames(@Nullable Object value) {
+    return value instanceof List<?> list
+        ? list.stream().map(it -> it instanceof Number ? ValueText.of(it) : it).toList()
+        : value;
   }
 }

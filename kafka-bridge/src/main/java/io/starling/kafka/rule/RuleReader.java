@@ -9,6 +9,7 @@ import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.Compiler.Definition;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.Expression.Constant;
+import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.expression.MemoryLimit;
 import io.starling.kafka.feature.RuleKeys;
 import io.starling.kit.document.Reading;
@@ -166,13 +167,32 @@ public final class RuleReader {
         action.topic(),
         content(keys.decoding(), action.arguments()),
         new EventOptions(
-            options.retain(),
-            options.eligibleAuthid(),
-            options.eligibleAuthrole(),
-            options.excludeAuthid(),
-            options.excludeAuthrole()),
+            options.retain(), receiverLists(options, rule.child("action").child("options"))),
         options.subscriberTimeout(),
         keys.deadLetterTopic());
+  }
+
+  /**
+   * A stored rule can have a blank key. That excludes no user, but must not make all users
+   * eligible.
+   */
+  private static Map<String, Expression> receiverLists(RuleKeys.PublishOptions keys, Location at) {
+    Map<String, Expression> lists = new LinkedHashMap<>();
+    lists.compute("eligible_authid", (_, _) -> keys.eligibleAuthid());
+    lists.compute("eligible_authrole", (_, _) -> keys.eligibleAuthrole());
+    lists.compute("exclude_authid", (_, _) -> present(keys.excludeAuthid()));
+    lists.compute("exclude_authrole", (_, _) -> present(keys.excludeAuthrole()));
+    lists.forEach(
+        (name, list) -> {
+          if (present(list) != null && !list.needs(List.of())) {
+            try {
+              new EventOptions(null, Map.of(name, list)).receivers(Map.of());
+            } catch (ExpressionException invalid) {
+              at.report(Severity.UNUSABLE, name, invalid.text());
+            }
+          }
+        });
+    return lists;
   }
 
   private CallRule call(Location rule) {

@@ -7,6 +7,7 @@ import io.starling.router.port.Fate;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Permission;
 import io.starling.wamp.message.MessageType;
+import io.starling.wamp.message.ReceiverLists;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -14,9 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the sessions of one subscriber that would receive an event, or the reason why none would.
@@ -237,21 +235,10 @@ record WhyEvent(
   }
 
   private static Receivers receivers(Map<?, ?> options) {
-    return new Receivers(
-        list(options, "exclude", Long.class),
-        list(options, "exclude_authid", String.class),
-        list(options, "exclude_authrole", String.class),
-        list(options, "eligible", Long.class),
-        list(options, "eligible_authid", String.class),
-        list(options, "eligible_authrole", String.class));
-  }
-
-  private static <T> @Nullable Set<T> list(Map<?, ?> options, String key, Class<T> type) {
-    return switch (options.get(key)) {
-      case null -> null;
-      case List<?> items when items.stream().allMatch(type::isInstance) ->
-          items.stream().map(type::cast).collect(Collectors.toSet());
-      default -> throw AdminException.invalid(key + ": expected a list as in PUBLISH.Options");
-    };
+    try {
+      return ReceiverLists.ofClient(options);
+    } catch (IllegalArgumentException invalid) {
+      throw AdminException.invalid("options." + invalid.getMessage());
+    }
   }
 }

@@ -17,15 +17,14 @@ import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.ReceiverLists;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -143,18 +142,10 @@ final class TestamentMeta {
     if (options.get("ppt_scheme") != null) {
       throw Refusal.invalidArgument("publish_options: a testament cannot have a passthru payload");
     }
-    Receivers receivers =
-        new Receivers(
-            ids(options, "exclude"),
-            names(options, "exclude_authid"),
-            names(options, "exclude_authrole"),
-            ids(options, "eligible"),
-            names(options, "eligible_authid"),
-            names(options, "eligible_authrole"));
     return PublishOptions.DEFAULT
         .withDiscloseMe(flag(options, "disclose_me"))
         .withRetain(flag(options, "retain"))
-        .withReceivers(receivers)
+        .withReceivers(receivers(options))
         .withAttributes(attributes(options));
   }
 
@@ -166,43 +157,12 @@ final class TestamentMeta {
     };
   }
 
-  private static @Nullable Set<Long> ids(Map<?, ?> options, String name) {
-    List<?> list = list(options, name);
-    if (list == null) {
-      return null;
+  private static Receivers receivers(Map<?, ?> options) {
+    try {
+      return ReceiverLists.ofClient(options);
+    } catch (IllegalArgumentException invalid) {
+      throw Refusal.invalidArgument("publish_options." + invalid.getMessage());
     }
-    Set<Long> ids = new HashSet<>();
-    for (Object item : list) {
-      if (!(item instanceof Long id)) {
-        throw Refusal.invalidArgument(
-            "publish_options." + name + ": expected a list of session ids");
-      }
-      ids.add(id);
-    }
-    return ids;
-  }
-
-  private static @Nullable Set<String> names(Map<?, ?> options, String name) {
-    List<?> list = list(options, name);
-    if (list == null) {
-      return null;
-    }
-    Set<String> names = new HashSet<>();
-    for (Object item : list) {
-      if (!(item instanceof String text)) {
-        throw Refusal.invalidArgument("publish_options." + name + ": expected a list of strings");
-      }
-      names.add(text);
-    }
-    return names;
-  }
-
-  private static @Nullable List<?> list(Map<?, ?> options, String name) {
-    return switch (options.get(name)) {
-      case null -> null;
-      case List<?> list -> list;
-      default -> throw Refusal.invalidArgument("publish_options." + name + ": expected a list");
-    };
   }
 
   private static Map<String, Object> attributes(Map<?, ?> options) {

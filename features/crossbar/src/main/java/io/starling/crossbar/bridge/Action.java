@@ -7,6 +7,7 @@ import io.starling.kit.endpoint.Body;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.ReceiverLists;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -15,11 +16,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The call or publication that a request asks for. */
@@ -102,31 +101,15 @@ record Action(Uri uri, Payload payload, PublishOptions options) {
           case Boolean flag -> flag;
           default -> throw ApiError.invalid("options.retain must be true or false");
         };
-    return PublishOptions.DEFAULT
-        .withRetain(retain)
-        .withReceivers(
-            new Receivers(
-                receivers(options, "exclude", Long.class),
-                receivers(options, "exclude_authid", String.class),
-                receivers(options, "exclude_authrole", String.class),
-                receivers(options, "eligible", Long.class),
-                receivers(options, "eligible_authid", String.class),
-                receivers(options, "eligible_authrole", String.class)));
+    return PublishOptions.DEFAULT.withRetain(retain).withReceivers(receivers(options));
   }
 
-  /** Reads a list of receivers, or a single one. Returns null if the option is absent. */
-  private static <T> @Nullable Set<T> receivers(
-      Map<String, @Nullable Object> options, String name, Class<T> type) {
-    Object value = options.get(name);
-    if (value == null) {
-      return null;
+  private static Receivers receivers(Map<?, ?> options) {
+    try {
+      return ReceiverLists.ofClient(options);
+    } catch (IllegalArgumentException invalid) {
+      throw ApiError.invalid("options." + invalid.getMessage());
     }
-    List<?> list = value instanceof List<?> several ? several : List.of(value);
-    if (!list.stream().allMatch(type::isInstance)) {
-      String elements = type == Long.class ? "session ids" : "strings";
-      throw ApiError.invalid("options." + name + " must be an array of " + elements);
-    }
-    return list.stream().map(type::cast).collect(Collectors.toUnmodifiableSet());
   }
 
   /** Subscribers look headers up by Crossbar.io's spelling, such as {@code X-Github-Event}. */

@@ -137,11 +137,14 @@ public record RuleKeys(
   public record PublishOptions(
       @Key(unset = "`false`", as = Boolean.class, doc = "Retains the events.")
           @Nullable Expression retain,
-      @Key(unset = "all", doc = "The users who receive them.") @Nullable Expression eligibleAuthid,
-      @Key(unset = "all", doc = "The roles that receive them.")
+      @Key(unset = "all", needsValue = true, doc = "The users who receive them.")
+          @Nullable Expression eligibleAuthid,
+      @Key(unset = "all", needsValue = true, doc = "The roles that receive them.")
           @Nullable Expression eligibleAuthrole,
-      @Key(unset = "none", doc = "Users who do not.") @Nullable Expression excludeAuthid,
-      @Key(unset = "none", doc = "Roles that do not.") @Nullable Expression excludeAuthrole,
+      @Key(unset = "none", needsValue = true, doc = "Users who do not.")
+          @Nullable Expression excludeAuthid,
+      @Key(unset = "none", needsValue = true, doc = "Roles that do not.")
+          @Nullable Expression excludeAuthrole,
       @Key(
               fallback = "1m",
               min = "1ms",
