@@ -80,7 +80,7 @@ public final class HistoryInMemory implements EventHistory {
         return new Added(false, 0, 0, overTime);
       }
       int overNumber = 0;
-      while (size >= most.events()) {
+      while (most.events() > 0 && size >= most.events()) {
         forgetFirst();
         overNumber++;
       }
