@@ -59,6 +59,11 @@ public final class LocalClient {
       return 0;
     }
 
+    /** See {@link Link#wantsReceiverLists}. */
+    default boolean wantsReceiverLists() {
+      return false;
+    }
+
     /** See {@link Link#pageGate}. */
     default @Nullable PageGate pageGate() {
       return null;
@@ -236,6 +241,11 @@ public final class LocalClient {
     @Override
     public @Nullable PageGate pageGate() {
       return receiver.pageGate();
+    }
+
+    @Override
+    public boolean wantsReceiverLists() {
+      return receiver.wantsReceiverLists();
     }
 
     /** Who is slow reads less from disk, and gets calls and live events nevertheless. */

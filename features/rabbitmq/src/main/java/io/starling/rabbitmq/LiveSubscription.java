@@ -4,6 +4,7 @@ import io.starling.client.session.ClientRoles;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.report.Subject;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.port.EventReceivers;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.message.Abort;
 import io.starling.wamp.message.Error;
@@ -13,14 +14,15 @@ import io.starling.wamp.message.Goodbye;
 import io.starling.wamp.message.Hello;
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.message.Message;
-import io.starling.wamp.message.Receivers;
 import io.starling.wamp.message.Subscribe;
 import io.starling.wamp.message.SubscribeOptions;
 import io.starling.wamp.message.Subscribed;
 import io.starling.wamp.message.Welcome;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -84,6 +86,11 @@ final class LiveSubscription implements LocalClient.Receiver {
   }
 
   @Override
+  public boolean wantsReceiverLists() {
+    return true;
+  }
+
+  @Override
   public void received(Message message) {
     LocalClient present = client;
     switch (message) {
@@ -124,17 +131,19 @@ final class LiveSubscription implements LocalClient.Receiver {
     if (mark.isIn(details.attributes().get(RealmMark.OPTION))) {
       onEcho.run();
     } else {
+      Map<String, Object> attributes = new HashMap<>(details.attributes());
+      attributes.remove(EventReceivers.DETAIL);
       events.accept(
           new KeptEvent(
               event.publication(),
               details.topic() == null ? key.topic() : details.topic(),
               0,
               false,
-              Receivers.ALL,
+              EventReceivers.of(details),
               details.publisher(),
               details.trustlevel(),
               details.passthru(),
-              details.attributes(),
+              attributes,
               event.payload().onHeap(),
               null));
     }

@@ -11,8 +11,10 @@ import io.starling.rabbitmq.SendBuffer.Item;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.port.EventReceivers;
 import io.starling.router.port.IngressEvent;
 import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.Receivers;
 import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -319,7 +321,8 @@ final class Sender extends Link {
   private void failed(Entry<Item> item, String reason) throws InterruptedException {
     Uri topic = entry.deadLetter();
     if (topic != null) {
-      String obstacle = deadLetter(item.message().event(), topic, reason);
+      KeptEvent event = item.message().event().publishedAt(item.message().unixMillis());
+      String obstacle = deadLetter(event, topic, reason);
       if (obstacle != null) {
         retry(item, reason + ", and the dead-letter topic " + topic + " " + obstacle, BACKOFF);
         return;
@@ -351,8 +354,11 @@ final class Sender extends Link {
             RuleCounts.shorten(reason),
             RealmMark.OPTION,
             rule.mark().after(null));
-    PublishOptions options =
-        PublishOptions.DEFAULT.withReceivers(event.receivers()).withAttributes(why);
+    Receivers lists =
+        EventReceivers.ofDeadLetter(
+            event.receivers(),
+            user -> !event.predates(rule.node().directory().createdMillis(rule.realm(), user)));
+    PublishOptions options = PublishOptions.DEFAULT.withReceivers(lists).withAttributes(why);
     Uri refusal =
         rule.publish(0, List.of(new IngressEvent(topic, event.payload(), options))).getFirst();
     return refusal == null ? null : "refuses the event with " + refusal;

@@ -45,7 +45,8 @@ final class ScriptedBroker implements AmqpClient {
         Map.of("default", at("amqp://one"), "alias", at("amqp://one"), "other", at("amqp://two"));
     RabbitSettings settings = new RabbitSettings(connections, List.of(), new ByteSize(64 << 10));
     return SmallNode.start(
-        "realms: [{uri: shop, security_enabled: false}]",
+        "realms: [{uri: shop, security_enabled: false, event_history: [{uri: com.dead, durable:"
+            + " true}]}]",
         (_, context) -> new RabbitFeature(settings, context, () -> this));
   }
 

@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.PublishRequest;
+import io.starling.client.SessionInfo;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.rabbitmq.ScriptedBroker.Got;
 import io.starling.testing.FullTier;
+import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.Receivers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,5 +162,32 @@ class SenderTest {
     root.call("starling.rabbitmq.pause", "r").join();
 
     awaitStatus("lost", String.valueOf(events)); // The broker confirms nothing.
+  }
+
+  @Test
+  void aDeadLetterReachesNoSessionThatItsEventExcludes() throws InterruptedException {
+    root.call("starling.rabbitmq.delete", "r").join();
+    root.call(
+            "starling.rabbitmq.load",
+            "{name: s, realm: shop, out: [{topic: com.u, exchange: x, on_nack: fail, dead_letter:"
+                + " com.dead}]}")
+        .join();
+    awaitStatus("state", "idle");
+    WampClient reader = node.join("shop", Authentication.anonymous());
+    BlockingQueue<Object> letters = new LinkedBlockingQueue<>();
+    reader.subscribe("com.dead", letter -> letters.add(letter.args().getFirst())).join();
+    SessionInfo session = reader.session().orElseThrow();
+
+    fail("user", new Receivers(null, Set.of(session.authid()), null, null, null, null));
+    fail("session", Receivers.exceptFor(session.id()));
+    fail("another user", new Receivers(null, Set.of("bob"), null, null, null, null));
+
+    assertThat(letters.take()).isEqualTo("another user");
+  }
+
+  private void fail(String value, Receivers lists) throws InterruptedException {
+    PublishOptions options = PublishOptions.DEFAULT.withReceivers(lists);
+    publisher.publish(new PublishRequest("com.u", options, List.of(value), Map.of())).join();
+    got.take().confirm(false);
   }
 }

@@ -2,6 +2,8 @@ package io.starling.bridge;
 
 import io.starling.client.Event;
 import io.starling.kit.report.LossCause;
+import io.starling.router.port.EventReceivers;
+import io.starling.wamp.message.Receivers;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,12 @@ final class DurableEvent extends OutgoingEvent {
       return super.publish(chain);
     }
     Map<String, Object> why = Map.of("x_topic", event.topic(), "x_error", poison.text());
-    return publish(deadLetters.end(), deadLetters.topic(), options.with(deadLetters.end(), why));
+    // The event's time is unknown here, so any authid may have passed to another user.
+    Receivers lists = EventReceivers.ofDeadLetter(EventReceivers.of(event.details()), _ -> false);
+    return publish(
+        deadLetters.end(),
+        deadLetters.topic(),
+        options.with(deadLetters.end(), why).withReceivers(lists));
   }
 
   @Override

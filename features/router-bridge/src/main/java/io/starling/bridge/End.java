@@ -4,6 +4,7 @@ import io.starling.client.SessionInfo;
 import io.starling.client.Subscription;
 import io.starling.client.WampClient;
 import io.starling.client.transport.Relay;
+import io.starling.router.port.EventReceivers;
 import io.starling.wamp.message.Receivers;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,6 +110,7 @@ record End(
       return null;
     }
     Map<String, Object> next = new HashMap<>(attributes);
+    next.remove(EventReceivers.DETAIL);
     next.remove(PLACE);
     next.remove(MISSED);
     next.remove(DELETED);

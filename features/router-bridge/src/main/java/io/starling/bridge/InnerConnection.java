@@ -172,6 +172,11 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
   // says
 
   @Override
+  public boolean wantsReceiverLists() {
+    return true;
+  }
+
+  @Override
   public void received(Message message) {
     if (listener != null) {
       listener.received(message);

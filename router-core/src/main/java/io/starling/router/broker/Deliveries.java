@@ -8,6 +8,7 @@ import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
 import io.starling.router.memory.ValueSize;
 import io.starling.router.port.Counter;
+import io.starling.router.port.EventReceivers;
 import io.starling.router.port.Fate;
 import io.starling.router.port.Limits;
 import io.starling.router.port.NodeMessage.Published;
@@ -19,6 +20,7 @@ import io.starling.router.realm.Rules;
 import io.starling.router.routing.Matches;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Event;
+import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -304,6 +306,7 @@ final class Deliveries {
     boolean mayBeFollowing = group.hasFollowing() && publication.isForLater();
     boolean mayKeepFlag = publication.retained() != null && group.hasReplayed();
     boolean isObserved = loop.isObserved(rules.settings().uri());
+    boolean hasLists = !publication.receivers().equals(Receivers.ALL);
     Event kept = null;
     // Backwards: a slow receiver that is closed leaves the group, and the last takes its place.
     for (int i = group.size() - 1; i >= 0; i--) {
@@ -333,7 +336,10 @@ final class Deliveries {
         if (mayKeepFlag && group.keepsRetainFlag(i)) {
           send(subscriber, replay, publication.retainedEvent(group.id, group.match));
         } else if (replay == null) {
-          peer.send(event);
+          peer.send(
+              hasLists
+                  ? EventReceivers.attach(event, publication.receivers(), peer.link())
+                  : event);
         } else {
           kept = kept == null ? onHeap(event) : kept;
           subscriber.replays().hold(replay, kept);

@@ -12,6 +12,7 @@ import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.EventReceivers;
 import io.starling.router.port.PageGate;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Event;
@@ -189,7 +190,8 @@ final class FollowingMember extends Follower {
   protected void take(NextEvent next) {
     if (mayReceive(next.placed)) {
       Gap due = gap.reaching(next.placed.unixMillis());
-      peer.send(next.message(membership.members.id, membership.members.match, due));
+      Event event = next.message(membership.members.id, membership.members.match, due);
+      peer.send(EventReceivers.attach(event, next.placed.event().receivers(), peer.link()));
       gap = due.reported();
     }
   }

@@ -14,7 +14,6 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,12 +98,7 @@ record Publication(
    * has none: these have ended by then (WAMP, "Event History"). Nor has one of the router's own.
    */
   boolean isForLater() {
-    return !namesSessions(receivers) && !ReservedUris.contain(topic);
-  }
-
-  static boolean namesSessions(Receivers receivers) {
-    Set<Long> excluded = receivers.exclude();
-    return (excluded != null && !excluded.isEmpty()) || receivers.eligible() != null;
+    return !receivers.namesSessions() && !ReservedUris.contain(topic);
   }
 
   /** Returns the same to be remembered. */

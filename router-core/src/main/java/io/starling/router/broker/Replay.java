@@ -88,7 +88,7 @@ final class Replay {
                     it.event() != null
                         && it.event().id() == event.id()
                         && Stamps.unixMillis(it.stamp()) >= storedSince)
-        && !Publication.namesSessions(event.receivers());
+        && !event.receivers().namesSessions();
   }
 
   /** Returns whether retained events and then a {@link RetainedEnd} are still to come. */

@@ -83,6 +83,11 @@ public interface Link {
     return false;
   }
 
+  /** Returns whether live and durable events carry their {@link EventReceivers}. */
+  default boolean wantsReceiverLists() {
+    return false;
+  }
+
   /** Reports that the session's permissions may have changed. */
   default void rightsChanged() {}
 

@@ -42,6 +42,11 @@ public record Receivers(
             && !isExcluded(excludeAuthrole, authrole));
   }
 
+  /** Returns whether the lists depend on session ids, which mean nothing to a later reader. */
+  public boolean namesSessions() {
+    return (exclude != null && !exclude.isEmpty()) || eligible != null;
+  }
+
   private static <T> boolean isEligible(@Nullable Set<T> list, T item) {
     return list == null || list.contains(item);
   }

@@ -10,12 +10,15 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
+import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.Receivers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
@@ -192,11 +195,19 @@ class BridgeBacklogTest {
   void anOversizedEventGoesToTheDeadLetterTopic() {
     load("dead", "{'uri': 'com.ok.dead', 'durable': true, 'dead_letter': 'com.letters'}", "open");
 
+    PublishOptions hidden =
+        PublishOptions.DEFAULT
+            .withAcknowledge(true)
+            .withReceivers(new Receivers(null, null, Set.of("anonymous"), null, null, null));
+    plant
+        .join("shop", Authentication.anonymous())
+        .publish(new PublishRequest("com.ok.dead", hidden, List.of("hidden", LARGE), Map.of()))
+        .join();
     publish(plant, "com.ok.dead", List.of(1, LARGE, 2));
 
     assertArrives(centre, "com.ok.dead", List.of(1L, 2L));
     assertArrives(plant, "com.letters", List.of(LARGE));
-    await(() -> status("dead").get("out").toString().contains("dead_letters=1"));
+    await(() -> status("dead").get("out").toString().contains("dead_letters=2"));
     assertThat(status("dead").get("out").toString()).contains("lost=0");
   }
 

@@ -3,6 +3,7 @@ package io.starling.events.consumer.definition;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.Access;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.EventReceivers;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.RealmRights;
 import io.starling.security.authentication.Roles;
@@ -16,7 +17,6 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,20 +104,9 @@ public final class CreatorRights {
    * who have taken a receiver's name since the event was published.
    */
   public Receivers receiversOf(KeptEvent event) {
-    Receivers lists = event.receivers();
-    Set<String> addressed = lists.eligibleAuthid();
-    if (addressed == null) {
-      return lists;
-    }
-    return new Receivers(
-        lists.exclude(),
-        lists.excludeAuthid(),
-        lists.excludeAuthrole(),
-        lists.eligible(),
-        addressed.stream()
-            .filter(name -> !event.predates(directory.createdMillis(definition.realm(), name)))
-            .collect(Collectors.toUnmodifiableSet()),
-        lists.eligibleAuthrole());
+    return EventReceivers.ofDeadLetter(
+        event.receivers(),
+        name -> !event.predates(directory.createdMillis(definition.realm(), name)));
   }
 
   /**
