@@ -46,7 +46,7 @@ record RetainedRecord(byte[] bytes) {
     out.writeBytes(ByteBuffer.allocate(HEADER).put(VERSION).putInt(name.length).array());
     out.writeBytes(name);
     for (Change change : changes) {
-      if (change.revision() > 0) {
+      if (change.revision() != 0) {
         out.writeBytes(
             ByteBuffer.allocate(CHANGE_HEADER)
                 .putLong(change.revision())

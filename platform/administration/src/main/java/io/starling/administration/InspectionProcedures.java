@@ -1,6 +1,7 @@
 package io.starling.administration;
 
 import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
@@ -39,9 +40,9 @@ public record InspectionProcedures(MetaApi meta, String node) {
             .audited("retained.read")
             .at("GET /realms/{realm}/retained?topic&match&limit&after&search"),
         ofRealm("retained.delete", this::deleteRetained)
-            .keywords(text("topic"), text("match"))
+            .keywords(text("topic"), text("match"), flag("reset_revisions"))
             .tells("retained.deleted")
-            .at("DELETE /realms/{realm}/retained?topic&match"));
+            .at("DELETE /realms/{realm}/retained?topic&match&reset_revisions"));
   }
 
   private Object inspect(AdminCall call) {
@@ -90,7 +91,12 @@ public record InspectionProcedures(MetaApi meta, String node) {
     }
     call.about(topic);
     String match = Objects.requireNonNullElse(call.textKeyword("match"), "exact");
-    Object topics = ask(call, "starling.retained.clear", topic, Map.of("match", match));
+    Object topics =
+        ask(
+            call,
+            "starling.retained.clear",
+            topic,
+            Map.of("match", match, "reset_revisions", call.flagKeyword("reset_revisions")));
     return Map.of("deleted", Objects.requireNonNull(topics));
   }
 

@@ -80,7 +80,11 @@ public final class RetainedWrites {
         && Boolean.TRUE.equals(option(options, RetainedState.STORED));
   }
 
-  /** A bridge repeats an event's details as options. Its first cluster has already accepted it. */
+  /**
+   * A bridge repeats an event's details as options, even where they do not apply. Any client can
+   * claim to be a bridge, so the claim only makes the router ignore options, and skips no check of
+   * one that has an effect.
+   */
   private static boolean isBridged(PublishOptions options) {
     return options.attributes().containsKey(Rules.VIA);
   }
@@ -91,7 +95,20 @@ public final class RetainedWrites {
 
   private long revision(Uri topic) {
     List<Change> known = retained.changes(topic, loop.now());
-    return known.isEmpty() ? 0 : known.getFirst().revision();
+    return known.isEmpty() ? 0 : Math.max(0, known.getFirst().revision());
+  }
+
+  /** Returns the writer's revision, or null if it has none that applies. */
+  private @Nullable Long givenRevision(PublishOptions options) {
+    return options.retain()
+            && option(options, RetainedState.REVISION) instanceof Long given
+            && (!isBridged(options) || allNodesKnowRevisions())
+        ? given
+        : null;
+  }
+
+  private boolean allNodesKnowRevisions() {
+    return loop.nodes().nodes().stream().allMatch(RemoteNode::knowsRevisions);
   }
 
   /** Adds the details of a retained event. One without a revision inherits its topic's. */
@@ -100,8 +117,7 @@ public final class RetainedWrites {
       return relayed;
     }
     Map<String, Object> details = new HashMap<>(relayed);
-    long revision =
-        option(options, RetainedState.REVISION) instanceof Long given ? given : revision(topic);
+    long revision = Objects.requireNonNullElseGet(givenRevision(options), () -> revision(topic));
     details.compute(RetainedState.REVISION, (_, _) -> revision > 0 ? revision : null);
     details.compute(RetainedState.STORED, (_, _) -> isStored(options) ? true : null);
     if (details.equals(relayed)) {
@@ -114,15 +130,16 @@ public final class RetainedWrites {
 
   /** Returns why a publication must have no effect, or null. */
   @Nullable Failure refusal(Publication publication, PublishOptions options) {
-    if (options.attributes().isEmpty() || isBridged(options)) {
+    if (options.attributes().isEmpty() || (isBridged(options) && !options.retain())) {
       return null;
     }
     String mistake = mistake(options, publication.payload());
     if (mistake != null) {
       return new Failure(WampUris.INVALID_ARGUMENT, mistake);
     }
-    if (options.retain() && option(options, RetainedState.REVISION) instanceof Long given) {
-      if (!loop.nodes().nodes().stream().allMatch(RemoteNode::knowsRevisions)) {
+    Long given = givenRevision(options);
+    if (given != null) {
+      if (!allNodesKnowRevisions()) {
         return new Failure(
             WampUris.FEATURE_NOT_SUPPORTED, "upgrade all nodes before you use revisions");
       }
@@ -193,6 +210,9 @@ public final class RetainedWrites {
       CompletableFuture<@Nullable Failure> outcome = new CompletableFuture<>();
       Set<RemoteNode> awaited = new HashSet<>(replicas);
       for (RemoteNode node : replicas) {
+        if (known.getLast().revision() == Change.RESET) {
+          sendRemoval(node, known.getLast()); // Without it, the node would discard the change.
+        }
         replicate(
             node,
             known.getFirst(),
@@ -229,12 +249,7 @@ public final class RetainedWrites {
     MetaProcedures meta = Objects.requireNonNull(procedures);
     KeptEvent event = change.event();
     if (event == null) {
-      meta.ask(
-          List.of(node),
-          RetentionMeta.CLEAR_UP_TO,
-          RetentionMeta.removal(change),
-          _ -> true,
-          _ -> {});
+      sendRemoval(node, change);
     } else {
       node.send(loop.index(), event.toNodes(clusterName, change.stamp(), change.millis()));
     }
@@ -252,6 +267,16 @@ public final class RetainedWrites {
                 reply.refusal() != null
                     ? reply.refusal().error().equals(WampUris.NO_SUCH_PROCEDURE)
                     : Boolean.TRUE.equals(reply.result())));
+  }
+
+  private void sendRemoval(RemoteNode node, Change change) {
+    Objects.requireNonNull(procedures)
+        .ask(
+            List.of(node),
+            RetentionMeta.CLEAR_UP_TO,
+            RetentionMeta.removal(change),
+            _ -> true,
+            _ -> {});
   }
 
   /** An event that found no room has left only a tombstone that is no newer than the event. */

@@ -18,6 +18,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The procedures {@code starling.retained...}: WAMP has no way to see which topics have a retained
@@ -28,6 +29,9 @@ import java.util.Map;
 final class RetentionMeta {
 
   static final String CLEAR_UP_TO = "starling.nodes.clear_retained";
+
+  /** A node that cannot reset revisions does not know this question. */
+  private static final String CAN_RESET = "starling.nodes.can_reset_revisions";
 
   private final Rules rules;
   private final RetainedEvents retained;
@@ -41,7 +45,8 @@ final class RetentionMeta {
     procedures.add(
         "starling.retained.clear",
         Signature.of(Argument.TEXT).optionally(Argument.DICT),
-        call -> clear(call, procedures));
+        call -> clearIfSupported(call, procedures));
+    procedures.addPart(CAN_RESET, Signature.NONE, call -> call.result(true));
     procedures.addPart(
         CLEAR_UP_TO, Signature.of(Argument.TEXT, Argument.DICT, Argument.ID), this::clearUpTo);
     procedures.add(
@@ -85,6 +90,37 @@ final class RetentionMeta {
             .toList());
   }
 
+  private void clearIfSupported(MetaCall call, MetaProcedures procedures) {
+    if (!resetsRevisions(call)) {
+      clear(call, procedures);
+      return;
+    }
+    procedures.askOthers(
+        call,
+        CAN_RESET,
+        Payload.EMPTY,
+        _ -> true,
+        replies -> {
+          if (replies.stream()
+              .anyMatch(
+                  reply ->
+                      reply.refusal() != null
+                          && reply.refusal().error().equals(WampUris.NO_SUCH_PROCEDURE))) {
+            throw new Refusal(
+                WampUris.FEATURE_NOT_SUPPORTED, "upgrade all nodes before you reset revisions");
+          }
+          clear(call, procedures);
+        });
+  }
+
+  private static boolean resetsRevisions(MetaCall call) {
+    return switch (call.dict(1).get("reset_revisions")) {
+      case null -> false;
+      case Boolean flag -> flag;
+      default -> throw Refusal.invalidArgument("reset_revisions: expected a bool");
+    };
+  }
+
   /**
    * Answers with the number of topics whose retained events were forgotten. All nodes forget what
    * is older than one and the same moment.
@@ -95,13 +131,25 @@ final class RetentionMeta {
     procedures.askOthers(
         call,
         CLEAR_UP_TO,
-        Payload.of(call.text(0), call.dict(1), stamp),
+        // Only checked options: the other nodes would take a caller's "revision" for a writer's.
+        Payload.of(
+            call.text(0),
+            Map.of(
+                "match",
+                Objects.requireNonNullElse(call.dict(1).get("match"), "exact"),
+                "reset_revisions",
+                resetsRevisions(call)),
+            stamp),
         result -> (Long) result.getFirst(),
         replies -> call.result(mostOf(here, Reply.results(replies)), replies));
   }
 
   private long clear(MetaCall call, long stamp) {
-    return retained.clear(match(call), uri(call), stamp, call.loop().now());
+    long cleared = retained.clear(match(call), uri(call), stamp, call.loop().now());
+    if (resetsRevisions(call)) {
+      retained.resetRevisions(match(call), uri(call), stamp, call.loop().now());
+    }
+    return cleared;
   }
 
   /** Nodes have the same events, but for what one of them had no room for. */

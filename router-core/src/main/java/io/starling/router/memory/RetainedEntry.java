@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * before it. It depends on what has come and not on the order in which it came. If that one is over
  * before one that it hides, a mark follows it: a node that was away would bring the older one back.
  *
- * <p>A higher revision hides all lower ones, whatever its receiver lists are.
+ * <p>A higher revision hides all lower ones, whatever its receiver lists are. Only a {@linkplain
+ * Change#RESET reset} lowers the revision. It stays at the end of the list, so that a node that has
+ * missed it cannot bring the old revision back.
  *
  * @param position the place in the order of coming
  * @param expiry when it is over, if it ever is
@@ -144,6 +146,24 @@ record RetainedEntry(
     if (place == all.size() || BY_VERSION.compare(all.get(place), entry) < 0) {
       all.add(place, entry);
     }
+    RetainedEntry reset = all.stream().filter(RetainedEntry::isReset).findFirst().orElse(null);
+    if (reset == null) {
+      return List.copyOf(ofHighestRevision(all, leavesMarks));
+    }
+    all.removeIf(it -> it.stamp <= reset.stamp);
+    List<RetainedEntry> kept = all.isEmpty() ? all : ofHighestRevision(all, leavesMarks);
+    kept.removeIf(
+        RetainedEntry::isFloor); // Other nodes would take it for one from before the reset.
+    kept.add(reset);
+    return List.copyOf(kept);
+  }
+
+  boolean isReset() {
+    return revision == Change.RESET;
+  }
+
+  private static List<RetainedEntry> ofHighestRevision(
+      List<RetainedEntry> all, boolean leavesMarks) {
     long highest = all.getFirst().revision;
     all.removeIf(it -> it.revision < highest);
     List<RetainedEntry> kept = normal(all, leavesMarks);
@@ -154,7 +174,7 @@ record RetainedEntry(
           .max(BY_EXPIRY)
           .ifPresent(kept::add);
     }
-    return List.copyOf(kept);
+    return kept;
   }
 
   private boolean isFloor() {

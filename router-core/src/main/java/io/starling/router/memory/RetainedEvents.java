@@ -35,6 +35,9 @@ public interface RetainedEvents {
    */
   record Change(Uri topic, long stamp, @Nullable KeptEvent event, long nanos, long revision) {
 
+    /** The revision of a tombstone that hides everything up to its stamp, whatever the revision. */
+    public static final long RESET = -1;
+
     /** Creates a change with the revision of its event. */
     public Change(Uri topic, long stamp, @Nullable KeptEvent event, long nanos) {
       this(
@@ -99,6 +102,9 @@ public interface RetainedEvents {
    * @return of how many topics
    */
   int clear(MatchPolicy match, Uri uri, long stamp, long now);
+
+  /** Puts a {@link Change#RESET} tombstone on each matching topic that has a revision. */
+  void resetRevisions(MatchPolicy match, Uri uri, long stamp, long now);
 
   /**
    * Returns a digest of all that is known, in a number of parts: equal where two nodes know the

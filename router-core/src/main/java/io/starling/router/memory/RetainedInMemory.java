@@ -145,7 +145,11 @@ public final class RetainedInMemory implements RetainedEvents {
       List<RetainedEntry> next = RetainedEntry.with(entry, present, stamps.areShared());
       if (!next.contains(entry)) {
         settleMemory();
-        return next.getLast().position();
+        return next.reversed().stream()
+            .filter(it -> !it.isReset())
+            .findFirst()
+            .orElse(next.getLast())
+            .position();
       }
       boolean fits = hasRoom(present, next, wasAdmitted(change) ? OVERDRAFT : 1);
       if (fits) {
@@ -154,10 +158,12 @@ public final class RetainedInMemory implements RetainedEvents {
         refusedAt = now;
         if (next.getFirst().equals(entry)) {
           boolean leavesMark = stamps.areShared() || entry.revision() > 0;
-          replace(
-              entry.topic(),
-              present,
-              leavesMark ? List.of(entry.placeholder(now + RETRY_NANOS)) : List.of());
+          List<RetainedEntry> rest = new ArrayList<>(next);
+          rest.removeIf(it -> !it.isReset());
+          if (leavesMark) {
+            rest.addFirst(entry.placeholder(now + RETRY_NANOS));
+          }
+          replace(entry.topic(), present, List.copyOf(rest));
         }
       }
       // Last: who reads the position finds the event.
@@ -299,7 +305,8 @@ public final class RetainedInMemory implements RetainedEvents {
   }
 
   private boolean clear(List<RetainedEntry> present, long stamp, long now) {
-    List<RetainedEntry> next = present.stream().filter(entry -> entry.stamp() > stamp).toList();
+    List<RetainedEntry> next =
+        present.stream().filter(entry -> entry.stamp() > stamp || entry.isReset()).toList();
     if (events(next) == events(present)) {
       return false;
     }
@@ -315,6 +322,15 @@ public final class RetainedInMemory implements RetainedEvents {
     replace(topic, present, next);
     listener.accept(topic);
     return true;
+  }
+
+  @Override
+  public void resetRevisions(MatchPolicy match, Uri uri, long stamp, long now) {
+    for (List<RetainedEntry> present : matching(match, uri)) {
+      if (present.getFirst().revision() > 0) {
+        put(Change.removal(present.getFirst().topic(), stamp, Change.RESET), now);
+      }
+    }
   }
 
   // ------------------------------------------------------------------------------- searches

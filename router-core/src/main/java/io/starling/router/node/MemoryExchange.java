@@ -176,14 +176,15 @@ final class MemoryExchange {
     while (names.hasNext()) {
       LocalRealm realm = realms.apply(names.next());
       if (realm != null) {
-        ask(task, names, realm, null);
+        ask(task, names, realm, null, false);
         return;
       }
     }
     end(task, true);
   }
 
-  private void ask(Task task, Iterator<Uri> more, LocalRealm realm, @Nullable String after) {
+  private void ask(
+      Task task, Iterator<Uri> more, LocalRealm realm, @Nullable String after, boolean isRepeated) {
     List<Long> digest = Arrays.stream(realm.retained().digest(loop.now())).boxed().toList();
     questions.ask(
         List.of(task.node),
@@ -200,10 +201,14 @@ final class MemoryExchange {
             takeOver(task, more);
           } else {
             rest.forgotten.forEach(mark -> realm.retained().put(mark, loop.now()));
-            if (rest.next == null) {
+            if (!isRepeated
+                && rest.forgotten.stream().anyMatch(it -> it.revision() == Change.RESET)) {
+              // The events came before the reset, so the old revision may have hidden them.
+              ask(task, more, realm, after, true);
+            } else if (rest.next == null) {
               takeOver(task, more);
             } else {
-              ask(task, more, realm, rest.next);
+              ask(task, more, realm, rest.next, false);
             }
           }
         });

@@ -408,4 +408,73 @@ class LiveStateScenarioTest extends ScenarioTest {
         B <- [8, 16, 6, {}, 'wamp.error.invalid_argument', [*]]
         """);
   }
+
+  @Test
+  void aWriteThatClaimsToComeFromABridgeIsCheckedToo() {
+    watch();
+    play(
+        """
+        B -> [16, 1, {'retain': true, 'acknowledge': true, 'x_via': [7], 'x_retained_revision': 9007199254740993}, 'com.a', [1]]
+        B <- [8, 16, 1, {}, 'wamp.error.invalid_argument', [*]]
+        B -> [16, 2, {'retain': true, 'acknowledge': true, 'x_via': [7], 'x_retained_remove': true, 'eligible': []}, 'com.a']
+        B <- [8, 16, 2, {}, 'wamp.error.invalid_argument', [*]]
+        B -> [16, 3, {'retain': true, 'x_via': [7], 'x_retained_revision': 5}, 'com.a', [5]]
+        A <- [36, $sub, *, {'x_retained_revision': 5, ...}, [5]]
+        B -> [16, 4, {'retain': true, 'acknowledge': true, 'x_via': [7], 'x_retained_revision': 4}, 'com.a', [4]]
+        B <- [8, 16, 4, {}, 'starling.error.stale_revision', [*]]
+        B -> [16, 5, {'acknowledge': true, 'x_via': [7], 'x_retained_revision': 4, 'x_retained_stored': true}, 'com.a']
+        B <- [17, 5, *]
+        """);
+  }
+
+  @Test
+  void aCallerCannotSetARevisionByClearing() {
+    watch();
+    play(
+        """
+        B -> [48, 1, {}, 'starling.retained.clear', ['com.a', {'revision': 9}]]
+        B <- [50, 1, {}, [0]]
+        A -> [16, 2, {'retain': true, 'x_retained_revision': 1}, 'com.a', [1]]
+        A <- [36, $sub, *, {'x_retained_revision': 1, ...}, [1]]
+        """);
+  }
+
+  @Test
+  void aResetFreesTopicsFromTheHighestRevision() {
+    watch();
+    play(
+        """
+        B -> [16, 1, {'retain': true, 'x_retained_revision': 9007199254740992}, 'com.a', [0]]
+        A <- [36, $sub, *, {'retained': true, ...}, [0]]
+        B -> [16, 2, {'retain': true, 'x_retained_revision': 9007199254740992, 'x_retained_remove': true}, 'com.b']
+        B -> [48, 3, {}, 'starling.retained.clear', ['com.', {'match': 'prefix', 'reset_revisions': true}]]
+        B <- [50, 3, {}, [1]]
+        A <- [36, $sub, *, {'topic': 'com.a'}, [], {'state': 'removed'}]
+        A -> [16, 2, {'retain': true, 'x_retained_revision': 2}, 'com.a', [2]]
+        A <- [36, $sub, *, {'x_retained_revision': 2, ...}, [2]]
+        B -> [16, 4, {'retain': true}, 'com.b', [3]]
+        A <- [36, $sub, *, {'topic': 'com.b', 'retained': true}, [3]]
+        B -> [16, 5, {'retain': true, 'acknowledge': true, 'x_retained_revision': 1}, 'com.a', [1]]
+        B <- [8, 16, 5, {}, 'starling.error.stale_revision', [*]]
+        """);
+  }
+
+  @PlayedInClusters
+  void aNodeThatMissedAResetDoesNotBringTheRevisionBack() {
+    play(
+        """
+        A joins realm1
+        B joins realm1
+        B -> [16, 1, {'retain': true, 'x_retained_revision': 9007199254740992}, 'com.a', [0]]
+        node 1 alone
+        B -> [48, 2, {}, 'starling.retained.clear', ['com.a', {'reset_revisions': true}]]
+        B <- [50, 2, {}, [1]]
+        B -> [16, 3, {'retain': true, 'exclude_me': false, 'x_retained_revision': 1}, 'com.a', [1]]
+        node 1 back
+        A -> [48, 1, {}, 'starling.topic.get', ['com.a']]
+        A <- [50, 1, {}, [{'args': [1], ...}]]
+        B -> [48, 4, {}, 'starling.topic.get', ['com.a']]
+        B <- [50, 4, {}, [{'args': [1], ...}]]
+        """);
+  }
 }

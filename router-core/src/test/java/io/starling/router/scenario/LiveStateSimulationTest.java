@@ -143,6 +143,11 @@ class LiveStateSimulationTest {
         case 11, 12, 13 -> cluster.pass(Duration.ofMillis(random.nextInt(700)));
         case 14 ->
             client.request(48, "{}, 'starling.retained.clear', ['com.a', {'match': 'prefix'}]");
+        case 19 ->
+            client.request(
+                48,
+                "{}, 'starling.retained.clear', ['com.', {'match': 'prefix', 'reset_revisions':"
+                    + " true}]");
         case 15, 16, 17, 18 ->
             client.request(
                 16, "{%s, 'x_retained_remove': true}, '%s'".formatted(options(), pick(TOPICS)));

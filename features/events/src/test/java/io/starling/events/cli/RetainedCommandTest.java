@@ -43,4 +43,23 @@ class RetainedCommandTest {
       assertThat(List.of(topics(a), topics(b))).containsOnly(List.of("org.bus.1"));
     }
   }
+
+  @Test
+  void aResetOfRevisionsSurvivesRestartsAndReachesAStoppedNode(@TempDir Path folder)
+      throws IOException {
+    PublishRequest write = PublishRequest.to("org.car").withArgs("here");
+    try (EventNode a = new EventNode(folder, "a", "").start()) {
+      try (EventNode b = new EventNode(folder, "b", "").start(a)) {
+        b.publish(write.withRevision(1L << 53));
+        await().until(() -> topics(a).size() == 1);
+      }
+      a.done("retained delete shop org.car --reset-revisions");
+    }
+    try (EventNode a = new EventNode(folder, "a", "").start();
+        EventNode b = new EventNode(folder, "b", "").start(a)) {
+      await().until(() -> topics(b).isEmpty());
+      b.publish(write.withRevision(1));
+      await().until(() -> topics(a).size() == 1);
+    }
+  }
 }

@@ -23,8 +23,15 @@ public final class RetainedCommand {
               names = "--match",
               paramLabel = "POLICY",
               description = "How topics are matched: exact (default), prefix or wildcard.")
-          @Nullable String match) {
+          @Nullable String match,
+      @Option(
+              names = "--reset-revisions",
+              description =
+                  "Also deletes the topics' revisions, so that writers can use lower ones.")
+          @Nullable Boolean resetRevisions) {
     return admin.run(
-        "retained.delete", List.of(realm), AdminOptions.given("topic", topic, "match", match));
+        "retained.delete",
+        List.of(realm),
+        AdminOptions.given("topic", topic, "match", match, "reset_revisions", resetRevisions));
   }
 }
