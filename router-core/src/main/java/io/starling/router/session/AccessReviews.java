@@ -2,18 +2,21 @@ package io.starling.router.session;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
+import io.starling.router.port.Principal;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Decision;
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -62,13 +65,7 @@ final class AccessReviews extends Timer {
 
     @Override
     public void ask(Consumer<@Nullable Decision> then) {
-      session
-          .realm()
-          .authorizer()
-          .ask(
-              session,
-              request,
-              (question, outcome) -> () -> then.accept(question.answered(outcome)));
+      session.realm().authorizer().review(session, request, then);
     }
 
     @Override
@@ -89,14 +86,21 @@ final class AccessReviews extends Timer {
   private final AuthorizerCalls authorizer;
   private final Backoff.Retries retries;
 
-  /** Each review that is due, running or failed, with the reauthorizations that wait for it. */
-  private final Map<Review, List<Confirmations>> open = new HashMap<>();
+  /**
+   * Each review that has to start, with the rounds that wait for it. A running review is here if it
+   * must be repeated.
+   */
+  private final Map<Review, List<AccessRound>> open = new HashMap<>();
+
+  /** The reviews for one user or some URIs. They take turns with the other due reviews. */
+  private final LinkedHashSet<Review> urgent = new LinkedHashSet<>();
 
   private final LinkedHashSet<Review> due = new LinkedHashSet<>();
+  private final Set<Review> running = new HashSet<>();
   private final Set<Review> failed = new LinkedHashSet<>();
   private final Map<Review, Integer> invalidAnswers = new HashMap<>();
   private final Set<TaskPermission> tasks = new LinkedHashSet<>();
-  private int running;
+  private boolean wasUrgent;
   private boolean isPosted;
 
   AccessReviews(LocalRealm realm, AuthorizerCalls authorizer) {
@@ -104,30 +108,6 @@ final class AccessReviews extends Timer {
     this.loop = realm.loop();
     this.authorizer = authorizer;
     this.retries = RETRIES.start(loop.random());
-  }
-
-  /**
-   * Drops the decisions in a scope, and checks this loop's sessions and tasks.
-   *
-   * @param then is told whether every check got an answer
-   */
-  void reauthorize(AccessScope scope, Consumer<Boolean> then) {
-    authorizer.evict(scope);
-    Confirmations checks = new Confirmations(then);
-    checkTasks(scope, checks);
-    new Sweep(
-            realm,
-            session ->
-                scope.includes(session.principal()) ? 1 + reauthorize(session, scope, checks) : 0,
-            () -> checks.arrived(true))
-        .begin();
-  }
-
-  private int reauthorize(Session session, AccessScope scope, @Nullable Confirmations checks) {
-    if (authorizer.covers(session)) {
-      session.access().outdate(scope);
-    }
-    return check(session, scope, checks);
   }
 
   void watch(TaskPermission task) {
@@ -138,35 +118,44 @@ final class AccessReviews extends Timer {
     tasks.remove(task);
   }
 
-  void checkTasks(AccessScope scope, @Nullable Confirmations checks) {
+  void checkTasks() {
+    tasks.forEach(task -> addWithoutBackoff(task, null));
+  }
+
+  void checkTasks(Function<Principal, List<AccessRound>> rounds) {
     for (TaskPermission task : tasks) {
-      if (task.isIn(scope)) {
-        task.outdate();
-        addWithoutBackoff(task, checks);
+      for (AccessRound round : rounds.apply(task.principal())) {
+        if (round.includes(task.request())) {
+          addWithoutBackoff(task, round);
+        }
       }
     }
   }
 
   /** Checks a session that has a new credential. */
   void renewed(Session session) {
-    AccessScope scope = new AccessScope(session.principal().authid(), null);
-    authorizer.evict(scope);
-    reauthorize(session, scope, null);
+    authorizer.evict((who, _) -> who.authid().equals(session.principal().authid()));
+    if (authorizer.covers(session)) {
+      session.access().renewed();
+    }
+    check(session, null);
   }
 
   /**
    * Revokes what the grants refuse, and queues the questions for the authorizer. Returns the work
    * done.
+   *
+   * @param round null to check everything
    */
-  int check(Session session, AccessScope scope, @Nullable Confirmations checks) {
+  int check(Session session, @Nullable AccessRound round) {
     Predicate<AccessRequest> isRevoked =
         held ->
-            scope.includes(held)
+            (round == null || round.includes(held))
                 && switch (realm.rules().decide(session, held.action(), held.uri(), held.match())) {
                   case ALLOW -> false;
                   case DENY -> true;
                   case ASK -> {
-                    addWithoutBackoff(new SessionReview(session, held), checks);
+                    addWithoutBackoff(new SessionReview(session, held), round);
                     yield false;
                   }
                 };
@@ -182,88 +171,100 @@ final class AccessReviews extends Timer {
   }
 
   void add(Session session, AccessRequest held) {
-    add(new SessionReview(session, held), null);
+    Review review = new SessionReview(session, held);
+    if (!open.containsKey(review) && !running.contains(review)) {
+      addWithoutBackoff(review, null);
+    }
   }
 
-  private void addWithoutBackoff(Review review, @Nullable Confirmations checks) {
-    if (failed.remove(review)) {
-      due.add(review);
+  /** A queued review keeps its position, so that later rounds cannot starve it. */
+  private void addWithoutBackoff(Review review, @Nullable AccessRound round) {
+    List<AccessRound> waiting = open.computeIfAbsent(review, _ -> new ArrayList<>(0));
+    if (round != null) {
+      round.checks.expect();
+      waiting.add(round);
     }
-    add(review, checks);
-  }
-
-  /** Queues a review. One that a reauthorization waits for goes first. */
-  private void add(Review review, @Nullable Confirmations checks) {
-    if (!open.containsKey(review)) {
-      due.add(review);
-    }
-    List<Confirmations> waiting = open.computeIfAbsent(review, _ -> new ArrayList<>(0));
-    if (checks != null) {
-      checks.expect();
-      waiting.add(checks);
-      if (due.contains(review)) {
-        due.addFirst(review);
-      }
-    }
+    failed.remove(review);
+    queueIfOpen(review);
     proceedLater();
+  }
+
+  private void queueIfOpen(Review review) {
+    List<AccessRound> waiting = open.get(review);
+    if (waiting == null || running.contains(review)) {
+      return;
+    }
+    if (waiting.stream().allMatch(round -> round.lane.isBulk())) {
+      due.add(review);
+    } else {
+      due.remove(review);
+      urgent.add(review);
+    }
+  }
+
+  private boolean hasQueued() {
+    return !urgent.isEmpty() || !due.isEmpty();
   }
 
   /** A review can revoke, which must not happen while its caller iterates or delivers. */
   private void proceedLater() {
-    if (!isPosted && !due.isEmpty() && running < AT_ONCE) {
+    if (!isPosted && hasQueued() && running.size() < AT_ONCE) {
       isPosted = true;
-      Loop.postFromOutside(loop, this::proceed, 0);
+      loop.defer(this::proceed);
     }
   }
 
   private void proceed() {
     isPosted = false;
-    for (int room = AT_ONCE - running; room > 0 && !due.isEmpty(); room--) {
-      Review next = due.removeFirst();
+    for (int room = AT_ONCE - running.size(); room > 0 && hasQueued(); room--) {
+      wasUrgent = due.isEmpty() || (!wasUrgent && !urgent.isEmpty());
+      Review next = (wasUrgent ? urgent : due).removeFirst();
+      List<AccessRound> waiting = Objects.requireNonNull(open.remove(next));
       Decision known = next.known();
       if (known != null) {
-        conclude(next, known);
+        conclude(next, waiting, known);
       } else {
-        running++;
-        next.ask(decision -> answered(next, decision));
+        running.add(next);
+        next.ask(decision -> answered(next, waiting, decision));
       }
     }
     proceedLater();
   }
 
-  private void answered(Review review, @Nullable Decision decision) {
-    running--;
+  /** An answer confirms only the rounds that were waiting when the authorizer was asked. */
+  private void answered(Review review, List<AccessRound> waiting, @Nullable Decision decision) {
+    running.remove(review);
     if (decision == null) {
-      due.addFirst(review);
-    } else {
-      conclude(review, decision);
+      open.computeIfAbsent(review, _ -> new ArrayList<>()).addAll(waiting);
     }
+    queueIfOpen(review);
     proceedLater();
+    if (decision != null) {
+      conclude(review, waiting, decision);
+    }
   }
 
-  private void conclude(Review review, Decision decision) {
-    List<Confirmations> waiting = Objects.requireNonNull(open.remove(review));
+  private void conclude(Review review, List<AccessRound> waiting, Decision decision) {
     boolean hasFailed = decision.isFailure();
     boolean isHarmless = hasFailed && review.failsClosed();
     boolean givesUp =
         isHarmless
             && decision.isInvalidAnswer()
             && invalidAnswers.merge(review, 1, Integer::sum) == INVALID_ANSWERS_MAX;
-    if (hasFailed && !givesUp) {
-      open.put(review, new ArrayList<>(0));
+    if (!hasFailed || givesUp) {
+      invalidAnswers.remove(review);
+      review.apply(decision);
+    } else if (open.putIfAbsent(review, new ArrayList<>(0)) == null) {
       failed.add(review);
       if (!isScheduled()) {
         loop.timers().schedule(this, loop.now() + retries.next().toNanos());
       }
-    } else {
-      invalidAnswers.remove(review);
-      review.apply(decision);
     }
-    if (open.isEmpty()) {
+    if (open.isEmpty() && running.isEmpty()) {
       retries.reset();
       loop.timers().cancel(this);
     }
-    waiting.forEach(checks -> checks.arrived(!hasFailed || isHarmless));
+    waiting.forEach(round -> round.checks.arrived(!hasFailed || isHarmless));
   }
 
   /** Repeats the failed reviews. */

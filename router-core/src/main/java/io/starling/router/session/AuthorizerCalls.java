@@ -4,6 +4,7 @@ import io.starling.router.heap.HeapSize;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
+import io.starling.router.port.Access;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallRequest;
 import io.starling.router.port.Counter;
@@ -22,10 +23,12 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +67,9 @@ final class AuthorizerCalls {
 
     final AccessRequest request;
 
+    /** Whether it is about access that the session has already. */
+    final boolean isReview;
+
     /** Set if the session is reauthorized while the authorizer may be reading older data. */
     boolean isOutdated;
 
@@ -72,29 +78,44 @@ final class AuthorizerCalls {
 
     private final Session session;
     private final Principal who;
+    private final @Nullable DynamicAuthorizer asked;
     private final long askedVersion = rights.version();
     private final long askedEvictions = evictions;
 
-    private Question(Session session, AccessRequest request) {
+    private Question(Session session, AccessRequest request, boolean isReview) {
+      this.isReview = isReview;
       this.session = session;
       this.who = session.principal();
+      this.asked = rights.dynamic(who.rights());
       this.request = request;
     }
 
     /** Returns the decision, or null if the question has to be asked again. */
     @Nullable Decision answered(CallOutcome outcome) {
-      session.access().questions.remove(this);
+      session.access().answered(this);
       if (!session.isOpen()) {
         return Decision.REFUSED;
       }
-      if (isOutdated || askedVersion != rights.version() || !who.equals(session.principal())) {
+      boolean isCurrent =
+          !isOutdated && askedVersion == rights.version() && who.equals(session.principal());
+      if (!isCurrent && !(isReview && isStillDecisive())) {
         return null;
       }
       Decision decision = read(who, outcome);
-      if (decision.cachedUntil().isPresent() && askedEvictions == evictions) {
+      if (isCurrent && decision.cachedUntil().isPresent() && askedEvictions == evictions) {
         cache(new Key(who, request), decision);
       }
       return decision;
+    }
+
+    /**
+     * A review uses even an outdated answer, or frequent changes and renewals would keep refused
+     * access alive. Each of them causes another review.
+     */
+    private boolean isStillDecisive() {
+      return Objects.equals(asked, rights.dynamic(session.principal().rights()))
+          && realm.rules().decide(session, request.action(), request.uri(), request.match())
+              == Access.ASK;
     }
   }
 
@@ -164,11 +185,11 @@ final class AuthorizerCalls {
   }
 
   /** Drops cached decisions. The answers to open questions will not be cached either. */
-  void evict(AccessScope scope) {
+  void evict(BiPredicate<Principal, AccessRequest> isAffected) {
     evictions++;
     for (var entries = cached.entrySet().iterator(); entries.hasNext(); ) {
       Map.Entry<Key, Cached> entry = entries.next();
-      if (scope.includes(entry.getKey().who) && scope.includes(entry.getKey().request)) {
+      if (isAffected.test(entry.getKey().who, entry.getKey().request)) {
         cachedBytes -= entry.getValue().bytes;
         entries.remove();
       }
@@ -182,20 +203,31 @@ final class AuthorizerCalls {
    * @param then creates the mail that takes the outcome, in a later turn of the loop
    */
   void ask(Session session, AccessRequest request, BiFunction<Question, CallOutcome, Mail> then) {
-    Question question = new Question(session, request);
+    ask(new Question(session, request, false), then);
+  }
+
+  private void ask(Question question, BiFunction<Question, CallOutcome, Mail> then) {
+    Session session = question.session;
     session.access().questions.add(question);
     Consumer<CallOutcome> post =
         outcome -> Loop.postFromOutside(realm.loop(), then.apply(question, outcome), 0);
-    DynamicAuthorizer authorizer = rights.dynamic(session.principal().rights());
+    DynamicAuthorizer authorizer = question.asked;
     if (authorizer == null || !session.isOpen()) { // Either has only just happened.
       post.accept(new CallOutcome.Result(List.of(false), Map.of()));
       return;
     }
-    question.cancel = call(authorizer, request.toArguments(session.details()), post);
+    question.cancel = call(authorizer, question.request.toArguments(session.details()), post);
+  }
+
+  /** See {@link AccessReviews.Review#ask}. */
+  void review(Session session, AccessRequest held, Consumer<@Nullable Decision> then) {
+    ask(
+        new Question(session, held, true),
+        (question, outcome) -> () -> then.accept(question.answered(outcome)));
   }
 
   /** Repeats the question with which a task was started. The decision arrives in a later turn. */
-  void askAgain(Principal who, Payload question, Consumer<Decision> then) {
+  void askAgain(Principal who, Payload question, Consumer<? super Decision> then) {
     DynamicAuthorizer authorizer = rights.dynamic(who.rights());
     Consumer<Decision> post = decision -> realm.loop().defer(() -> then.accept(decision));
     if (authorizer == null) {

@@ -59,6 +59,7 @@ public final class LocalRealm {
   private final Rules rules;
   private final AuthorizerCalls authorizer;
   private final AccessReviews reviews;
+  private final Reauthorizations reauthorizations;
   private @Nullable DynamicRights dynamic;
   private final Sweep rightsSweep = new Sweep(this, Session::permissionsChanged);
   private final Sweep quotaSweep = new Sweep(this, Session::quotasChanged);
@@ -99,6 +100,7 @@ public final class LocalRealm {
             loop.budget().account(settings.uri(), MemoryHolder.AUTHORIZATIONS),
             realm.brokers().length);
     this.reviews = new AccessReviews(this, authorizer);
+    this.reauthorizations = new Reauthorizations(this);
     this.validation = new PayloadValidation(ports.descriptions().validator(), rules);
     this.resumeMemory = ResumeMemory.of(loop.budget(), settings.uri(), realm.detached());
     this.routingShare =
@@ -298,6 +300,10 @@ public final class LocalRealm {
     insideCalls--;
   }
 
+  Reauthorizations reauthorizations() {
+    return reauthorizations;
+  }
+
   AccessReviews reviews() {
     return reviews;
   }
@@ -371,7 +377,7 @@ public final class LocalRealm {
   public void rightsChanged() {
     lookOutside();
     rightsSweep.begin();
-    reviews.checkTasks(AccessScope.ALL, null);
+    reviews.checkTasks();
   }
 
   /** Who is asked may be another one now, or nobody. */

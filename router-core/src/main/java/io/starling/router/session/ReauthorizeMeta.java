@@ -127,7 +127,7 @@ final class ReauthorizeMeta {
       loops.expect();
       Consumer<Boolean> reply =
           isConfirmed -> local.loop().post(home, () -> loops.arrived(isConfirmed), 0);
-      home.post(local.loop(), () -> local.reviews().reauthorize(scope, reply), 0);
+      home.post(local.loop(), () -> local.reauthorizations().add(scope, reply), 0);
     }
     loops.arrived(true);
   }

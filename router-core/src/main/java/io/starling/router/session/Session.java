@@ -574,7 +574,7 @@ public final class Session extends Peer {
     if (updateAuthrole()) {
       realm.changed(this);
     }
-    return 1 + realm.reviews().check(this, AccessScope.ALL, null);
+    return 1 + realm.reviews().check(this, null);
   }
 
   /**

@@ -27,6 +27,12 @@ final class SessionAccess {
 
   long reauthorizations;
 
+  /**
+   * The rounds that wait until an outdated question has been repeated. Otherwise a stream of rounds
+   * would outdate every repetition.
+   */
+  private final Map<AccessRequest, List<AccessRound>> outdatedBy = new HashMap<>(0);
+
   private final Session session;
   private @Nullable Inquiries inquiries;
 
@@ -41,10 +47,53 @@ final class SessionAccess {
     return inquiries;
   }
 
-  /** Makes sure that no answer from before this moment is used. */
-  void outdate(AccessScope scope) {
+  /** Makes sure that no answer from before a round gives new access. */
+  void outdate(AccessRound round) {
     reauthorizations++;
-    questions.forEach(question -> question.isOutdated |= scope.includes(question.request));
+    for (AuthorizerCalls.Question question : questions) {
+      if (!question.isReview && round.includes(question.request)) {
+        question.isOutdated = true;
+        round.end.expect();
+        outdatedBy.computeIfAbsent(question.request, _ -> new ArrayList<>()).add(round);
+      }
+    }
+  }
+
+  /** Outdates all questions. A client can renew at will, so no round waits for the repetitions. */
+  void renewed() {
+    reauthorizations++;
+    questions.forEach(question -> question.isOutdated = true);
+    releaseRounds();
+  }
+
+  void answered(AuthorizerCalls.Question question) {
+    questions.remove(question);
+    AccessRequest request = question.request;
+    if (!question.isReview && outdatedBy.containsKey(request)) {
+      session
+          .loop()
+          .defer(
+              () -> {
+                boolean isRepeated =
+                    question.isOutdated
+                        && questions.stream()
+                            .anyMatch(it -> !it.isReview && it.request.equals(request));
+                if (!isRepeated) {
+                  releaseRounds(request);
+                }
+              });
+    }
+  }
+
+  private void releaseRounds() {
+    List.copyOf(outdatedBy.keySet()).forEach(this::releaseRounds);
+  }
+
+  private void releaseRounds(AccessRequest request) {
+    List<AccessRound> rounds = outdatedBy.remove(request);
+    if (rounds != null) {
+      rounds.forEach(round -> round.end.arrived(true));
+    }
   }
 
   /** Ends the adapter's subscriptions that are no longer allowed. */
@@ -58,6 +107,7 @@ final class SessionAccess {
   void end() {
     questions.forEach(question -> question.cancel.run());
     questions.clear();
+    releaseRounds();
     if (inquiries != null) {
       inquiries.end();
     }

@@ -57,12 +57,11 @@ final class Sweep {
         again = false;
         left.addAll(realm.sessions());
       }
-      if (!left.isEmpty()) {
-        realm.loop().post(realm.loop(), this::goOn, 0);
+      if (left.isEmpty()) {
+        then.run();
+      } else {
+        realm.loop().defer(this::goOn);
       }
-    }
-    if (left.isEmpty()) {
-      then.run();
     }
   }
 }

@@ -2,6 +2,7 @@ package io.starling.router.session;
 
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.Principal;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Decision;
 import io.starling.wamp.message.Payload;
@@ -21,7 +22,6 @@ final class TaskPermission implements AccessReviews.Review {
   private final Uri procedure;
   private final Payload question;
   private final Runnable onRevoked;
-  private long version;
   private boolean isReleased;
 
   TaskPermission(
@@ -49,14 +49,12 @@ final class TaskPermission implements AccessReviews.Review {
     realm.reviews().unwatch(this);
   }
 
-  boolean isIn(AccessScope scope) {
-    return scope.includes(caller.principal())
-        && scope.includes(AccessRequest.of(Action.CALL, procedure));
+  Principal principal() {
+    return caller.principal();
   }
 
-  /** Discards the answer to an open review, for which the authorizer may have read older data. */
-  void outdate() {
-    version++;
+  AccessRequest request() {
+    return AccessRequest.of(Action.CALL, procedure);
   }
 
   @Override
@@ -70,13 +68,7 @@ final class TaskPermission implements AccessReviews.Review {
 
   @Override
   public void ask(Consumer<@Nullable Decision> then) {
-    long asked = version;
-    realm
-        .authorizer()
-        .askAgain(
-            caller.principal(),
-            question,
-            decision -> then.accept(asked == version ? decision : null));
+    realm.authorizer().askAgain(caller.principal(), question, then);
   }
 
   @Override

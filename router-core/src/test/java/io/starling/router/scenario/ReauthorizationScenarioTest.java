@@ -338,4 +338,105 @@ class ReauthorizationScenarioTest extends ScenarioTest {
         Z <- nothing
         """);
   }
+
+  @Test
+  void laterCallsDoNotKeepARemovedMemberSubscribed() {
+    subscribe("{}", "true");
+    play(
+        """
+        A -> [48, 1, {}, 'starling.session.reauthorize', [], {'uri': 'com.room'}]
+        Z <- [68, 2, $R, {}, [...]]
+        A -> [48, 2, {}, 'starling.session.reauthorize', [], {'uri': 'com.room'}]
+        A -> [48, 3, {}, 'starling.session.reauthorize', [], {'authid': 'b'}]
+        Z -> [70, 2, {}, [false]]
+        B <- [35, 0, {'subscription': $S, 'reason': *}]
+        A <- [50, 1, {}, [{'unconfirmed': []}]]
+        A <- [50, 2, {}, [{'unconfirmed': []}]]
+        Z <- [68, 3, $R, {}, [...]]
+        Z -> [70, 3, {}, [false]]
+        A <- [50, 3, {}, [{'unconfirmed': []}]]
+        """);
+  }
+
+  @Test
+  void anAnswerConfirmsOnlyTheCallsThatPrecedeItsQuestion() {
+    subscribe("{}", "true");
+    play(
+        """
+        A -> [48, 1, {}, 'starling.session.reauthorize', [], {'uri': 'com.room'}]
+        Z <- [68, 2, $R, {}, [...]]
+        A -> [48, 2, {}, 'starling.session.reauthorize', [], {'authid': 'b'}]
+        Z -> [70, 2, {}, [{'allow': true, 'cache': true}]]
+        A <- [50, 1, {}, [{'unconfirmed': []}]]
+        A <- nothing
+        Z <- [68, 3, $R, {}, [...]]
+        Z -> [70, 3, {}, [false]]
+        B <- [35, 0, {'subscription': $S, 'reason': *}]
+        A <- [50, 2, {}, [{'unconfirmed': []}]]
+        """);
+  }
+
+  @Test
+  void repeatedCallsDoNotKeepANewMemberOut() {
+    play(
+        """
+        B -> [32, 1, {}, 'com.room']
+        Z <- [68, 1, $R, {}, [...]]
+        A -> [48, 1, {}, 'starling.session.reauthorize', [], {'uri': 'com.room'}]
+        A <- [50, 1, {}, [{'unconfirmed': []}]]
+        Z -> [70, 1, {}, [true]]
+        Z <- [68, 2, $R, {}, [...]]
+        A -> [48, 2, {}, 'starling.session.reauthorize', [], {'uri': 'com.room'}]
+        Z -> [70, 2, {}, [true]]
+        B <- [33, 1, $S]
+        A <- nothing
+        Z <- [68, 3, $R, {}, [...]]
+        Z -> [70, 3, {}, [false]]
+        B <- [35, 0, {'subscription': $S, 'reason': *}]
+        A <- [50, 2, {}, [{'unconfirmed': []}]]
+        """);
+  }
+
+  @Test
+  void changesOfOtherGrantsDoNotKeepARemovedMemberSubscribed() {
+    subscribe("{}", "true");
+    play("A -> [48, 1, {}, 'starling.session.reauthorize']");
+    play("Z <- [68, 2, $R, {}, [...]]");
+    scenario().authorizer().deny("c CALL com.other EXACT");
+    play(
+        """
+        Z -> [70, 2, {}, [false]]
+        B <- [35, 0, {'subscription': $S, 'reason': *}]
+        A <- [50, 1, {}, [{'unconfirmed': []}]]
+        """);
+  }
+
+  @PlayedIn(Topology.THREE_NODES_ENCODED)
+  void manyCallsShareTheirChecksAndANamedMapGoesFirst() {
+    int maps = 40;
+    int calls = 20;
+    for (int i = 1; i <= maps; i++) {
+      scenario().authorizer().leaveOpen("b SUBSCRIBE map.%d. PREFIX".formatted(i));
+      play("B -> [32, %d, {'match': 'prefix'}, 'map.%<d.']".formatted(i));
+      allow(i, "*");
+      play("B <- [33, *, *]");
+    }
+
+    for (int i = 1; i <= calls; i++) {
+      play(
+          "A -> [48, %d, {}, 'starling.session.reauthorize', [], {'uri': 'map.%d'}]"
+              .formatted(i, 37 * i));
+    }
+
+    allow(maps + 1, "'map.37.'");
+    for (int i = maps + 2; i <= 3 * maps; i++) {
+      allow(i, "*");
+    }
+    play("A <- [50, *, {}, [{'unconfirmed': []}]]\n".repeat(calls) + "Z <- nothing");
+  }
+
+  private void allow(int invocation, String uri) {
+    play("Z <- [68, %d, $R, {}, [{...}, %s, ...]]".formatted(invocation, uri));
+    play("Z -> [70, %d, {}, [true]]".formatted(invocation));
+  }
 }
