@@ -4,7 +4,9 @@ import io.starling.router.heap.HeapSize;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.meta.MetaCall;
+import io.starling.router.port.Link;
 import io.starling.router.realm.Errors;
+import io.starling.router.realm.ReservedUris;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.ErrorDetails;
 import io.starling.wamp.message.MessageType;
@@ -14,6 +16,7 @@ import io.starling.wamp.message.ResultDetails;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.message.Yield;
 import io.starling.wamp.message.YieldOptions;
+import io.starling.wamp.serializer.ReadableValues;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.TimeUnit;
 
@@ -37,10 +40,20 @@ final class MetaAnswers implements MetaCall.Answers {
   @Override
   public void result(Payload payload) {
     if (!call.done) {
+      Payload readable = readable(payload);
       calls.end(call);
       calls.ended().addResult(call);
-      calls.deliver(call, new Result(call.request, ResultDetails.DEFAULT, payload));
+      calls.deliver(call, new Result(call.request, ResultDetails.DEFAULT, readable));
     }
+  }
+
+  /** Other services, such as connectors, return application data, which must stay as it is. */
+  private Payload readable(Payload result) {
+    Link link = call.caller.peer.link();
+    return ReservedUris.contain(call.procedure)
+        ? new ReadableValues(calls.loop().payloads(), link.format(), link.messageSizeMax())
+            .result(result)
+        : result;
   }
 
   @Override
@@ -68,7 +81,9 @@ final class MetaAnswers implements MetaCall.Answers {
       return false;
     }
     calls.answered(
-        call, new Answer.Success(new Yield(call.request, YieldOptions.of(true, null), payload)));
+        call,
+        new Answer.Success(
+            new Yield(call.request, YieldOptions.of(true, null), readable(payload))));
     return !call.done;
   }
 

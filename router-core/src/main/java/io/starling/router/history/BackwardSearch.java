@@ -7,6 +7,7 @@ import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
 import io.starling.router.meta.MetaCall;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.serializer.ReadableValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,10 @@ final class BackwardSearch {
     this.view = view;
     this.pages = pages;
     this.limit = limit;
-    this.bytesLeft = pages.memory().pageBytes();
+    this.bytesLeft =
+        Math.min(
+            pages.memory().pageBytes(),
+            ReadableValues.pageBytes(call.caller().link().messageSizeMax()));
   }
 
   void begin(Start end) {

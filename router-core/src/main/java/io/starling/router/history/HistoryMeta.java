@@ -13,7 +13,9 @@ import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Rules;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.serializer.ReadableValues;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -335,7 +337,12 @@ public final class HistoryMeta {
         HistoryView.of(call).createdAt(more.size() > 2 ? (Long) more.get(2) : 0),
         query(call),
         new HistoryBounds((Long) more.get(0), (Long) more.get(1)),
-        found -> call.result(found.stream().map(FoundEvent::values).toList()));
+        found -> {
+          Object events = found.stream().map(FoundEvent::values).toList();
+          call.result(
+              new ReadableValues(call.loop().payloads(), null, Integer.MAX_VALUE)
+                  .result(Payload.of(events)));
+        });
   }
 
   /** Reads the events that another node has found. */

@@ -8,6 +8,7 @@ import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.history.api.Start;
 import io.starling.router.meta.MetaCall;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.serializer.ReadableValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,12 +30,16 @@ public final class PlacedSearch {
   private Gap gap = Gap.NONE;
   private long bytesLeft;
 
+  /** What the caller's message size leaves. Only the first event can exceed it. */
+  private long room;
+
   public PlacedSearch(MetaCall call, HistoryView view, HistoryQuery query, HistoryPages pages) {
     this.call = call;
     this.view = view;
     this.query = query;
     this.pages = pages;
     this.bytesLeft = call.loop().limits().outboundSoft() / 2;
+    this.room = ReadableValues.pageBytes(call.caller().link().messageSizeMax());
   }
 
   public void begin(Start start, Histories histories) {
@@ -58,6 +63,9 @@ public final class PlacedSearch {
     PlaceCursor cursor = new PlaceCursor(page.start());
     gap = gap.plus(page.missed());
     for (PlacedEvent event : page.events()) {
+      if (!found.isEmpty() && event.event().bytes() > room) {
+        bytesLeft = -1;
+      }
       if (found.size() == query.limit() || bytesLeft < 0) {
         break;
       }
@@ -67,6 +75,7 @@ public final class PlacedSearch {
       if (view.shows(event.event()) && query.fits(entry)) {
         found.add(RecordedEvent.dict(entry, view.subscription(), view.match()));
         bytesLeft -= event.event().bytes();
+        room -= event.event().bytes();
       }
     }
     place = cursor.place();

@@ -8,7 +8,7 @@ import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.EncodedPayload.Transcodings.Part;
 import io.starling.wamp.message.EncodedValue;
 import io.starling.wamp.message.SerializerFormat;
-import io.starling.wamp.serializer.UnrepresentableException;
+import io.starling.wamp.serializer.ReadableValues;
 import io.starling.wamp.serializer.ValueCodec;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -78,19 +78,14 @@ public final class SlicedList {
   }
 
   private long encodeSlice() {
+    var readable = new ReadableValues(call.loop().payloads(), format, Integer.MAX_VALUE);
     long size = 0;
     while (size < SLICE_BYTES && items.hasNext()) {
-      Map<String, ?> item = items.next();
-      try {
-        byte[] bytes = codec.write(item);
-        var payload =
-            new EncodedPayload(format, Unpooled.wrappedBuffer(bytes), 0, 0, 0, bytes.length);
-        encoded.add(new EncodedValue(payload, Part.KWARGS));
-        size += bytes.length;
-      } catch (UnrepresentableException _) {
-        encoded.add(item); // Sending the result reports this error to the caller.
-      }
-      size += ITEM_BYTES;
+      byte[] bytes = codec.write(readable.item(items.next()));
+      var payload =
+          new EncodedPayload(format, Unpooled.wrappedBuffer(bytes), 0, 0, 0, bytes.length);
+      encoded.add(new EncodedValue(payload, Part.KWARGS));
+      size += bytes.length + ITEM_BYTES;
     }
     return size;
   }

@@ -49,7 +49,7 @@ final class OrphanedSessions {
   private final Guardian guardian;
   private final NodeQuestions questions;
   private final Function<Uri, @Nullable LocalRealm> realms;
-  private final Serializers serializers = new Serializers();
+  private final Serializers serializers = new Serializers(Serializers.NESTING_LIMIT);
 
   OrphanedSessions(
       Loop loop,

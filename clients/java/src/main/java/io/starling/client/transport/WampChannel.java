@@ -38,7 +38,8 @@ abstract class WampChannel extends ChannelInboundHandlerAdapter implements Trans
       new FastThreadLocal<>() {
         @Override
         protected Serializers initialValue() {
-          return new Serializers();
+          // A result can wrap a payload that has all the levels that the router accepts.
+          return new Serializers(Serializers.NESTING_LIMIT);
         }
       };
 
