@@ -31,13 +31,9 @@ import io.starling.tasks.state.Payloads;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.TraceContext;
-import io.starling.wamp.serializer.PayloadReader;
-import io.starling.wamp.serializer.Serializers;
-import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -61,7 +57,6 @@ final class RealmApplication implements Application {
   private final Router router;
   private final CallPolicies policies;
   private final RealmRights grants;
-  private final PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
 
   /** The router caches its decisions by the identity of these objects. */
   private final Cache<Caller.Grantee, Rights> rights =
@@ -118,14 +113,8 @@ final class RealmApplication implements Application {
   public Runnable invoke(Assignment assignment, Consumer<Signal> signals) {
     Mandate mandate = assignment.task().mandate();
     String id = TaskIds.text(assignment.task().id());
-    Map<String, Object> details = new LinkedHashMap<>();
-    details.put("id", id);
-    details.put("attempt", (long) assignment.task().attempt());
-    if (assignment.checkpoint() != null) {
-      details.put(
-          "checkpoint",
-          reader.args(Payloads.unpack(assignment.checkpoint()), new ValueBound()).getFirst());
-    }
+    Map<String, Object> details =
+        new AttemptDetails(id, assignment.task().attempt(), assignment.checkpoint());
     Payload payload = Payloads.unpack(assignment.input().payload());
     String keyword = assignment.policy().detailsArg();
     Map<String, Object> attributes = Map.of(TaskUris.DETAILS, details);
