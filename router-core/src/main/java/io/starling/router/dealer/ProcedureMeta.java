@@ -19,6 +19,7 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.lang.ref.WeakReference;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,11 @@ final class ProcedureMeta {
   private Services services = Services.NONE;
   private Seen seen = new Seen(-1, 0, Map.of(), Map.of());
   private long version;
-  private Listed listed = new Listed(-1, List.of(), List.of());
+
+  /**
+   * Weak, because nothing pays for the prefixes, or for the descriptions of callees that have left.
+   */
+  private WeakReference<Listed> lastListed = new WeakReference<>(null);
 
   ProcedureMeta(Rules rules, Procedures procedures, Descriptions written) {
     this.rules = rules;
@@ -131,8 +136,10 @@ final class ProcedureMeta {
   /** Returns all procedures that somebody is told of, by their URIs. */
   private List<Entry> entries(List<String> prefixes) {
     long now = version();
-    if (listed.version != now || !listed.prefixes.equals(prefixes)) {
+    Listed listed = lastListed.get();
+    if (listed == null || listed.version != now || !listed.prefixes.equals(prefixes)) {
       listed = new Listed(now, prefixes, List.copyOf(sorted(prefixes).values()));
+      lastListed = new WeakReference<>(listed);
     }
     return listed.entries;
   }
