@@ -37,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -44,27 +45,19 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A new connection during a burst, on real sockets: each backend reports their end differently. */
-@ParameterizedClass(name = "{0}, Unix socket: {1}")
-@CsvSource({"NIO,false", "NIO,true", "EPOLL,false", "EPOLL,true", "IO_URING,false"})
 @FullTier
 class FirstReadTest {
-
-  @Parameter(0)
-  IoBackend backend;
-
-  @Parameter(1)
-  boolean isUnix;
 
   private final Queue<Runnable> turns = new ConcurrentLinkedQueue<>();
   private final DeferredWork deferred = new DeferredWork(turns::add, () -> 0);
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Channel> accepted = new CompletableFuture<>();
+  @TempDir private Path folder;
   private EventLoopGroup group;
   private SocketChannel client;
   private Channel server;
 
-  @BeforeEach
-  void connectDuringABurst(@TempDir Path folder) throws Exception {
+  private void connectDuringABurst(IoBackend backend, boolean isUnix) throws Exception {
     assumeThat(backend != IoBackend.EPOLL || Epoll.isAvailable()).isTrue();
     assumeThat(backend != IoBackend.IO_URING || IoUring.isAvailable())
         .as("io_uring is not available")
@@ -75,12 +68,12 @@ class FirstReadTest {
         isUnix
             ? UnixDomainSocketAddress.of(folder.resolve("s"))
             : new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    Channel listening = listen(address);
+    Channel listening = listen(backend, address);
     client = SocketChannel.open(isUnix ? address : listening.localAddress());
     server = accepted.get(1, TimeUnit.MINUTES);
   }
 
-  private Channel listen(SocketAddress address) throws InterruptedException {
+  private Channel listen(IoBackend backend, SocketAddress address) throws InterruptedException {
     ChannelFactory<ServerChannel> sockets = () -> backend.serverChannel(address);
     return new ServerBootstrap()
         .group(group)
@@ -129,7 +122,6 @@ class FirstReadTest {
   }
 
   private void sendAndAwaitDeferral() throws IOException {
-    assumeThat(backend == IoBackend.NIO && isUnix).as("lacks half closure").isFalse();
     send("hello");
     await().until(() -> server.config().getOption(ChannelOption.ALLOW_HALF_CLOSURE));
     assertThat(events).isEmpty();
@@ -144,68 +136,97 @@ class FirstReadTest {
     assertThat(events).containsExactly(expected);
   }
 
-  @Test
-  void theFirstBytesWaitForTheirTurnAndLaterOnesDoNot() throws Exception {
-    sendAndAwaitDeferral();
-    runTurn();
-    expect("hello");
+  abstract class OnEverySocket {
+    @Parameter(0)
+    IoBackend backend;
 
-    deferred.add(() -> {});
-    send("more");
-    client.close();
-    expect("hello", "more", "end");
+    @Parameter(1)
+    boolean isUnix;
+
+    @BeforeEach
+    void connect() throws Exception {
+      connectDuringABurst(backend, isUnix);
+    }
+
+    @Test
+    void nothingWaitsWithoutABurst() throws Exception {
+      runTurn();
+      send("hello");
+      expect("hello");
+    }
+
+    @Test
+    void aClientThatDisconnectsAtOnceLosesNothing() throws Exception {
+      send("hello");
+      client.close();
+      expect("hello", "end");
+    }
   }
 
-  @Test
-  void nothingWaitsWithoutABurst() throws Exception {
-    runTurn();
-    send("hello");
-    expect("hello");
+  @Nested
+  @ParameterizedClass(name = "{0}, Unix socket: {1}")
+  @CsvSource("NIO,true")
+  class WithoutHalfClosure extends OnEverySocket {
+    @Test
+    void theFirstBytesDoNotWait() throws Exception {
+      send("hello");
+      expect("hello");
+    }
   }
 
-  @Test
-  void manyBytesDoNotWaitAndKeepTheirOrder() throws Exception {
-    String more = "x".repeat(FirstRead.WAITING_BYTES_MAX);
-    sendAndAwaitDeferral();
-    send(more);
-    await().until(() -> String.join("", events).equals("hello" + more));
-  }
+  @Nested
+  @ParameterizedClass(name = "{0}, Unix socket: {1}")
+  @CsvSource({"NIO,false", "EPOLL,false", "EPOLL,true", "IO_URING,false"})
+  class WithHalfClosure extends OnEverySocket {
+    @Test
+    void theFirstBytesWaitForTheirTurnAndLaterOnesDoNot() throws Exception {
+      sendAndAwaitDeferral();
+      runTurn();
+      expect("hello");
 
-  @Test
-  void aFewMoreBytesWaitWithTheFirst() throws Exception {
-    sendAndAwaitDeferral();
-    send("more");
-    client.close();
-    expect("hellomore", "end");
-  }
+      deferred.add(() -> {});
+      send("more");
+      client.close();
+      expect("hello", "more", "end");
+    }
 
-  @Test
-  void aClientThatDisconnectsLosesNothing() throws Exception {
-    sendAndAwaitDeferral();
-    client.close();
-    expect("hello", "end");
-  }
+    @Test
+    void manyBytesDoNotWaitAndKeepTheirOrder() throws Exception {
+      String more = "x".repeat(FirstRead.WAITING_BYTES_MAX);
+      sendAndAwaitDeferral();
+      send(more);
+      await().until(() -> String.join("", events).equals("hello" + more));
+    }
 
-  @Test
-  void aClientThatDisconnectsAtOnceLosesNothing() throws Exception {
-    send("hello");
-    client.close();
-    expect("hello", "end");
-  }
+    @Test
+    void aFewMoreBytesWaitWithTheFirst() throws Exception {
+      sendAndAwaitDeferral();
+      send("more");
+      client.close();
+      expect("hellomore", "end");
+    }
 
-  @Test
-  void aClientThatResetsItsConnectionLosesNothing() throws Exception {
-    sendAndAwaitDeferral();
-    client.setOption(StandardSocketOptions.SO_LINGER, 0).close();
-    expect("hello", "end");
-  }
+    @Test
+    void aClientThatDisconnectsLosesNothing() throws Exception {
+      sendAndAwaitDeferral();
+      client.close();
+      expect("hello", "end");
+    }
 
-  @Test
-  void aConnectionThatTheNodeClosesCausesNoWork() throws Exception {
-    sendAndAwaitDeferral();
-    server.close().sync();
-    expect("end");
-    runTurn();
-    expect("end");
+    @Test
+    void aClientThatResetsItsConnectionLosesNothing() throws Exception {
+      sendAndAwaitDeferral();
+      client.setOption(StandardSocketOptions.SO_LINGER, 0).close();
+      expect("hello", "end");
+    }
+
+    @Test
+    void aConnectionThatTheNodeClosesCausesNoWork() throws Exception {
+      sendAndAwaitDeferral();
+      server.close().sync();
+      expect("end");
+      runTurn();
+      expect("end");
+    }
   }
 }
