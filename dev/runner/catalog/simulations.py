@@ -90,10 +90,12 @@ TOOLS: list[Tool] = [
             A failure prints its seed. To replay it: ./mvnw -q -pl platform/kit -am test -Dtest=CLASS -Dseed=SEED"""),
     JavaTests(
         'rbac-cases', 'Permission decisions against a reference evaluator',
-        Smallest('java-tools', '1000', minutes=1),
+        Smallest('java-tools', '10', minutes=1),
         module='security', tests='PolicyPropertyTest',
-        arguments=[Parameter('QUESTIONS', 'cases', 1_000_000)], properties=OPTIMIZING_JIT,
-        details='A failure prints its seed. To replay it: ./mvnw -q -pl security -am test -Dtest=PolicyPropertyTest -Dseed=SEED'),
+        arguments=[Parameter('SEEDS', 'seeds', 10_000)], properties=OPTIMIZING_JIT,
+        details="""
+            Each seed has 100 decisions.
+            A failure prints its seed. To replay it: ./mvnw -q -pl security -am test -Dtest=PolicyPropertyTest -Dseed=SEED"""),
     Script(
         'scripts/fuzz', 'Fuzzing of serializers, framings, sessions and cluster messages',
         Smallest('java-tools', '1', minutes=4), needs_jdk=True),
@@ -107,7 +109,7 @@ TOOLS: list[Tool] = [
             A failure prints its seed. To replay it: ./mvnw -q -pl http-gateway -am test -Dtest=CLASS -Dseed=SEED"""),
     Script(
         'scripts/stalls.py', 'Any test or trial, while random Java threads stall',
-        Smallest('java-tools', '--longest 0.05 dev/run rbac-cases 1000', minutes=2), has_help=True),
+        Smallest('java-tools', '--longest 0.05 dev/run rbac-cases 10', minutes=2), has_help=True),
     Script(
         'scripts/jcstress', 'Concurrency tests of the code that event loops share',
         Smallest('java-tools', 'quick -t MailboxStress.PostAndDrain', minutes=3)),

@@ -8,6 +8,8 @@ import io.starling.security.model.Group;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
 import io.starling.testing.FullTier;
+import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -18,14 +20,12 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
 
-/**
- * The policy beside the reference, in random realms: {@value #CASES} questions, or {@code
- * -Dcases=1000000}; a failure names the seed of its realm, which {@code -Dseed=} replays.
- */
+/** Compares the policy with the reference, in one random realm for each seed. */
+@Sweep
 @FullTier
 class PolicyPropertyTest {
 
-  private static final int CASES = 20_000;
+  private static final int REALMS = 200;
   private static final int QUESTIONS_PER_REALM = 100;
   private static final String QUESTION = "-Dseed=%d: %s %s %s under %s and %s";
   private static final List<String> PERMISSIONS =
@@ -40,18 +40,11 @@ class PolicyPropertyTest {
 
   @Test
   void policyDecidesAsTheReference() {
-    Long seed = Long.getLong("seed");
-    if (seed != null) {
-      check(seed);
-      return;
+    Seeds.sweep(REALMS, this::check);
+    if (Seeds.isWholeSweep(REALMS)) {
+      int questions = Seeds.count(REALMS) * QUESTIONS_PER_REALM;
+      assertThat(allowed).isBetween(questions / 20, questions / 2);
     }
-    int realms = Integer.getInteger("cases", CASES) / QUESTIONS_PER_REALM;
-    long first = Integer.getInteger("cases") == null ? 1 : System.nanoTime() & 0xFFFF_FFFFL;
-    for (int i = 0; i < realms; i++) {
-      check(first + i);
-    }
-    assertThat(allowed)
-        .isBetween(realms * QUESTIONS_PER_REALM / 20, realms * QUESTIONS_PER_REALM / 2);
   }
 
   private void check(long seed) {

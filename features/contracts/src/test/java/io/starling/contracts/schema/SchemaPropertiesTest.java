@@ -18,57 +18,60 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/**
- * Properties of random schemas. {@code -Dseed=} sets the first seed, and {@code -Dseeds=} their
- * number.
- */
+/** Properties of random schemas. */
 @Sweep
 @FullTier
 class SchemaPropertiesTest {
 
-  private static final long FIRST = Seeds.first();
-  private static final int SEEDS = Seeds.count(200);
+  private static final int SEEDS = 200;
   private static final Map<String, Object> VALUE = Map.of("$ref", "#/types/Value");
 
   @Test
   void generatedValuesPassValidation() {
-    int values = 0;
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-      RandomGenerator random = new SplittableRandom(seed);
-      Object schema = schemaOf(new RandomSchemas(random, false).types());
-      WampSchema validator = WampSchema.of(schema);
-      for (Object value : candidates(schema, random)) {
-        values++;
-        assertThat(violation(validator, value))
-            .as("seed %d: %s for %s", seed, Json.write(value), schema)
-            .isNull();
-      }
-    }
-    assertThat(values).isGreaterThan(10 * SEEDS);
+    var values = new AtomicInteger();
+    Seeds.sweep(
+        SEEDS,
+        seed -> {
+          RandomGenerator random = new SplittableRandom(seed);
+          Object schema = schemaOf(new RandomSchemas(random, false).types());
+          WampSchema validator = WampSchema.of(schema);
+          for (Object value : candidates(schema, random)) {
+            values.incrementAndGet();
+            assertThat(violation(validator, value))
+                .as("%s for %s", Json.write(value), schema)
+                .isNull();
+          }
+        });
+    assertThat(values).hasValueGreaterThan(10 * Seeds.count(SEEDS));
   }
 
   @Test
   void diffNeverCallsAChangeSafeThatRejectsAGeneratedValue() {
-    int safe = 0;
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-      RandomGenerator random = new SplittableRandom(seed);
-      RandomSchemas schemas = new RandomSchemas(random, true);
-      Map<String, Object> before = schemas.types();
-      Map<String, Object> after = new HashMap<>(before);
-      after.computeIfPresent(seed % 5 == 0 ? "Tree" : "Value", (_, it) -> schemas.changed(it));
-      boolean isEventSafe = isSafe(before, after, "topics", "payload", VALUE);
-      Object arguments = Map.of("properties", Map.of("x", VALUE));
-      if (isSafe(before, after, "procedures", "arguments", arguments) || isEventSafe) {
-        safe += assertAccepts(schemaOf(after), schemaOf(before), seed);
-      }
-      if (isSafe(before, after, "procedures", "result", VALUE) || isEventSafe) {
-        safe += assertAccepts(schemaOf(before), schemaOf(after), seed);
-      }
-    }
-    assertThat(safe).as("safe changes that were tried with values").isGreaterThan(SEEDS / 2);
+    var safe = new AtomicInteger();
+    Seeds.sweep(
+        SEEDS,
+        seed -> {
+          RandomGenerator random = new SplittableRandom(seed);
+          RandomSchemas schemas = new RandomSchemas(random, true);
+          Map<String, Object> before = schemas.types();
+          Map<String, Object> after = new HashMap<>(before);
+          after.computeIfPresent(seed % 5 == 0 ? "Tree" : "Value", (_, it) -> schemas.changed(it));
+          boolean isEventSafe = isSafe(before, after, "topics", "payload", VALUE);
+          Object arguments = Map.of("properties", Map.of("x", VALUE));
+          if (isSafe(before, after, "procedures", "arguments", arguments) || isEventSafe) {
+            safe.addAndGet(assertAccepts(schemaOf(after), schemaOf(before), seed));
+          }
+          if (isSafe(before, after, "procedures", "result", VALUE) || isEventSafe) {
+            safe.addAndGet(assertAccepts(schemaOf(before), schemaOf(after), seed));
+          }
+        });
+    assertThat(safe)
+        .as("safe changes that were tried with values")
+        .hasValueGreaterThan(Seeds.count(SEEDS) / 2);
   }
 
   /** Returns 1 if the schemas differ and there was a value to try. */
@@ -79,7 +82,7 @@ class SchemaPropertiesTest {
     values.removeIf(value -> violation(sends, value) != null);
     for (Object value : values) {
       assertThat(violation(receives, value))
-          .as("seed %d: %s from%n%s%nto%n%s", seed, Json.write(value), sender, receiver)
+          .as("%s from%n%s%nto%n%s", Json.write(value), sender, receiver)
           .isNull();
     }
     return values.isEmpty() || sender.equals(receiver) ? 0 : 1;
@@ -125,27 +128,29 @@ class SchemaPropertiesTest {
   @Test
   void theValidatorAgreesWithAnIndependentLibrary() {
     int[] verdicts = new int[2];
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-      RandomGenerator random = new SplittableRandom(seed);
-      RandomSchemas schemas = new RandomSchemas(random, true);
-      Map<String, Object> types = new HashMap<>(schemas.types());
-      List<Object> values = candidates(schemaOf(types), random);
-      types.computeIfPresent("Value", (_, it) -> schemas.changed(it));
-      Object schema = schemaOf(types);
-      values.removeIf(value -> Json.write(value).contains("u0000"));
-      if (Json.write(schema).contains("base64")) {
-        continue; // The library knows no binary values.
-      }
-      WampSchema ours = WampSchema.of(schema);
-      ValueSchema theirs = CheckBudget.forSchemas().run(() -> ValueSchema.of(schema));
-      for (Object value : values) {
-        boolean isValid = CheckBudget.forSchemas().run(() -> theirs.faults(value)).isEmpty();
-        verdicts[isValid ? 1 : 0]++;
-        assertThat(violation(ours, value) == null)
-            .as("seed %d: %s for %s", seed, value, schema)
-            .isEqualTo(isValid);
-      }
-    }
-    assertThat(Math.min(verdicts[0], verdicts[1])).isGreaterThan(SEEDS);
+    Seeds.sweep(
+        SEEDS,
+        seed -> {
+          RandomGenerator random = new SplittableRandom(seed);
+          RandomSchemas schemas = new RandomSchemas(random, true);
+          Map<String, Object> types = new HashMap<>(schemas.types());
+          List<Object> values = candidates(schemaOf(types), random);
+          types.computeIfPresent("Value", (_, it) -> schemas.changed(it));
+          Object schema = schemaOf(types);
+          values.removeIf(value -> Json.write(value).contains("u0000"));
+          if (Json.write(schema).contains("base64")) {
+            return; // The library knows no binary values.
+          }
+          WampSchema ours = WampSchema.of(schema);
+          ValueSchema theirs = CheckBudget.forSchemas().run(() -> ValueSchema.of(schema));
+          for (Object value : values) {
+            boolean isValid = CheckBudget.forSchemas().run(() -> theirs.faults(value)).isEmpty();
+            verdicts[isValid ? 1 : 0]++;
+            assertThat(violation(ours, value) == null)
+                .as("%s for %s", value, schema)
+                .isEqualTo(isValid);
+          }
+        });
+    assertThat(Math.min(verdicts[0], verdicts[1])).isGreaterThan(Seeds.count(SEEDS));
   }
 }
