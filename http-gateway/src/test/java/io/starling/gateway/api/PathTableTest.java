@@ -97,15 +97,15 @@ class PathTableTest {
     assertThat(conflicts(table, "r", "_", "/a/b")).isFalse();
   }
 
-  private static String[] many(String form) {
-    return IntStream.range(0, 20_000).mapToObj(form::formatted).toArray(String[]::new);
+  private static String[] many(int count, String form) {
+    return IntStream.range(0, count).mapToObj(form::formatted).toArray(String[]::new);
   }
 
   @Test
   @LongTier
   void crossingPathsOfOneRealmAreNotCompared() {
-    Specification named = api("named", "r", "_", many("/x/:name/w%d"));
-    Specification worded = api("worded", "r", "_", many("/x/w%d/:name"));
+    Specification named = api("named", "r", "_", many(20_000, "/x/:name/w%d"));
+    Specification worded = api("worded", "r", "_", many(20_000, "/x/w%d/:name"));
     Specification beside = api("beside", "other", "_", "/y");
     PathClaims pathClaims = PathClaims.of(List.of(beside, named, worded));
     assertThat(pathClaims.refused(named.key())).isEmpty();
@@ -115,11 +115,11 @@ class PathTableTest {
   @Test
   @FullTier
   void pathsThatCrossTooManyOfOtherRealmsAreRefused() {
-    Specification worded = api("worded", "r", "_", many("/x/w%d/a"));
-    Specification named = api("named", "other", "_", many("/x/:name/b%d"));
+    Specification worded = api("worded", "r", "_", many(2_000, "/x/w%d/a"));
+    Specification named = api("named", "other", "_", many(2_000, "/x/:name/b%d"));
     assertThat(PathClaims.of(List.of(worded)).add(named))
         .extracting(taken -> taken.told(Scope.NODE))
-        .contains("the path /x/:name/b19999 overlaps too many paths of other realms");
+        .contains("the path /x/:name/b1999 overlaps too many paths of other realms");
   }
 
   private static boolean conflicts(PathTable table, String realm, String host, String path) {

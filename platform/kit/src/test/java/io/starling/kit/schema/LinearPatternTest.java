@@ -25,7 +25,11 @@ class LinearPatternTest {
   private final RandomGenerator random = new Random(Long.getLong("seed", 1));
 
   private static boolean isIn(String pattern, String text) {
-    return CheckBudget.of(64 << 20, "agents.check-size", () -> {})
+    return isIn(pattern, text, 64 << 20);
+  }
+
+  private static boolean isIn(String pattern, String text, int budget) {
+    return CheckBudget.of(budget, "agents.check-size", () -> {})
         .run(() -> LinearPattern.of(pattern).isIn(text));
   }
 
@@ -179,7 +183,9 @@ class LinearPatternTest {
   @Test
   @FullTier
   void whatWouldTakeLongerIsRefused() {
-    assertThatThrownBy(() -> isIn("(?=.*b)", "a".repeat(100_000)))
+    String text = "a".repeat(10_000);
+    assertThat(isIn("a*b", text, 1 << 20)).isFalse();
+    assertThatThrownBy(() -> isIn("(?=.*b)", text, 1 << 20))
         .hasMessageContaining("agents.check-size");
   }
 }
