@@ -85,7 +85,7 @@ def wait_until_sent_away(daemon):
         time.sleep(0.1)
 
 
-@pytest.mark.parametrize('end', [Daemon.terminate, Daemon.kill], ids=['SIGTERM', 'SIGKILL'])
+@pytest.mark.parametrize('end', [Daemon.terminate, pytest.param(Daemon.kill, marks=pytest.mark.long)], ids=['SIGTERM', 'SIGKILL'])
 def test_clients_come_back_to_a_node_that_was_stopped(end):
     with Daemon() as daemon:
         url = f"ws://{daemon.ready['listeners']['http']}/ws"

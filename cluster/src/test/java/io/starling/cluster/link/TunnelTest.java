@@ -11,6 +11,8 @@ import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
 import io.starling.testing.FullTier;
+import io.starling.testing.Sweep;
+import io.starling.testing.Tier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -56,6 +58,7 @@ class TunnelTest {
 
   @Test
   @Execution(CONCURRENT)
+  @Sweep
   void aThirdNodeCarriesTheLinkOfTwoThatCannotReachEachOther() throws Exception {
     TestNode a = unreachable("a");
     TestNode b = unreachable("b");
@@ -81,8 +84,9 @@ class TunnelTest {
                     .containsExactly(
                         "a and this node cannot connect to each other, so c relays their link;"
                             + " allow connections between their cluster.listeners"));
-    sendAndAwait(a, b, 2000);
-    sendAndAwait(b, a, 2000);
+    int events = Tier.current() == Tier.LONG ? 2000 : 200;
+    sendAndAwait(a, b, events);
+    sendAndAwait(b, a, events);
   }
 
   @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.fail;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.testing.FullTier;
+import io.starling.testing.Sweep;
+import io.starling.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +22,18 @@ import org.junit.jupiter.api.Test;
  * procedure of the node, and every other URI that the sources name in the router's namespaces.
  */
 @FullTier
+@Sweep
 class ProcedureIsolationTest extends TwoTenants {
 
   /** Procedures after which our realm need not be restored. */
   private static final Pattern READS =
       Pattern.compile(
           "\\.(list|get|find|count|status|export|diff|check|lookup|match|grants|is_\\w+)$|\\.why\\.");
+
+  private static final Pattern LONG_ALIAS = Pattern.compile("com\\.(leapsight\\.)?bondy\\.");
+
+  /** These forms name nothing, the other realm, or one of its users. */
+  private static final List<Function<Names, List<?>>> BASIC_FORMS = FORMS.subList(0, 4);
 
   /** The answers to one call about names that do not exist, and about the other realm's names. */
   private record Answers(String notFound, String found) {
@@ -65,6 +73,7 @@ class ProcedureIsolationTest extends TwoTenants {
     int answered = 0;
     for (String procedure : names()) {
       client = rejoined(client, realm, who);
+      List<Function<Names, List<?>>> forms = formsFor(procedure);
       List<Answers> answers = askConcurrently(client, procedure);
       // A call that fails changes nothing. One that succeeds may have affected the others.
       boolean writes =
@@ -76,8 +85,8 @@ class ProcedureIsolationTest extends TwoTenants {
         client = rejoined(client, realm, who);
         answers = askInTurn(client, procedure);
       }
-      for (int i = 0; i < FORMS.size(); i++) {
-        Function<Names, List<?>> form = FORMS.get(i);
+      for (int i = 0; i < forms.size(); i++) {
+        Function<Names, List<?>> form = forms.get(i);
         String found = checked(answers.get(i).found(), procedure, form, ofTheirs);
         String notFound = checked(answers.get(i).notFound(), procedure, form, OF_NOBODY);
         if (!writes && !found.equals(notFound)) { // Either call may have come first.
@@ -103,6 +112,16 @@ class ProcedureIsolationTest extends TwoTenants {
     assertThat(theirs.call("com.shop.buy").join().value()).isEqualTo(SECRET + "answer");
   }
 
+  /**
+   * A long alias has the same handler as the alias under {@code bondy.}, so only the long tier
+   * repeats all forms with it.
+   */
+  private static List<Function<Names, List<?>>> formsFor(String procedure) {
+    return LONG_ALIAS.matcher(procedure).lookingAt() && Tier.current() != Tier.LONG
+        ? BASIC_FORMS
+        : FORMS;
+  }
+
   /** Some procedures end their caller's session. */
   private WampClient rejoined(WampClient client, String realm, Authentication who) {
     return client.session().isEmpty() ? join(realm, who) : client;
@@ -110,7 +129,7 @@ class ProcedureIsolationTest extends TwoTenants {
 
   private List<Answers> askConcurrently(WampClient client, String procedure) {
     List<CompletableFuture<Answers>> pending = new ArrayList<>();
-    for (Function<Names, List<?>> form : FORMS) {
+    for (Function<Names, List<?>> form : formsFor(procedure)) {
       pending.add(
           ask(client, procedure, form, OF_NOBODY)
               .thenCombine(ask(client, procedure, form, ofTheirs), Answers::new));
@@ -121,7 +140,7 @@ class ProcedureIsolationTest extends TwoTenants {
   /** Makes one call at a time, and restores our realm after each that succeeds. */
   private List<Answers> askInTurn(WampClient client, String procedure) {
     List<Answers> answers = new ArrayList<>();
-    for (Function<Names, List<?>> form : FORMS) {
+    for (Function<Names, List<?>> form : formsFor(procedure)) {
       String notFound = askAndRestore(client, procedure, form, OF_NOBODY);
       answers.add(new Answers(notFound, askAndRestore(client, procedure, form, ofTheirs)));
     }

@@ -7,7 +7,7 @@ import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Kdf;
 import io.starling.security.model.PasswordRecord;
 import io.starling.security.password.PasswordSettings.ScramKdf;
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -66,9 +66,12 @@ class PasswordsTest {
         .isEqualTo("64xfzBvZhGDT7PB0bQwDeI8/WR1M9x6Cw5dt0yP9koc=");
   }
 
-  /** {@code foreign_dialects} of the vectors. */
+  /**
+   * {@code foreign_dialects} of the vectors. It hashes 2 GiB; {@code AutobahnScramTest} is its
+   * small form.
+   */
   @Test
-  @FullTier
+  @LongTier
   void theKeysOfAutobahnsScramAreThoseThatItDerives() {
     HexFormat hex = HexFormat.of();
     Base64.Encoder base64 = Base64.getEncoder();

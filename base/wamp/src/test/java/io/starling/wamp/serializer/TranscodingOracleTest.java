@@ -7,6 +7,8 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
+import io.starling.testing.Sweep;
+import io.starling.testing.Tier;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.EventDetails;
@@ -29,9 +31,10 @@ class TranscodingOracleTest {
 
   @Test
   @FullTier
+  @Sweep
   void valuesPassBetweenAllFormats() {
     Seeds.run(
-        EVENTS,
+        Tier.current() == Tier.LONG ? EVENTS : EVENTS / 5,
         random -> {
           for (SerializerFormat from : SerializerFormat.values()) {
             for (SerializerFormat to : SerializerFormat.values()) {
