@@ -84,6 +84,17 @@ def test_a_missing_prerequisite_fails_only_in_ci(execute, monkeypatch, ci, expec
     assert output.endswith(f'\n0 passed, {counts}\n')
 
 
+@pytest.mark.parametrize('reason,expected', [('io_uring is not available', 0), ('no broker', 1)])
+def test_a_java_step_fails_on_an_unlisted_skip(execute, tmp_path, monkeypatch, reason, expected):
+    monkeypatch.setenv('CI', 'true')
+    (tmp_path / 'dev').symlink_to(ROOT / 'dev')
+    (tmp_path / 'TEST-Earlier-long.xml').write_text('<testcase><failure/></testcase>')
+    (tmp_path / 'TEST-New-long.xml').write_text(f'<testcase classname="io.starling.transport.New"><skipped message="{reason}"/></testcase>')
+    (tmp_path / 'mvnw').write_text('#!/bin/sh\ntouch -d tomorrow TEST-New-long.xml\n')
+    (tmp_path / 'mvnw').chmod(0o755)
+    assert execute(STEPS['volumes'])[0] == expected
+
+
 def test_a_step_that_hangs_times_out(execute, monkeypatch):
     monkeypatch.setattr(Step, 'timeout_seconds', 0.1)
     exit_code, output = execute(Step('hanging', 'sleep 100', 1))
@@ -102,7 +113,7 @@ def test_a_terminated_run_stops_its_step(tmp_path, read_pipe):
     (tmp_path / 'mvnw').write_text('#!/bin/sh\nexec >pipe\necho "$@"\nsleep 100\n')
     (tmp_path / 'mvnw').chmod(0o755)
     with subprocess.Popen([shutil.copy(ROOT / 'dev/run', tmp_path / 'dev'), 'long', '--step', 'sweeps']) as run:
-        assert read_pipe() == b'-B -Plong verify -Dgroups=sweep\n'
+        assert read_pipe() == b'-B -Plong verify --fail-at-end -Dgroups=sweep\n'
         run.terminate()
         assert read_pipe() == b''
     assert run.returncode == 143

@@ -26,6 +26,8 @@ RELEASED_SUITES = {
     'compatibility-examples': {'pages': 7, 'examples': 8, 'workspace': 6},
 }
 JAVA_TAGS = {'volumes': 'long', 'sweeps': 'sweep'}
+# The step's empty folder is older than its reports, and newer than those of earlier runs.
+CHECK_SKIPS = "find . -name 'TEST-*-long.xml' -newer {work} -exec dev/e2e/report.py {} +"
 
 
 def with_providers(steps: Iterable[Step]) -> list[Step]:
@@ -47,7 +49,7 @@ def _parts() -> dict[str, list[Step]]:
     for tool in TOOLS.values():
         parts.setdefault(tool.smallest.part, []).append(tool.smallest.step(tool.name))
     for part, tag in JAVA_TAGS.items():
-        parts[part] = [Step(part, f'./mvnw -B -Plong verify -Dgroups={tag}', 25)]
+        parts[part] = [Step(part, f'./mvnw -B -Plong verify --fail-at-end -Dgroups={tag} && {CHECK_SKIPS}', 25)]
     return {part: with_providers(steps) for part, steps in parts.items()}
 
 
