@@ -85,8 +85,10 @@ from_conda_forge() {
   return 1
 }
 command -v helm >/dev/null || from_conda_forge helm "the chart cannot be tested" kubernetes-helm
-node -e 'process.exit(parseInt(process.versions.node) < 24 ? 1 : 0)' 2>/dev/null ||
+# Some trials of the long tier use this folder, whatever the system's version is.
+if [[ ${1:-} == long ]] || ! node -e 'process.exit(parseInt(process.versions.node) < 24 ? 1 : 0)' 2>/dev/null; then
   from_conda_forge node24 "the programs of the manual and what agents are served cannot be tried" nodejs=24
+fi
 from_conda_forge rabbitmq "the RabbitMQ bridge cannot be tested" rabbitmq-server=4.2
 from_conda_forge linters "dev/scripts/lint and lint-packaged skip these linters" ruff=0.16 mypy=2.3 vale=3.13 python=3.11
 from_conda_forge actionlint "dev/scripts/lint skips the workflows" actionlint
