@@ -28,13 +28,22 @@ select_suites() {
   awk -v tier="${1:-.}" -v network="${2:-.}" '/^[a-z]/ && $2 ~ tier && $3 ~ network { print $1 }' "$here/suites.txt"
 }
 
+if [[ ${1:-} == -h || ${1:-} == --help ]]; then
+  sed -n '/^# shellcheck/q; 2,$s/^# \{0,1\}//p' "$0"
+  for tier in full long; do
+    printf '\nSuites of the %s tier:\n' "$tier"
+    select_suites "$tier" | xargs | fold -s
+  done
+  exit 0
+fi
+
 summarize() {
   printf '\n  CPU s  wall s\n%s\n\n' "$(sort -rn "$results"/*.cost)"
   "$here/report.py" --table "$results"
 }
 
-# Two lanes run at once, and each takes the next suite that no lane has claimed. Where possible, a lane has its own network
-# namespace, in which no other process can take the port of a node that restarts.
+# Three lanes run at once, because suites also wait for timers. Each takes the next suite that no lane has claimed.
+# Where possible, a lane has its own network namespace, in which no other process can take the port of a node that restarts.
 mapfile -t all < <(select_suites)
 mapfile -t isolated < <(select_suites full own)
 mapfile -t on_host < <(select_suites full host)
@@ -51,14 +60,17 @@ if ((${#suites[@]} == 0)); then
     mkdir -p "$results" "$STARLING_E2E_CLAIMS"
     lane=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$here/run.sh" "${isolated[@]}")
     "${lane[@]}" &
-    other_lane=$!
-    trap 'kill "$other_lane" 2>/dev/null' EXIT
+    second_lane=$!
+    "${lane[@]}" &
+    third_lane=$!
+    trap 'kill "$second_lane" "$third_lane" 2>/dev/null' EXIT
     trap 'exit 130' INT
     trap 'exit 143' TERM
     failed=0
     "$here/run.sh" "${on_host[@]}" || failed=1
     "${lane[@]}" || failed=1
-    wait "$other_lane" || failed=1
+    wait "$second_lane" || failed=1
+    wait "$third_lane" || failed=1
     summarize || failed=1
     exit "$failed"
   fi

@@ -17,6 +17,9 @@ from daemon import COMMAND
 PASSWORD = b'open sesame\n'
 DEADLINE = 60
 READY = 'Ready.'
+NODE_ENVIRONMENT = {'STARLING_JAVA_OPTS': os.environ.get('STARLING_E2E_NODE_OPTS', '')}
+if os.environ.get('STARLING_E2E_SMALL'):
+    NODE_ENVIRONMENT |= {'STARLING__SECURITY__PBKDF_ITERATIONS': '5000', 'STARLING__SECURITY__ARGON_MEMORY': '1MiB'}
 
 
 def is_free(port):
@@ -62,7 +65,7 @@ class Terminal:
         self._running = []
 
     def _open(self, line, **streams):
-        node_options = {'STARLING_JAVA_OPTS': os.environ.get('STARLING_E2E_NODE_OPTS', '')} if 'starling start' in line else {}
+        node_options = NODE_ENVIRONMENT if 'starling start' in line else {}
         return subprocess.Popen(
             ['bash', '-c', line], cwd=self.home, env=node_options | self.environment, stdin=subprocess.DEVNULL, text=True, start_new_session=True, **streams)
 

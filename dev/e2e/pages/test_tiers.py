@@ -61,6 +61,12 @@ def test_every_test_file_belongs_to_a_tier():
         assert word in read(ROOT / starter), test
 
 
+def test_the_help_lists_every_suite():
+    printed = subprocess.check_output([E2E / 'run.sh', '--help'], text=True)
+    assert 'dev/e2e/run.sh SUITE...' in printed
+    assert set(re.findall(r'^[a-z]\S*', read(E2E / 'suites.txt'), re.MULTILINE)) <= set(printed.split())
+
+
 @pytest.mark.parametrize('ci,reason,totals', [
     ('true', 'no disks can be made here', '0 passed, 1 failed'),
     ('true', 'TestAbortedException:&#10;io_uring is not available', '0 passed, 0 failed, 1 skipped'),
