@@ -64,7 +64,8 @@ final class AnalyzeSources {
     List<Analysis> analyses = outdatedAnalyses(modules);
     // The largest start first, so that all threads finish at about the same time.
     analyses.sort(Comparator.comparingInt((Analysis each) -> each.sources().size()).reversed());
-    int threads = Math.clamp(cores, 1, MAX_THREADS);
+    // The JIT compiler needs the other cores.
+    int threads = Math.clamp(cores / 2, 1, MAX_THREADS);
     boolean hasFindings = false;
     try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
       for (Future<String> result : pool.invokeAll(analyses)) {
