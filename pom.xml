@@ -118,21 +118,24 @@
     <starling.class-caches>false</starling.class-caches>
     <cyclonedx.skip>true</cyclonedx.skip>
 
+    <!-- Test JVMs of a module that many others wait for. In the quick tier, a second one costs more than it saves. -->
+    <starling.bottleneck-forks>1</starling.bottleneck-forks>
+
     <!-- Most tests end before the optimizing JIT pays off. Long runs set it to 4. -->
     <starling.jit-level>1</starling.jit-level>
     <!-- Huge pages save about 8% of the CPU time. Only Linux knows the option, and warns if they are turned off. -->
     <starling.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</starling.huge-pages>
     <!-- The serial collector needs the least CPU time. The sizes spare it full collections while the JVM grows. -->
     <starling.test.memory-flags>-XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${starling.huge-pages}</starling.test.memory-flags>
-    <!-- The simulation of whole nodes schedules virtual threads itself, and abandons those of killed nodes. -->
-    <starling.test.simulator-flags>--add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</starling.test.simulator-flags>
+    <!-- The simulation of whole nodes schedules virtual threads itself, and abandons those of killed nodes. Native reflection would pin them. -->
+    <starling.test.simulator-flags>--add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false -Djdk.reflect.useNativeAccessorOnly=false</starling.test.simulator-flags>
     <!-- As in bin/starling, which explains them. -->
     <starling.test.node-flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -Dkeystore.pkcs12.keyPbeIterationCount=1</starling.test.node-flags>
     <!-- Modules set it to run the methods of a class that have @Execution(CONCURRENT) at once. Such tests mostly wait for timers. -->
     <starling.concurrent-tests>false</starling.concurrent-tests>
     <starling.test.junit-flags>-Djunit.jupiter.execution.parallel.enabled=${starling.concurrent-tests} -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=5</starling.test.junit-flags>
-    <!-- The quick tier's JVMs mostly load classes, which these options speed up. The other tiers clear them. -->
-    <starling.test.startup-flags>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false</starling.test.startup-flags>
+    <!-- Most test JVMs mainly load classes, which these options speed up. The long tier and -Dtest clear them. -->
+    <starling.test.startup-flags>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Djdk.reflect.useNativeAccessorOnly=true</starling.test.startup-flags>
     <starling.test.jvm-flags>${starling.test.node-flags} ${starling.test.startup-flags} ${starling.test.memory-flags} ${starling.test.junit-flags} -XX:TieredStopAtLevel=${starling.jit-level} -Dio.netty.customResourceLeakDetector=io.starling.testing.BufferTracker -Dslf4j.internal.verbosity=ERROR</starling.test.jvm-flags>
     <argLine>${starling.test.jvm-flags}</argLine>
   </properties>
@@ -974,7 +977,7 @@
       </modules>
       <properties>
         <starling.tier>full</starling.tier>
-        <starling.test.startup-flags/>
+        <starling.bottleneck-forks>2</starling.bottleneck-forks>
         <groups>((full &amp; !quick) | sweep) &amp; !long</groups>
         <surefire.reportNameSuffix>full</surefire.reportNameSuffix>
         <starling.class-caches>true</starling.class-caches>

@@ -15,6 +15,7 @@
 
   <properties>
     <starling.concurrent-tests>true</starling.concurrent-tests>
+    <forkCount>${starling.bottleneck-forks}</forkCount>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
   <properties>
     <argLine>${starling.test.jvm-flags} ${starling.test.simulator-flags}</argLine>
     <starling.concurrent-tests>true</starling.concurrent-tests>
+    <forkCount>${starling.bottleneck-forks}</forkCount>
   </properties>
 
   <dependencies>

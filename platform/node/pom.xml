@@ -14,6 +14,10 @@
   <name>Starling :: node</name>
   <description>A running node and its configuration, with the features that it finds on the class path</description>
 
+  <properties>
+    <forkCount>${starling.bottleneck-forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>
