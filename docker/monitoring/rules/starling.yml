@@ -47,6 +47,10 @@ groups:
         expr: starling_alarm{name="cluster_settings_missing"} == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} is a cluster member that runs without its cluster settings"}
+      - alert: StarlingRestoreDrill
+        expr: starling_alarm{name="restore_drill"} == 1
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} is a restore drill, and contacts no other system"}
       - alert: StarlingDiskFull
         expr: starling_alarm{name="disk_full"} == 1
         labels: {severity: critical}

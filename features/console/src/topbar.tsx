@@ -39,9 +39,15 @@ export function TopBar({ located: { realm, entry, rest } }: { located: Located }
         )}
       </ol>
       <HelpLink page={entry?.help ?? 'console'} />
+      <DrillBadge />
       <AlarmBadge />
     </section>
   )
+}
+
+function DrillBadge() {
+  const isDrill = useAlarms().value?.value.some(({ name }) => name === 'restore_drill')
+  return isDrill ? <span class="tag badge warning">Restore drill</span> : null
 }
 
 function AlarmBadge() {

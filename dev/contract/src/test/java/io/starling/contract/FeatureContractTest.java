@@ -263,6 +263,7 @@ class FeatureContractTest {
     "COUNTS_LOSSES, calls of Losses.count",
     "DECLARES_METRICS, undeclared metrics",
     "HAS_DASHBOARD, metrics on a dashboard",
+    "STAYS_OFFLINE_IN_DRILLS, requireOpen",
     "BACKS_OFF, uses of Backoff",
     "FREE_WHEN_UNCONFIGURED, threads of the unconfigured feature"
   })

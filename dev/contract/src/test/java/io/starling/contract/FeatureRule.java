@@ -66,6 +66,20 @@ enum FeatureRule {
     }
   },
 
+  STAYS_OFFLINE_IN_DRILLS {
+    @Override
+    boolean appliesTo(FeatureProvider<?> provider) throws IOException {
+      return Code.calls(provider).stream().anyMatch(CONNECTS.asPredicate());
+    }
+
+    @Override
+    void check(Site site, FeatureProvider<?> provider) throws IOException {
+      assertThat(Code.calls(provider).stream().filter(CHECKS_DRILL.asPredicate()))
+          .as("calls of OutboundPolicy.requireOpen")
+          .isNotEmpty();
+    }
+  },
+
   COUNTS_LOSSES {
     @Override
     void check(Site site, FeatureProvider<?> provider) throws IOException {
@@ -149,10 +163,13 @@ enum FeatureRule {
       Pattern.compile(
           "^java/net/(Socket\\.(<init>|connect)|URL\\.open|http/HttpClient\\.new)|SocketChannel\\.(open|connect)"
               + "|/Bootstrap\\.connect|/Kafka(Producer|Consumer)\\.<init>|ConnectionFactory\\.newConnection"
-              + "|/OtlpHttpSpanExporter\\.builder|/WampClient\\.connect|^io/starling/client/.*\\.connect");
+              + "|/OtlpHttpSpanExporter\\.builder|/WampClient\\.connect|^io/starling/client/.*\\.connect"
+              + "|^java/sql/Driver\\.connect");
 
   private static final Pattern POLICY =
-      Pattern.compile("^io/starling/kit/http/(OutboundPolicy|Upstreams|Dialer|BlockingClient)\\.");
+      Pattern.compile(
+          "^io/starling/kit/http/(OutboundPolicy|Upstreams|Dialer|BlockingClient)\\.(?!requireOpen)");
+  private static final Pattern CHECKS_DRILL = Pattern.compile("/OutboundPolicy\\.requireOpen$");
   private static final Pattern COUNTS =
       Pattern.compile("/kit/report/Losses\\.count$|/DurableLoss\\.<init>");
   private static final Pattern RETRIES =

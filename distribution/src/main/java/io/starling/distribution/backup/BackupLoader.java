@@ -8,6 +8,7 @@ import io.starling.events.EventRestore;
 import io.starling.kit.BackupLoad;
 import io.starling.kit.FeatureProvider;
 import io.starling.node.config.Configuration;
+import io.starling.node.host.Drill;
 import io.starling.node.host.GenerationFile;
 import io.starling.security.sealing.JournalSealing;
 import io.starling.security.sealing.SealingCodec;
@@ -32,6 +33,7 @@ public final class BackupLoader {
 
   /** The flags of {@code starling backup load}. */
   public enum Choice {
+    DRILL,
     FORCE,
     WITHOUT_EVENTS
   }
@@ -73,6 +75,7 @@ public final class BackupLoader {
     boolean withEvents = backup.hasEvents() && !choices.contains(Choice.WITHOUT_EVENTS);
     Files.createDirectories(data, OwnerOnly.folder());
     boolean isEmpty = isEmpty();
+    markDrill(choices.contains(Choice.DRILL), isEmpty);
     try (Store store =
         Store.open(data.resolve("store"), StoreSettings.defaults().withCodec(codec))) {
       View before = store.view();
@@ -101,8 +104,24 @@ public final class BackupLoader {
               + data);
     }
     output.accept(
-        "This starts a new generation of the cluster. Other nodes can join it only with empty data"
-            + " directories.");
+        choices.contains(Choice.DRILL)
+            ? "This is a drill. A node with this data directory contacts no other node or system."
+            : "This starts a new generation of the cluster. Other nodes can join it only with empty"
+                  + " data directories.");
+  }
+
+  /** Real data never becomes a drill, and what a drill has changed never becomes real. */
+  private void markDrill(boolean isDrill, boolean isEmpty) throws IOException {
+    if (isDrill == Drill.isIn(data)) {
+      return;
+    }
+    if (!isDrill) {
+      throw new IOException(data + " contains a drill; for a real restore, use an empty directory");
+    }
+    if (!isEmpty) {
+      throw new IOException(data + " is not empty; a drill needs a data directory of its own");
+    }
+    Drill.mark(data);
   }
 
   private boolean isEmpty() throws IOException {

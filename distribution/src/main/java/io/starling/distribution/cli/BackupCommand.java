@@ -121,9 +121,18 @@ final class BackupCommand {
               description =
                   "Leaves the backup's events out, and keeps those in the data directory.")
           boolean withoutEvents,
+      @Option(
+              names = "--drill",
+              description =
+                  "Creates a copy for testing the backup. Its node contacts no other node or"
+                      + " system.")
+          boolean drill,
       @Parameters(paramLabel = "FILE") Path file) {
     Configuration node = configuration.load().configuration();
     Set<Choice> choices = EnumSet.noneOf(Choice.class);
+    if (drill) {
+      choices.add(Choice.DRILL);
+    }
     if (force) {
       choices.add(Choice.FORCE);
     }

@@ -18,6 +18,7 @@ import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +174,24 @@ class RestoredNodeTest {
 
     await().until(() -> scheduledBackups().size() == 2);
     assertThat(scheduledBackups()).containsAll(ofOriginal);
+  }
+
+  @Test
+  void aDrillHasTheDataButNoPeersOrScheduledBackups() throws IOException, InterruptedException {
+    backupEvery = "1m";
+    load("c", Choice.DRILL);
+
+    start("c", "a");
+    Thread.sleep(Duration.ofMinutes(1));
+
+    assertThat(events("c")).contains("before").doesNotContain("after");
+    assertThat(alarms("c")).contains("restore_drill");
+    assertThat(alarms("a")).doesNotContain("node_refused");
+    assertThat(scheduledBackups()).isEmpty();
+    stopAll();
+    assertThatThrownBy(() -> load("c", Choice.FORCE)).hasMessageContaining("contains a drill");
+    assertThatThrownBy(() -> load("a", Choice.FORCE, Choice.DRILL))
+        .hasMessageContaining("is not empty");
   }
 
   private Set<String> scheduledBackups() throws IOException {

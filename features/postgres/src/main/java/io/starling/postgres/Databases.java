@@ -1,6 +1,7 @@
 package io.starling.postgres;
 
 import io.starling.kit.FeatureLibrary;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.wamp.retry.CircuitBreaker;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,8 +31,10 @@ final class Databases {
   }
 
   private final Map<String, Database> byName = new HashMap<>();
+  private final OutboundPolicy outbound;
 
-  Databases(PostgresSettings settings) {
+  Databases(PostgresSettings settings, OutboundPolicy outbound) {
+    this.outbound = outbound;
     settings.connections().forEach((name, it) -> byName.put(name, new Database(it)));
   }
 
@@ -63,6 +66,7 @@ final class Databases {
   }
 
   Table open(OutboxKeys outbox) throws IOException {
+    outbound.requireOpen(IOException::new);
     Database database = of(outbox);
     if (!database.breaker.admit(System.nanoTime())) {
       throw new IOException(database.lastError);

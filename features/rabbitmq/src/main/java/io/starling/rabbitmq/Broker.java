@@ -1,5 +1,6 @@
 package io.starling.rabbitmq;
 
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.secret.SecretMask;
 import io.starling.wamp.retry.CircuitBreaker;
 import java.time.Duration;
@@ -21,12 +22,14 @@ final class Broker {
 
   private final AmqpClient client;
   private final ConnectionSettings settings;
+  private final OutboundPolicy outbound;
   private final CircuitBreaker breaker = new CircuitBreaker(FAILURES_TO_OPEN, OPEN_TIME);
   private volatile String lastError = "";
 
-  Broker(AmqpClient client, ConnectionSettings settings) {
+  Broker(AmqpClient client, ConnectionSettings settings, OutboundPolicy outbound) {
     this.client = client;
     this.settings = settings;
+    this.outbound = outbound;
   }
 
   boolean usesTls() {
@@ -41,6 +44,7 @@ final class Broker {
 
   /** Connects to any of the URLs; see {@link AmqpClient#open}. */
   AmqpChannel open(String name, long bodyMax, Consumer<AmqpEvent> events) throws AmqpException {
+    outbound.requireOpen(reason -> new AmqpException(reason, false));
     if (breaker.admit(System.nanoTime())) {
       List<String> urls = new ArrayList<>(settings.urls());
       Collections.shuffle(urls);

@@ -61,7 +61,9 @@ final class RabbitFeature implements Feature {
     Map<String, Broker> brokers = new HashMap<>();
     if (!settings.connections().isEmpty()) {
       AmqpClient client = library.get();
-      settings.connections().forEach((name, it) -> brokers.put(name, new Broker(client, it)));
+      settings
+          .connections()
+          .forEach((name, it) -> brokers.put(name, new Broker(client, it, node.outbound())));
     }
     this.node = node;
     this.rules = new Rules(settings, node, Map.copyOf(brokers));

@@ -74,7 +74,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     this.services =
         new Span.Services(
             node,
-            new Dialer(settings),
+            new Dialer(settings, node.outbound()),
             new RunIds(node),
             new Places(node),
             new Clearings(node),

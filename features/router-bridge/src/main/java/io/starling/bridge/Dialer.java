@@ -7,6 +7,7 @@ import io.starling.client.ReconnectPolicy;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.kit.http.OutboundPolicy;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class Dialer implements AutoCloseable {
 
   private final BridgeSettings settings;
+  private final OutboundPolicy outbound;
   private final ClientLimits limits;
 
   /** Most nodes have no bridge, and never make them. */
   private @Nullable ClientLoops loops;
 
-  Dialer(BridgeSettings settings) {
+  Dialer(BridgeSettings settings, OutboundPolicy outbound) {
     this.settings = settings;
+    this.outbound = outbound;
     this.limits = ClientLimits.DEFAULT.withEventBytesWaiting(settings.backlog().bytes());
   }
 
@@ -37,6 +40,7 @@ final class Dialer implements AutoCloseable {
   /** Joins a realm of the other side; the client ends with its connection. */
   CompletableFuture<WampClient> join(
       BridgeDocument bridge, SpanDocument shared, SessionListener sessions) {
+    outbound.requireOpen(IllegalStateException::new);
     ClientConfig.Builder config =
         ClientConfig.builder(bridge.urls(), shared.remoteRealm())
             .authentication(shared.logins().toArray(Authentication[]::new))

@@ -131,6 +131,7 @@ public final class Connection implements AutoCloseable {
   }
 
   private Producer<byte[], byte[]> makeProducer() {
+    outbound.requireOpen(KafkaException::new);
     Map<String, Object> settings = new HashMap<>();
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
     settings.put(ProducerConfig.LINGER_MS_CONFIG, "5");
@@ -215,6 +216,7 @@ public final class Connection implements AutoCloseable {
   }
 
   private KafkaConsumer<byte[], byte[]> makeConsumer(Map<String, Object> settings) {
+    outbound.requireOpen(KafkaException::new);
     settings.put(TokenLogin.OUTBOUND, outbound);
     settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");

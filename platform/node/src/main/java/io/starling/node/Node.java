@@ -18,6 +18,7 @@ import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.ListenerSettings;
 import io.starling.node.host.DataDirectory;
 import io.starling.node.host.DepartureFile;
+import io.starling.node.host.Drill;
 import io.starling.node.host.MemberFile;
 import io.starling.node.host.NodeException;
 import io.starling.node.monitoring.Alarms;
@@ -92,13 +93,17 @@ public final class Node {
 
   private Node(
       EffectiveConfiguration effective, String version, DataDirectory data, Runnable needsTime) {
-    this.configuration = effective.configuration().withoutRealms();
+    boolean isDrill = Drill.isIn(data.path());
+    Configuration written = effective.configuration();
+    Configuration used = isDrill ? written.withoutCluster() : written;
+    this.configuration = used.withoutRealms();
     this.data = data;
     Limits limits = Wiring.limits(configuration.limits());
-    OutboundPolicy outbound = Wiring.outbound(effective);
+    OutboundPolicy outbound =
+        isDrill ? OutboundPolicy.DEFAULT.closed(Drill.REASON) : Wiring.outbound(effective);
     IssuerClient issuerClient = Wiring.issuerClient(configuration, outbound);
     this.newDisk = new NewDisk(data.path(), configuration.clusterListener() != null);
-    this.administration = Administration.open(effective.configuration(), data.path());
+    this.administration = Administration.open(used, data.path());
     if (effective.developmentMode()) {
       administration.bootstrap().keepToken();
     }
@@ -192,7 +197,8 @@ public final class Node {
     connect(operatorFeed);
     administration.follow(router);
     router.logSlowCalls(configuration.log().slowCalls());
-    this.reload = new Reload(configuration, effective, this::reloadCertificates, this::takeUp);
+    this.reload =
+        new Reload(written.withoutRealms(), effective, this::reloadCertificates, this::takeUp);
     logins.serve(router, extensions.get(CookieLogins.class, CookieLogins.NONE));
     this.transport =
         NettyTransport.start(
@@ -215,7 +221,10 @@ public final class Node {
             router,
             transport,
             listeners);
-    this.monitoring = new NodeMonitoring(parts, List.of(reload.condition(), documents.condition()));
+    this.monitoring =
+        new NodeMonitoring(
+            parts,
+            List.of(reload.condition(), documents.condition(), Drill.condition(name, isDrill)));
     this.shutdown = new Shutdown(parts, monitoring);
     AdminEndpoint admin = new AdminEndpoint(parts, monitoring);
     admin.addProcedures(reports, losses, reload);

@@ -8,6 +8,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Periodic;
 import io.starling.node.config.Configuration;
+import io.starling.node.host.Drill;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -39,7 +40,7 @@ final class ScheduledBackups implements Feature {
     BackupRotation.Source source =
         name -> administration.backups().createWithEvents(name, List.of(), archive).events().gaps();
     this.scheduler =
-        folder == null || !schedule.isEnabled()
+        folder == null || !schedule.isEnabled() || Drill.isIn(configuration.node().dataDir())
             ? null
             : new BackupScheduler(
                 configuration.node().name(),

@@ -82,6 +82,7 @@ final class Dialer {
   }
 
   private List<Route> routes(Upstream upstream) throws UnknownHostException {
+    policy.requireOpen(UnknownHostException::new);
     HttpProxy proxy = policy.proxyFor(upstream);
     if (proxy == null) {
       return allowedAddresses(upstream).stream()

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,16 +32,19 @@ public final class OutboundPolicy {
   private final HostList hosts;
   private final @Nullable HttpProxy proxy;
   private final Consumer<SslContextBuilder> tls;
+  private final @Nullable String closedBecause;
 
   private OutboundPolicy(
       Predicate<InetAddress> addresses,
       HostList hosts,
       @Nullable HttpProxy proxy,
-      Consumer<SslContextBuilder> tls) {
+      Consumer<SslContextBuilder> tls,
+      @Nullable String closedBecause) {
     this.addresses = addresses;
     this.hosts = hosts;
     this.proxy = proxy;
     this.tls = tls;
+    this.closedBecause = closedBecause;
   }
 
   /**
@@ -66,18 +70,37 @@ public final class OutboundPolicy {
             new PublicAddresses(settings.allow()),
             new HostList(settings.allowHosts()),
             proxy,
-            _ -> {})
+            _ -> {},
+            null)
         .trusting(settings.trust());
+  }
+
+  /** Returns a policy that refuses every connection, as do all its variants. */
+  public OutboundPolicy closed(String reason) {
+    return new OutboundPolicy(addresses, hosts, proxy, tls, reason);
+  }
+
+  /**
+   * Fails if the policy is {@link #closed}. The kit's HTTP client calls this. A feature with
+   * another client library must call it before each connection.
+   *
+   * @param failure creates the exception with which that library reports an unreachable server
+   */
+  public <E extends Exception> void requireOpen(Function<String, E> failure) throws E {
+    if (closedBecause != null) {
+      throw failure.apply(closedBecause);
+    }
   }
 
   /** Returns this policy with further allowed networks. */
   public OutboundPolicy allowing(List<Cidr> networks) {
-    return new OutboundPolicy(addresses.or(new PublicAddresses(networks)), hosts, proxy, tls);
+    return new OutboundPolicy(
+        addresses.or(new PublicAddresses(networks)), hosts, proxy, tls, closedBecause);
   }
 
   /** Returns this policy without its allow-list, for URLs in the node's own configuration. */
   public OutboundPolicy unrestricted() {
-    return new OutboundPolicy(addresses, new HostList(List.of("*")), proxy, tls);
+    return new OutboundPolicy(addresses, new HostList(List.of("*")), proxy, tls, closedBecause);
   }
 
   /**
@@ -131,7 +154,7 @@ public final class OutboundPolicy {
     } catch (IllegalArgumentException unusable) {
       throw new IllegalArgumentException(error, unusable);
     }
-    return new OutboundPolicy(addresses, hosts, proxy, tls.andThen(change));
+    return new OutboundPolicy(addresses, hosts, proxy, tls.andThen(change), closedBecause);
   }
 
   /** Returns whether a service is allowed by its name, whatever its address is. */

@@ -9,6 +9,7 @@ import io.starling.security.document.RealmDocuments;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.Key;
+import io.starling.settings.Schema;
 import io.starling.transport.SocketSettings;
 import java.util.Collections;
 import java.util.HashMap;
@@ -64,6 +65,16 @@ public record Configuration(
     return new Configuration(
         version, node, listeners, List.of(), security, secrets, store, cluster, limits, transport,
         outbound, log, metrics, features);
+  }
+
+  /** Returns this configuration for a node that neither finds nor accepts other nodes. */
+  public Configuration withoutCluster() {
+    Map<String, ListenerSettings> others = new LinkedHashMap<>(listeners);
+    others.remove(CLUSTER, clusterListener());
+    ClusterSettings none = Schema.defaults(ClusterSettings.class);
+    return new Configuration(
+        version, node, others, realms, security, secrets, store, none, limits, transport, outbound,
+        log, metrics, features);
   }
 
   private static void checkListeners(Map<String, ListenerSettings> listeners) {

@@ -79,6 +79,10 @@ public final class Banner {
     if (ConsoleFiles.areThere()) {
       consoleUrl(effective, listeners).ifPresent(url -> lines.add("The console is at " + url));
     }
+    if (Drill.isIn(dataDirectory)) {
+      lines.add(
+          "RESTORE DRILL: this node contacts no other node or system, and schedules no backups.");
+    }
     lines.add("Ready. Stop with Ctrl-C.");
     return lines;
   }
