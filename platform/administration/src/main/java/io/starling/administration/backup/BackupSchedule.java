@@ -13,7 +13,7 @@ public record BackupSchedule(
             zero = "no scheduled backups",
             min = "1m",
             max = "744h",
-            doc = "Time between [scheduled backups](administration.md#schedule-backups).")
+            doc = "Time between [scheduled backups](backups.md#schedule-backups).")
         Duration every,
     @Key(
             fallback = "0s",
