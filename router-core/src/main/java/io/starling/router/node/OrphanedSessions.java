@@ -112,7 +112,8 @@ final class OrphanedSessions {
   private void bury(GuardedSession guardedSession) {
     LocalRealm realm = realms.apply(guardedSession.realm());
     if (realm != null && guardedSession.wasIn(realm)) {
-      RouterPeer ghost = new RouterPeer(guardedSession.session(), loop, guardedSession.principal());
+      RouterPeer ghost =
+          new RouterPeer(guardedSession.session(), realm, guardedSession.principal());
       if (!nodes.sessionPeers().isReplaced(guardedSession.realm(), ghost.id(), ghost.principal())) {
         guardedSession
             .testaments(serializers)

@@ -66,7 +66,7 @@ final class SessionTraffic implements SessionPeers.Services {
         () -> {
           LocalRealm local = realms.apply(ClusterNames.realm(realm));
           if (local != null && local.clusterName().equals(realm)) {
-            local.execute(new RouterPeer(Ids.MAX, loop, client), testament);
+            local.execute(new RouterPeer(Ids.MAX, local, client), testament);
           }
           afterDelivery(then);
         });

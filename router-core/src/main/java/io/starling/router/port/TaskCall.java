@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * after its last answer.
  *
  * @param realm one of the {@link ClusterNames}
+ * @param caller as it was when the task started; the router looks up its present roles
  * @param options their attribute {@link TaskUris#DETAILS} reaches the callee
  * @param payload needs no release
  * @param question see {@link ServiceCall#authorizerQuestion}; null if a grant allowed the start

@@ -16,11 +16,16 @@ import io.starling.wamp.message.RegisterOptions;
 import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.message.SubscribeOptions;
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.serializer.PayloadReader;
+import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +138,18 @@ public record AccessRequest(
     Map<String, Object> all = new HashMap<>(options);
     all.put("match", match.wireName());
     return Payload.of(session, (room == null ? uri : room).text(), verb, all);
+  }
+
+  /** Returns a result of {@link #toArguments} with another role in the session's details. */
+  public static Payload withAuthrole(Payload arguments, String authrole) {
+    // The values were in memory together when the question was first asked.
+    List<@Nullable Object> values =
+        new ArrayList<>(new PayloadReader(Serializers.NESTING_LIMIT).args(arguments, _ -> {}));
+    Map<Object, @Nullable Object> session =
+        new HashMap<>((Map<?, ?>) Objects.requireNonNull(values.getFirst()));
+    session.put("authrole", authrole);
+    values.set(0, session);
+    return Payload.of(values, Map.of());
   }
 
   /** Returns about how many bytes the options take. */

@@ -148,6 +148,9 @@ final class AccessReviews extends Timer {
    * @param round null to check everything
    */
   int check(Session session, @Nullable AccessRound round) {
+    if (session.updateAuthrole()) { // A reauthorization can overtake the sweep after a demotion.
+      realm.changed(session);
+    }
     Predicate<AccessRequest> isRevoked =
         held ->
             (round == null || round.includes(held))

@@ -168,6 +168,11 @@ public final class LocalRealm {
     return broker.publish(event, ingressBatch);
   }
 
+  /** Returns a stored identity as its session would be now. */
+  Principal current(Principal stored) {
+    return sessions.authenticator().current(settings().uri(), stored);
+  }
+
   /** Publishes a testament, unless it violates its contract. */
   @SuppressWarnings("exports") // Only the core calls it.
   public void execute(Peer testator, Publish testament) {

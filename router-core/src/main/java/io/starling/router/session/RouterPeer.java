@@ -44,8 +44,13 @@ public final class RouterPeer extends Peer {
   }
 
   /** Creates the caller of a task's attempt. */
-  RouterPeer(Loop loop, TaskCall call, TaskCaller link) {
-    super(loop.drawSessionId(), loop, link, call.caller(), PeerRoles.NONE);
+  RouterPeer(LocalRealm realm, TaskCall call, TaskCaller link) {
+    super(
+        realm.loop().drawSessionId(),
+        realm.loop(),
+        link,
+        realm.current(call.caller()),
+        PeerRoles.NONE);
   }
 
   private static Principal principal(@Nullable String trustedKeyword) {
@@ -62,9 +67,18 @@ public final class RouterPeer extends Peer {
   }
 
   /** Makes a peer that speaks for a session whose node has died, and is sent nothing. */
-  public RouterPeer(long session, Loop loop, Principal principal) {
+  public RouterPeer(long session, LocalRealm realm, Principal stored) {
+    this(session, realm.loop(), realm.current(stored));
+  }
+
+  private RouterPeer(long session, Loop loop, Principal principal) {
     super(session, loop, NoLink.INSTANCE, principal, PeerRoles.NONE);
     markClosed();
+  }
+
+  /** Takes up the roles that its user has now. */
+  void refresh(LocalRealm realm) {
+    setPrincipal(realm.current(principal()));
   }
 
   @Override

@@ -571,9 +571,6 @@ public final class Session extends Peer {
 
   /** Applies a change of the realm's users, groups or grants; returns the work done, for pacing. */
   int permissionsChanged() {
-    if (updateAuthrole()) {
-      realm.changed(this);
-    }
     return 1 + realm.reviews().check(this, null);
   }
 

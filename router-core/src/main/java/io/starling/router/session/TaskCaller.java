@@ -48,7 +48,7 @@ public final class TaskCaller implements DirectLink, Mail {
 
       return;
     }
-    RouterPeer peer = new RouterPeer(realm.loop(), call, this);
+    RouterPeer peer = new RouterPeer(realm, call, this);
     Participant caller = new Participant(peer);
     leave = () -> realm.dealer().leave(caller);
     CallOptions options =
@@ -72,7 +72,7 @@ public final class TaskCaller implements DirectLink, Mail {
     if (call.question() == null) {
       proceed.accept(Decision.ALLOWED);
     } else {
-      permission = new TaskPermission(realm, peer, call.procedure(), call.question(), this::revoke);
+      permission = new TaskPermission(realm, peer, call, this::revoke);
       permission.acquire(proceed);
     }
   }

@@ -1,12 +1,13 @@
 package io.starling.router.session;
 
-import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Principal;
+import io.starling.router.port.TaskCall;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Decision;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,18 +19,19 @@ import org.jspecify.annotations.Nullable;
 final class TaskPermission implements AccessReviews.Review {
 
   private final LocalRealm realm;
-  private final Peer caller;
+  private final RouterPeer caller;
   private final Uri procedure;
   private final Payload question;
+  private final String roleAtStart;
   private final Runnable onRevoked;
   private boolean isReleased;
 
-  TaskPermission(
-      LocalRealm realm, Peer caller, Uri procedure, Payload question, Runnable onRevoked) {
+  TaskPermission(LocalRealm realm, RouterPeer caller, TaskCall call, Runnable onRevoked) {
     this.realm = realm;
     this.caller = caller;
-    this.procedure = procedure;
-    this.question = question;
+    this.procedure = call.procedure();
+    this.question = Objects.requireNonNull(call.question());
+    this.roleAtStart = call.caller().authrole();
     this.onRevoked = onRevoked;
   }
 
@@ -38,7 +40,7 @@ final class TaskPermission implements AccessReviews.Review {
     realm.reviews().watch(this);
     Decision known = known();
     if (known == null) {
-      realm.authorizer().askAgain(caller.principal(), question, then);
+      realm.authorizer().askAgain(caller.principal(), currentQuestion(), then);
     } else {
       then.accept(known);
     }
@@ -59,6 +61,7 @@ final class TaskPermission implements AccessReviews.Review {
 
   @Override
   public @Nullable Decision known() {
+    caller.refresh(realm);
     return switch (realm.rules().decide(caller, Action.CALL, procedure)) {
       case ALLOW -> Decision.ALLOWED;
       case DENY -> Decision.REFUSED;
@@ -68,7 +71,7 @@ final class TaskPermission implements AccessReviews.Review {
 
   @Override
   public void ask(Consumer<@Nullable Decision> then) {
-    realm.authorizer().askAgain(caller.principal(), question, then);
+    realm.authorizer().askAgain(caller.principal(), currentQuestion(), then);
   }
 
   @Override
@@ -76,5 +79,10 @@ final class TaskPermission implements AccessReviews.Review {
     if (decision.refusal() != null && !isReleased) {
       onRevoked.run();
     }
+  }
+
+  private Payload currentQuestion() {
+    String role = caller.principal().authrole();
+    return role.equals(roleAtStart) ? question : AccessRequest.withAuthrole(question, role);
   }
 }

@@ -336,7 +336,7 @@ final class Dispatcher {
           TaskUris.DEADLINE_EXCEEDED,
           "the task has missed its deadline: " + cause);
     } else if (standing == Standing.REVOKED) {
-      abort(task, WampUris.NOT_AUTHORIZED, "the ticket or token that started the task was revoked");
+      abort(task, WampUris.NOT_AUTHORIZED, "the credential that started the task was revoked");
     } else if (standing == Standing.USER_DELETED) {
       abort(task, WampUris.NOT_AUTHORIZED, "the user who started the task was deleted");
     }

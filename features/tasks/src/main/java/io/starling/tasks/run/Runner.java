@@ -228,7 +228,7 @@ final class Runner implements TaskTable.Listener {
   private Map<String, ?> start(Request.Start start) throws IOException {
     Mandate mandate = start.mandate();
     if (context.application().standing(mandate) == Application.Standing.REVOKED) {
-      throw new TaskRefusal(WampUris.NOT_AUTHORIZED, "the session's ticket or token was revoked");
+      throw new TaskRefusal(WampUris.NOT_AUTHORIZED, "the session's credential was revoked");
     }
     Task known = context.table().find(start.id());
     if (known != null && known.isKept(context.slowestNow())) {
