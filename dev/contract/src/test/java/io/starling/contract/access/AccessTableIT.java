@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -47,10 +48,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(600)
 @FullTier
 class AccessTableIT extends WithDrivers {
-
-  /** Selects the receivers and endings. All of them would take too long for the build. */
-  private static final String ONLY =
-      System.getProperty("only", ".* REAUTHORIZED|(wamp_msgpack|mqtt_groups|consumers) .*");
 
   private Set<String> procedures;
 
@@ -112,8 +109,25 @@ class AccessTableIT extends WithDrivers {
                     .isEmpty();
                 all.assertThat(vault.possessions())
                     .as("left to the owner")
-                    .containsOnly("letter", "ticket");
+                    .containsOnly("letter", "ticket", "task");
               });
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void proceduresRevealNothingOfAPredecessor(Account account) throws Exception {
+    testbed.run(
+        tenant -> {
+          new Application(tenant).grant();
+          Identity.PASSWORD.admit(tenant);
+          Vault vault = new Vault(tenant, account);
+          account.replace(tenant, Vault.OWNER, Vault.OWNER_GROUPS);
+          Credential namesake = new Credential("password", Vault.OWNER, Testbed.PASSWORD);
+          ProcedureSweep sweep =
+              new ProcedureSweep(
+                  procedures, vault, () -> WampVisits.join(tenant, namesake, Map.of()));
+          assertThat(Vault.markersIn(sweep.run().toString())).isEqualTo(Vault.FOR_MEMBERS);
         });
   }
 
@@ -124,17 +138,74 @@ class AccessTableIT extends WithDrivers {
         .toList();
   }
 
-  Stream<Arguments> receivers() {
+  /**
+   * Returns the drivers that act for a user, each with the changes that apply to it.
+   *
+   * @param inBuild selects them by name, because all would take too long for the build
+   */
+  private <T> Stream<Arguments> rows(T[] changes, BiPredicate<Driver, T> applies, String inBuild) {
+    String only = System.getProperty("only", inBuild);
     return drivers.all().stream()
         .filter(Driver.Trait.USER::appliesTo)
         .flatMap(
             driver ->
-                Stream.of(Ending.values())
-                    .filter(
-                        ending ->
-                            !ending.needsAuthorizer() || Driver.Trait.AUTHORIZER.appliesTo(driver))
-                    .filter(ending -> (driver.name() + " " + ending).matches(ONLY))
-                    .map(ending -> Arguments.of(Named.of(driver.name(), driver), ending)));
+                Stream.of(changes)
+                    .filter(change -> applies.test(driver, change))
+                    .filter(change -> (driver.name() + " " + change).matches(only))
+                    .map(change -> Arguments.of(Named.of(driver.name(), driver), change)));
+  }
+
+  Stream<Arguments> receivers() {
+    return rows(
+        Ending.values(),
+        (driver, ending) -> ending.appliesTo(driver),
+        ".* REAUTHORIZED|(wamp_msgpack|mqtt_groups|consumers) (?!DEMOTED).*");
+  }
+
+  /** A disabled user cannot return, and a failed check ends access only with its next retry. */
+  Stream<Arguments> backlogs() {
+    return rows(
+        Ending.values(),
+        (driver, ending) ->
+            Driver.Trait.BACKLOG.appliesTo(driver)
+                && ending.appliesTo(driver)
+                && ending != Ending.USER_DISABLED
+                && ending != Ending.AUTHORIZER_RECOVERED,
+        ".* DEMOTED");
+  }
+
+  Stream<Arguments> namesakes() {
+    return rows(
+        Account.values(),
+        (driver, _) -> Driver.Trait.BACKLOG.appliesTo(driver),
+        ".* SINGLE_SIGN_ON");
+  }
+
+  @ParameterizedTest(name = "waiting: {0} {1}", autoCloseArguments = false)
+  @MethodSource("backlogs")
+  void waitingMessagesAreWithheldWhenAccessEnds(Driver driver, Ending ending) throws Exception {
+    testbed.run(
+        tenant -> {
+          Application application = ending.prepare(tenant);
+          WaitingMessage message = new WaitingMessage(tenant, driver);
+          ending.apply(application);
+          message.assertWithheldFromReader();
+        });
+  }
+
+  @ParameterizedTest(name = "namesake: {0} {1}", autoCloseArguments = false)
+  @MethodSource("namesakes")
+  void waitingMessagesAreWithheldFromANamesake(Driver driver, Account account) throws Exception {
+    testbed.run(
+        tenant -> {
+          List<String> groups = List.of(Application.MEMBERS);
+          new Application(tenant).grant();
+          tenant.call("user.delete", REALM, READER);
+          account.add(tenant, READER, groups);
+          WaitingMessage message = new WaitingMessage(tenant, driver);
+          account.replace(tenant, READER, groups);
+          message.assertWithheldFromReader();
+        });
   }
 
   @ParameterizedTest(name = "{0} {1}", autoCloseArguments = false)
@@ -142,12 +213,7 @@ class AccessTableIT extends WithDrivers {
   void messagesStopWhenAccessEnds(Driver driver, Ending ending) throws Exception {
     testbed.run(
         tenant -> {
-          Application application = new Application(tenant);
-          if (ending.needsAuthorizer()) {
-            application.startAuthorizer();
-          } else {
-            application.grant();
-          }
+          Application application = ending.prepare(tenant);
           Inbox removed = new Inbox("removed", READER, 1);
           Inbox staying = new Inbox("staying", Tenant.COLLEAGUE, 1);
           driver.add(tenant, removed);

@@ -55,6 +55,7 @@ final class Application {
     tenant.call("grant.revoke", REALM, GRANT);
   }
 
+  /** The authorizer refuses a session whose only role is {@link Tenant#STAFF}. */
   void startAuthorizer() {
     Testbed.get(
         tenant
@@ -66,9 +67,12 @@ final class Application {
 
                     return "the database is down";
                   }
+                  Object role = ((Map<?, ?>) call.args().getFirst()).get("authrole");
                   return Map.of(
                       "allow",
-                      isMember && !String.valueOf(call.args().get(1)).startsWith("starling."),
+                      isMember
+                          && !role.equals(Tenant.STAFF)
+                          && !String.valueOf(call.args().get(1)).startsWith("starling."),
                       "cache",
                       true);
                 }));
@@ -81,6 +85,15 @@ final class Application {
   /** Removes the members from the database, and tells the router. */
   void removeMembers() {
     isMember = false;
+    reauthorize();
+  }
+
+  void demoteReader() {
+    tenant.call("user.remove_group", REALM, READER, MEMBERS);
+    reauthorize();
+  }
+
+  private void reauthorize() {
     assertThat(Tenant.outcome(tenant.service().call("starling.session.reauthorize")))
         .startsWith("[{unconfirmed=[]}]");
   }

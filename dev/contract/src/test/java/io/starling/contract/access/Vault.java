@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 final class Vault {
 
   static final String OWNER = "owner";
+  static final List<String> OWNER_GROUPS = List.of("owners", "guests", Application.MEMBERS);
   static final String TOPIC = "com.vault.news";
   static final String PROCEDURE = "com.vault.open";
 
@@ -59,10 +60,15 @@ final class Vault {
   private final Tenant tenant;
   private final long subscription;
   private final long registration;
+  private final Object task;
 
   Vault(Tenant tenant) {
+    this(tenant, Account.LOCAL);
+  }
+
+  Vault(Tenant tenant, Account owner) {
     this.tenant = tenant;
-    addOwner();
+    addOwner(owner);
     WampClient service = tenant.service();
     tenant.keepHistory();
     tenant.call("contract.load", REALM, CONTRACT);
@@ -76,21 +82,24 @@ final class Vault {
     }
     Testbed.get(service.call("starling.presence.join", TOPIC, Map.of("is", "marked_presence")));
     ticket(tenant, Map.of("device_id", "marked_ticket"));
+    task = startTask();
     addDeadLetter();
   }
 
-  private void addOwner() {
-    tenant.call("group.add", REALM, Map.of("name", "owners"));
+  private Object startTask() {
     tenant.call(
-        "user.add",
+        "policy.load",
         REALM,
-        Map.of(
-            "username",
-            OWNER,
-            "password",
-            Testbed.PASSWORD,
-            "groups",
-            List.of("owners", "guests", Application.MEMBERS)));
+        Map.of("name", "jobs", "uri", "job.", "match", "prefix", "durable", true));
+    try (WampClient owner = tenant.join(OWNER)) {
+      Object started = Testbed.get(owner.call("starling.task.start", "job.marked_task")).value();
+      return ((Map<?, ?>) started).get("id");
+    }
+  }
+
+  private void addOwner(Account account) {
+    tenant.call("group.add", REALM, Map.of("name", "owners"));
+    account.add(tenant, OWNER, OWNER_GROUPS);
     tenant.call("grant.create", REALM, Tenant.grant("owners", "", "call", "publish", "subscribe"));
     tenant.call(
         "grant.create",
@@ -157,6 +166,7 @@ final class Vault {
         List.of(TOPIC),
         List.of(PROCEDURE),
         List.of(CONSUMER),
+        List.of(task),
         List.of(subscription),
         List.of(registration),
         List.of("com.vault.", Map.of("match", "prefix")));
@@ -164,8 +174,10 @@ final class Vault {
 
   /** Returns the markers of what the owner still has. */
   Set<String> possessions() {
+    String stored = tenant.call("realm.task.get", REALM, task).toString();
     return markersIn(
         tenant.call("ticket.list", REALM, OWNER)
+            + (stored.contains("state=waiting") ? stored : "")
             + Tenant.outcome(
                 tenant.service().call("starling.consumer.dead_letter.list", CONSUMER)));
   }
