@@ -23,7 +23,7 @@ record CheckedArchive(
     EventArchive archive,
     Supplier<DataReport> report,
     Supplier<ClusterContact> contact,
-    BooleanSupplier isFenced,
+    BooleanSupplier isBehind,
     Uri masterRealm)
     implements EventArchive {
 
@@ -60,8 +60,8 @@ record CheckedArchive(
     if (contact.get() == ClusterContact.AWAITED) {
       gaps.add("this node has started with an empty disk, and has not joined its cluster yet");
     }
-    if (isFenced.getAsBoolean()) {
-      gaps.add("this node was paused or cut off, and has not caught up with the others yet");
+    if (isBehind.getAsBoolean()) {
+      gaps.add("this node has not caught up with the other members yet");
     }
     return gaps;
   }

@@ -284,6 +284,16 @@ public final class Node {
     return storedData.isStarted() && !storedData.isRebuilding();
   }
 
+  /** A returning member counts as present before its part of the store has arrived. */
+  private boolean isBehind() {
+    return news.isFenced()
+        || members().stream().anyMatch(it -> !it.self() && lacksStoreOf(it.id()));
+  }
+
+  private boolean lacksStoreOf(UUID member) {
+    return cluster != null && cluster.isLinkedTo(member) && !cluster.hasCaughtUpWith(member);
+  }
+
   private boolean isLinkedTo(UUID member) {
     return cluster != null && cluster.isLinkedTo(member);
   }
@@ -318,7 +328,7 @@ public final class Node {
         new CombinedArchive(storedData.archives()),
         storedData::report,
         this::clusterContact,
-        news::isFenced,
+        this::isBehind,
         administration.masterRealm());
   }
 

@@ -18,14 +18,14 @@ class CheckedArchiveTest {
 
   private static final Uri SHOP = Uri.of("shop");
 
-  private boolean isFenced;
+  private boolean isBehind;
 
   private List<String> gaps(DataReport report, ClusterContact contact) throws IOException {
     return new CheckedArchive(
             new CombinedArchive(Map.of()),
             () -> report,
             () -> contact,
-            () -> isFenced,
+            () -> isBehind,
             Uri.of("master"))
         .write(List.of(SHOP), _ -> {})
         .gaps();
@@ -38,13 +38,13 @@ class CheckedArchiveTest {
   }
 
   @Test
-  void aFencedNodeHasNoCompleteBackup() throws IOException {
-    isFenced = true;
+  void aNodeThatIsBehindHasNoCompleteBackup() throws IOException {
+    isBehind = true;
 
     assertThat(gaps(DataReport.EMPTY, ClusterContact.SETTLED))
         .singleElement()
         .asString()
-        .contains("paused");
+        .contains("not caught up");
   }
 
   @Test

@@ -217,7 +217,6 @@ final class Election {
    * A peer that still follows a runner proves that one exists, even if this node cannot reach it.
    */
   private boolean mayTakeOver(Map<RemoteNode, Role> roles) {
-
     return role() == Role.CANDIDATE
         && !roles.containsValue(Role.FOLLOWER)
         && (knowsAll(roles) || hasWaitedEnough())
