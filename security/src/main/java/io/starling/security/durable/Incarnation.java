@@ -68,7 +68,9 @@ final class Incarnation {
   static byte[] write(Map<String, ?> form, long number) {
     Map<String, Object> whole = new LinkedHashMap<>(form);
     whole.put(KEY, number);
-    return Dicts.write(SerializerFormat.CBOR, whole);
+    byte[] value = Dicts.write(SerializerFormat.CBOR, whole);
+    Dicts.requireStorable(SerializerFormat.CBOR, value);
+    return value;
   }
 
   /** Takes the number out of a form. */

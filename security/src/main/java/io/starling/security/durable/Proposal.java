@@ -19,6 +19,8 @@ import io.starling.store.Entry;
 import io.starling.store.Key;
 import io.starling.store.Transaction;
 import io.starling.store.View;
+import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.serializer.Dicts;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -176,6 +178,7 @@ final class Proposal implements Edits, SecretStore.Writing {
   }
 
   private void put(EntryForms.Form form) {
+    Dicts.requireStorable(SerializerFormat.CBOR, form.value());
     put(form.key(), form.value());
   }
 

@@ -2,6 +2,7 @@ package io.starling.wamp.serializer;
 
 import io.netty.buffer.Unpooled;
 import io.starling.wamp.message.EncodedPayload;
+import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.ValuePayload;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Dicts {
 
+  /** What every release can read. */
   private static final int NESTING_MAX = 64;
 
   private Dicts() {}
@@ -39,8 +41,35 @@ public final class Dicts {
    * @throws io.starling.wamp.message.ProtocolViolation when they are something else
    */
   public static Map<String, Object> read(SerializerFormat format, byte[] bytes) {
-    return new PayloadReader(NESTING_MAX)
-        .dict(format, Unpooled.wrappedBuffer(bytes), ignored -> {});
+    try {
+      return read(format, bytes, NESTING_MAX);
+    } catch (ProtocolViolation unreadable) {
+      // Earlier releases stored deeper dicts. Their reader costs more.
+      return read(format, bytes, Serializers.NESTING_LIMIT);
+    }
+  }
+
+  private static Map<String, Object> read(SerializerFormat format, byte[] bytes, int nestingMax) {
+    return new PayloadReader(nestingMax).dict(format, Unpooled.wrappedBuffer(bytes), ignored -> {});
+  }
+
+  /**
+   * Checks a dict before it is stored for other nodes.
+   *
+   * @throws IllegalArgumentException if not every release can read it
+   */
+  public static void requireStorable(SerializerFormat format, byte[] bytes) {
+    try {
+      parsedSize(format, bytes);
+    } catch (ProtocolViolation unreadable) {
+      throw new IllegalArgumentException(
+          "a stored value is limited to "
+              + NESTING_MAX
+              + " levels of nesting, and numbers of "
+              + TokenReader.DIGITS_MAX
+              + " digits",
+          unreadable);
+    }
   }
 
   /**

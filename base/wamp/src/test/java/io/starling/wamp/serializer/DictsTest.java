@@ -44,4 +44,17 @@ class DictsTest {
         .isInstanceOf(ProtocolViolation.class);
     assertThatThrownBy(() -> Dicts.read(format, new byte[0])).isInstanceOf(ProtocolViolation.class);
   }
+
+  @Test
+  void aDeepDictCanBeReadButNotStoredAgain() {
+    Map<String, Object> deep = Map.of();
+    for (int i = 0; i < 64; i++) {
+      deep = Map.of("a", deep);
+    }
+    byte[] bytes = Dicts.write(SerializerFormat.CBOR, deep);
+
+    assertThat(Dicts.read(SerializerFormat.CBOR, bytes)).isEqualTo(deep);
+    assertThatThrownBy(() -> Dicts.requireStorable(SerializerFormat.CBOR, bytes))
+        .hasMessageContaining("64 levels");
+  }
 }
