@@ -53,8 +53,10 @@ public sealed interface Start {
       return new After(place);
     }
     try {
-      return new Since(OffsetDateTime.parse(text).toInstant());
-    } catch (DateTimeException noTime) {
+      Instant time = OffsetDateTime.parse(text).toInstant();
+      long _ = time.toEpochMilli(); // Histories count in milliseconds.
+      return new Since(time);
+    } catch (DateTimeException | ArithmeticException noTime) {
       return null;
     }
   }
