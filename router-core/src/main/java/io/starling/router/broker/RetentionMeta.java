@@ -2,6 +2,7 @@ package io.starling.router.broker;
 
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.RetainedEvents;
+import io.starling.router.memory.RetainedInMemory;
 import io.starling.router.meta.Argument;
 import io.starling.router.meta.IdsByMatch;
 import io.starling.router.meta.MetaCall;
@@ -34,9 +35,9 @@ final class RetentionMeta {
   private static final String CAN_RESET = "starling.nodes.can_reset_revisions";
 
   private final Rules rules;
-  private final RetainedEvents retained;
+  private final RetainedInMemory retained;
 
-  RetentionMeta(Rules rules, RetainedEvents retained) {
+  RetentionMeta(Rules rules, RetainedInMemory retained) {
     this.rules = rules;
     this.retained = retained;
   }

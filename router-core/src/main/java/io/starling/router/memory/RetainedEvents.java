@@ -103,9 +103,6 @@ public interface RetainedEvents {
    */
   int clear(MatchPolicy match, Uri uri, long stamp, long now);
 
-  /** Puts a {@link Change#RESET} tombstone on each matching topic that has a revision. */
-  void resetRevisions(MatchPolicy match, Uri uri, long stamp, long now);
-
   /**
    * Returns a digest of all that is known, in a number of parts: equal where two nodes know the
    * same.

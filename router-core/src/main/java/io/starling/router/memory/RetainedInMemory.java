@@ -324,7 +324,7 @@ public final class RetainedInMemory implements RetainedEvents {
     return true;
   }
 
-  @Override
+  /** Puts a {@link Change#RESET} tombstone on each matching topic that has a revision. */
   public void resetRevisions(MatchPolicy match, Uri uri, long stamp, long now) {
     for (List<RetainedEntry> present : matching(match, uri)) {
       if (present.getFirst().revision() > 0) {

@@ -33,13 +33,7 @@ public final class EventReceivers {
     return new Event(
         event.subscription(),
         event.publication(),
-        new EventDetails(
-            details.topic(),
-            details.publisher(),
-            details.trustlevel(),
-            details.retained(),
-            details.passthru(),
-            attributes),
+        details.withAttributes(attributes),
         event.payload());
   }
 

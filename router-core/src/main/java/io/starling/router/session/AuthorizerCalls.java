@@ -4,7 +4,6 @@ import io.starling.router.heap.HeapSize;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
-import io.starling.router.port.Access;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallRequest;
 import io.starling.router.port.Counter;
@@ -114,8 +113,12 @@ final class AuthorizerCalls {
      */
     private boolean isStillDecisive() {
       return Objects.equals(asked, rights.dynamic(session.principal().rights()))
-          && realm.rules().decide(session, request.action(), request.uri(), request.match())
-              == Access.ASK;
+          && switch (realm
+              .rules()
+              .decide(session, request.action(), request.uri(), request.match())) {
+            case ASK -> true;
+            case ALLOW, DENY -> false;
+          };
     }
   }
 

@@ -58,4 +58,9 @@ public record EventDetails(
   public EventDetails withPassthru(@Nullable Passthru other) {
     return new EventDetails(topic, publisher, trustlevel, retained, other, attributes);
   }
+
+  /** Returns these details with other custom attributes. */
+  public EventDetails withAttributes(Map<String, Object> others) {
+    return new EventDetails(topic, publisher, trustlevel, retained, passthru, others);
+  }
 }
