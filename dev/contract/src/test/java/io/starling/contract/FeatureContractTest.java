@@ -217,6 +217,28 @@ class FeatureContractTest {
         check -> assertThat(Exceptions.in(prefix + check)).as(check).isSubsetOf(subjects));
   }
 
+  /** No exception can take such a feature out of the tests of ended access. */
+  @Test
+  void aFeatureThatRebuildsIdentitiesHasADriverWithAUsersBacklog() throws IOException {
+    Pattern rebuilds = Pattern.compile("Principal\\$Rights\\.(<init>|vouched)|NodeLogins\\.asUser");
+    List<String> found = new ArrayList<>();
+    for (FeatureProvider<?> provider : features().toList()) {
+      if (Code.calls(provider).stream().anyMatch(rebuilds.asPredicate())) {
+        found.add(provider.name());
+      }
+    }
+    try (Drivers drivers = new Drivers()) {
+      assertThat(found)
+          .isNotEmpty()
+          .isSubsetOf(
+              drivers.all().stream()
+                  .filter(Driver.Trait.USER::appliesTo)
+                  .filter(Driver.Trait.BACKLOG::appliesTo)
+                  .map(Driver::feature)
+                  .toList());
+    }
+  }
+
   @Test
   void anExceptionNeedsAReason() {
     assertThatThrownBy(() -> Exceptions.parse("[drivers without user]\ntasks: "))
