@@ -53,7 +53,7 @@ final class Follows {
   private static final String LATEST = "latest";
 
   /** A follower, and its entries in the tables of its history. */
-  private static final int FOLLOWER_OVERHEAD = 384;
+  private static final int FOLLOWER_OVERHEAD = 640;
 
   /** A SUBSCRIBE whose position is known. */
   private record Admission(

@@ -22,6 +22,9 @@ final class Allowance {
   /** An identity of up to this size is a part of a connection's fixed cost. */
   private static final int PREPAID_IDENTITY_BYTES = 2 << 10;
 
+  /** A session that holds less does not count towards its user's share. */
+  private static final int ATTRIBUTED_MIN = 16 << 10;
+
   private final Session session;
   private final LocalRealm realm;
   private final Loop loop;
@@ -34,6 +37,9 @@ final class Allowance {
 
   /** The part of {@link #memory} that was charged to the {@link #account}. */
   private long leased;
+
+  /** What its user's share contains of {@link #memory}; correct within a factor of two. */
+  private long attributed;
 
   private @Nullable Lease<?> identity;
 
@@ -155,11 +161,26 @@ final class Allowance {
 
   /** Takes memory, if there is enough. */
   boolean takeMemory(Resource resource, long bytes) {
-    boolean taken = realm.routingShare().take(bytes, memory, resource == Resource.CALLS);
+    boolean isCall = resource == Resource.CALLS;
+    boolean taken =
+        realm.routingShare().take(bytes, memory, isCall)
+            || realm
+                .routingShare()
+                .takeFromReserve(session.principal().authid(), bytes, memory, isCall);
     if (taken) {
       memory += bytes;
+      attribute();
     }
     return taken;
+  }
+
+  /** All loops share the users' totals, so only large changes are passed on. */
+  private void attribute() {
+    long due = memory < ATTRIBUTED_MIN ? 0 : memory;
+    if (due > 2 * attributed || memory < attributed / 2) {
+      realm.routingShare().attribute(session.principal().authid(), due - attributed);
+      attributed = due;
+    }
   }
 
   /**
@@ -172,6 +193,7 @@ final class Allowance {
   void letGo(long bytes) {
     memory -= bytes;
     realm.routingShare().giveBack(bytes);
+    attribute();
   }
 
   // ------------------------------------------------------------------------------- messages

@@ -11,6 +11,7 @@ import io.starling.router.heap.RemoteRouteMemory;
 import io.starling.router.history.Histories;
 import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.loop.RealmRoutingShare;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.RetainedEvents;
@@ -57,7 +58,7 @@ public final class Realm {
   private final DetachedSessions detached;
   private final RealmQuota quota;
   private final RemoteRouteMemory remoteRoutes;
-  private final AtomicLong routingBytes = new AtomicLong();
+  private final RealmRoutingShare.Totals routingBytes = new RealmRoutingShare.Totals();
   private final AtomicLong reauthorizations = new AtomicLong();
   private final Broker[] brokers;
   private final Dealer[] dealers;
@@ -241,7 +242,7 @@ public final class Realm {
   }
 
   /** Returns the counter in which all loops report the realm's use of the routing memory. */
-  AtomicLong routingBytes() {
+  RealmRoutingShare.Totals routingBytes() {
     return routingBytes;
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.router.loop.RealmRoutingShare;
 import io.starling.router.loop.RoutingMemory;
 import io.starling.router.loop.RoutingShare;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class RemoteRouteMemoryTest {
@@ -16,7 +15,7 @@ class RemoteRouteMemoryTest {
   private final RemoteRouteMemory large = new RemoteRouteMemory(pool);
 
   private boolean accepts(RemoteRouteMemory realm, boolean isCall) {
-    return new RealmRoutingShare(loop, new AtomicLong(), realm).take(400, 0, isCall);
+    return new RealmRoutingShare(loop, new RealmRoutingShare.Totals(), realm).take(400, 0, isCall);
   }
 
   @Test

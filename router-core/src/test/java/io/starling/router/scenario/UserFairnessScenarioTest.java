@@ -2,8 +2,11 @@ package io.starling.router.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.router.port.Limits;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.Quota;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.Reservation;
 import io.starling.wamp.message.MessageType;
 import io.starling.wamp.uri.Uri;
@@ -11,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
@@ -101,5 +105,25 @@ class UserFairnessScenarioTest extends ScenarioTest {
     }
 
     assertAnnWasServedEarly();
+  }
+
+  @PerNode("the memory of a node")
+  void aUserWithManySessionsLeavesRoutingMemoryToOthers() {
+    begin(Limits.DEFAULT.with(Quotas.of(Map.of(Quota.ROUTING_SIZE, 200_000L))));
+    String subscribe = "%s -> [32, %d, {}, 'com." + "x".repeat(1_000) + "%2$d']";
+    int accepted;
+    int sessions = 0;
+    do {
+      String name = "F" + ++sessions;
+      play(name + " joins realm1 as flood/user");
+      accepted = -1;
+      do {
+        play(subscribe.formatted(name, ++accepted + 1));
+      } while (scenario().actor(name).next().startsWith("[33"));
+    } while (accepted > 0);
+
+    play("A joins realm1 as ann/user");
+    play(subscribe.formatted("A", 1) + "\nA <- [33, 1, *]");
+    play(subscribe.formatted("A", 2) + "\nA <- [33, 2, *]");
   }
 }
