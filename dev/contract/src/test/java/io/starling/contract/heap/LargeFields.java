@@ -26,6 +26,9 @@ record LargeFields(int length) {
   static final List<LargeFields> SIZES =
       Stream.of(50_000, 10_000, 900, 40).map(LargeFields::new).toList();
 
+  /** The largest of them that fits into a URI. */
+  static final LargeFields URI = SIZES.get(2);
+
   /** One wide character doubles the memory of the whole string. */
   String text() {
     return "€" + ascii();

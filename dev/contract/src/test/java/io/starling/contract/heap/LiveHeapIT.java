@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that kept memory is charged memory. It repeats each load, and compares the live heap with
- * the bytes in the node's pools. Then it deletes the realm, and the heap must return to its level.
+ * the bytes in the node's pools. A lasting load is compared again after a reconnect and a restart.
+ * Then the test deletes the realm, and the heap must return to its level.
  *
  * <p>The full and long tiers run samples. {@code dev/run live-heap} runs all loads.
  */
@@ -43,7 +44,7 @@ class LiveHeapIT {
           "|",
           "(challenged HELLO|routed REGISTER|authoriz(ing|ed) PUBLISH) .*(authExtra|attributes)",
           "authenticator .* (extra|authid after leaving)",
-          "built-in .*",
+          "(built-in|task|procedures|options) .*",
           "abandoned (HELLO|PUBLISH) .*(authExtra|attributes)",
           "mqtt (authenticating .*\\.user|routed Publish payload|accepted .* userName)",
           "provider keys (keys|x5u)",
@@ -68,6 +69,9 @@ class LiveHeapIT {
 
   /** These outlast a stalled thread, but not the timeouts that would release a load's memory. */
   private static final int MEASUREMENTS_MAX = 12;
+
+  /** A load that adds less to the disk has too little to load at a restart. */
+  private static final long STORED_MIN = 256 << 10;
 
   /** Each load indexes all of a realm's contracts again, so a larger heap gets larger ones. */
   private static final int CONTRACTS = 300;
@@ -99,7 +103,12 @@ class LiveHeapIT {
 
   private static List<Load> loads(String pattern) {
     List<Load> found =
-        Stream.of(DocumentLoads.all(partner), WampLoads.all(), MqttLoads.all(), ProviderLoads.all())
+        Stream.of(
+                DocumentLoads.all(partner),
+                WampLoads.all(),
+                MqttLoads.all(),
+                ProviderLoads.all(),
+                Scene.loads())
             .flatMap(List::stream)
             .filter(load -> load.name().matches(pattern) && !load.name().matches(NEVER_ACCEPTED))
             .toList();
@@ -140,6 +149,11 @@ class LiveHeapIT {
     long allowed() {
       return charged * 3 / 2 + CONSTANT + REPETITIONS * PER_REPETITION;
     }
+
+    void check(Load load, String state) {
+      System.out.printf("%s: %s, %,d live, %,d charged%n", load.name(), state, live, charged);
+      assertThat(live).as("%s: live bytes for %,d charged", state, charged).isLessThan(allowed());
+    }
   }
 
   /** A node that gets no CPU time looks quiet, although its threads still hold their input. */
@@ -154,27 +168,31 @@ class LiveHeapIT {
             growth -> growth.live < growth.allowed() || ++measurements[0] == MEASUREMENTS_MAX);
   }
 
-  private static void measure(Tenant tenant, Load load) throws IOException {
+  private static void measure(Tenant tenant, Load load) throws IOException, InterruptedException {
     Load.Repetition repetition = largestAccepted(tenant, load);
     tenant.nodes().forEach(NodeProcess::awaitQuiet);
     List<Memory> levels = tenant.nodes().stream().map(node -> Memory.of(tenant, node)).toList();
 
     int logged = tenant.node().log().length();
 
+    long stored = tenant.node().storedBytes();
+
     int accepted = repeat(repetition, load.warmUp() + 1, REPETITIONS);
 
-    for (Memory level : levels) {
-      Growth growth = settledGrowth(tenant, level);
-      System.out.printf(
-          "%s: %d accepted, %,d live, %,d charged%n",
-          load.name(), accepted, growth.live, growth.charged);
-      assertThat(growth.live)
-          .as("live bytes for %,d charged", growth.charged)
-          .isLessThan(growth.allowed());
+    levels.forEach(level -> settledGrowth(tenant, level).check(load, accepted + " accepted"));
+    if (repetition instanceof Load.Lasting lasting) {
+      lasting.reconnect();
+      levels.forEach(level -> settledGrowth(tenant, level).check(load, "after a reconnect"));
     }
     // Load shedding would have freed the uncharged memory.
     assertThat(tenant.node().log().substring(logged)).doesNotContain("memory is low");
-    tenant.replace();
+    if (repetition instanceof Load.Lasting lasting
+        && levels.size() == 1
+        && tenant.node().storedBytes() - stored > STORED_MIN) {
+      growthAfterRestart(tenant, lasting).check(load, "after a restart");
+    } else {
+      tenant.replace();
+    }
     for (Memory level : levels) {
       tenant
           .await()
@@ -185,6 +203,19 @@ class LiveHeapIT {
                       .as("bytes left")
                       .isLessThan(CONSTANT));
     }
+  }
+
+  /** The new process has no level from before the load, so it gets one by deleting the realm. */
+  private static Growth growthAfterRestart(Tenant tenant, Load.Lasting load)
+      throws IOException, InterruptedException {
+    NodeProcess node = tenant.node();
+    tenant.restartNode();
+    load.reconnect();
+    node.awaitQuiet();
+    Memory loaded = Memory.of(tenant, node);
+    tenant.replace();
+    node.awaitQuiet();
+    return loaded.since(Memory.of(tenant, node));
   }
 
   /** Warms a load up. It fails if the node refuses every size, since that would prove nothing. */

@@ -5,13 +5,19 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.starling.contract.node.Tenant;
 import io.starling.contract.wire.Wire;
 import java.io.IOException;
+import java.util.Set;
 
 /**
  * Input that can make a node keep memory. Each repetition adds up to about 100 kB.
  *
  * @param warmUp the repetitions before the measurement, which load classes and fill bounded caches
+ * @param subjects the built-in procedures and custom options that it uses
  */
-record Load(String name, int warmUp, Opener opener) {
+record Load(String name, int warmUp, Set<String> subjects, Opener opener) {
+
+  Load(String name, int warmUp, Opener opener) {
+    this(name, warmUp, Set.of(), opener);
+  }
 
   Load(String name, Opener opener) {
     this(name, 2, opener);
@@ -27,6 +33,12 @@ record Load(String name, int warmUp, Opener opener) {
   @FunctionalInterface
   interface Repetition {
     void send(int number) throws IOException;
+  }
+
+  /** A repetition that leaves state behind when its clients disconnect. */
+  interface Lasting extends Repetition {
+    /** Replaces all connections, and waits until interrupted work has resumed. */
+    void reconnect() throws IOException;
   }
 
   static void require(boolean isAccepted, Object response) throws IOException {

@@ -147,6 +147,19 @@ public final class NodeProcess implements AutoCloseable {
             });
   }
 
+  /** Returns the size of the files in the data folder. */
+  public long storedBytes() {
+    return sizeOf(directory.resolve("data").toFile());
+  }
+
+  /** Unlike {@code Files.walk}, this tolerates files that the node deletes in the meantime. */
+  private static long sizeOf(File file) {
+    File[] children = file.listFiles();
+    return children == null
+        ? file.length()
+        : Stream.of(children).mapToLong(NodeProcess::sizeOf).sum();
+  }
+
   public boolean isAlive() {
     return process.isAlive();
   }
