@@ -377,7 +377,8 @@ public final class Replacement implements Callable<Void> {
     Thread.sleep(Duration.ofSeconds(10));
     assertThat(fleet.call(anyHost(), "data.status").toString()).contains("node-2 is down");
 
-    Object id = forget("node-2", false).get("id");
+    assertThatThrownBy(() -> forget("node-2", false)).hasMessageContaining("could lose data");
+    Object id = forget("node-2", true).get("id");
     fleet.cluster.change("user.delete", REALM, "dismissed");
     items.writeAt(anyHost());
     Thread.sleep(Duration.ofMinutes(3)); // The user's tombstone is dropped.

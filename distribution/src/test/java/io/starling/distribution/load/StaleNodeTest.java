@@ -88,7 +88,7 @@ class StaleNodeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 1", "2, 1", "5, 3"})
+  @CsvSource({"3, 1", "2, 1", "3, 2"})
   void noBackupIsWholeUntilTheHoldersReturn(int nodes, int staleNodes) throws Exception {
     List<Host> holders = startStale(nodes, staleNodes);
     assertNeeds(holders.getFirst());

@@ -115,7 +115,7 @@ final class DataSurvey {
             together + unknown,
             missing.size() + unknown,
             down.size() + unknown,
-            mayBeAhead(missing, round));
+            mayBeAhead(missing));
     DataReport report =
         new DataReport(
             inventoryOf(round).rows(inventoryOf(earlier), absence),
@@ -129,14 +129,11 @@ final class DataSurvey {
     return report;
   }
 
-  /**
-   * One member that stays down when several others start again is an ordinary failure. What it may
-   * have accepted alone never had a replica.
-   */
-  private boolean mayBeAhead(List<ClusterMember> missing, Round round) {
+  /** One replaced disk is an ordinary failure, and no refusal can bring its data back. */
+  private boolean mayBeAhead(List<ClusterMember> missing) {
     List<ClusterMember> ahead = missing.stream().filter(members::mayBeAhead).toList();
-    boolean isAlone = round.holdings.size() + round.outdated.size() <= 1;
-    return ahead.size() > (isAlone ? 0 : 1) || ahead.stream().anyMatch(members::isLastHolder);
+    return ahead.size() > 1
+        || ahead.stream().anyMatch(it -> !it.replaced() || members.isLastHolder(it));
   }
 
   private void remember(Round round) {
