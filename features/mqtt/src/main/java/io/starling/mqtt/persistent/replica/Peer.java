@@ -49,6 +49,10 @@ final class Peer {
     boolean isIntact;
     boolean hasSessions;
     boolean awaitsSnapshot;
+
+    /** The position in the round's first request, or null after a later request. */
+    @Nullable VersionVector firstRequested;
+
     boolean isLeaving;
     long pulledThrough;
     long receivedBytes;
@@ -248,8 +252,17 @@ final class Peer {
   // Changes from the peer.
 
   void request(VersionVector position, boolean isIntact) {
+    round.firstRequested = round.receivedBytes == 0 ? position : null;
     round.awaitsSnapshot = true;
     send(new PeerMessage.Request(position, isIntact, Envelope.REVISION, environment.zone()));
+  }
+
+  /**
+   * Returns whether the snapshot that has ended at a position had all of the peer's sessions. Only
+   * a round's first one does, and only if the peer had any news.
+   */
+  boolean hasSentAllSessions(VersionVector reached) {
+    return round.isIntact && round.firstRequested != null && !round.firstRequested.covers(reached);
   }
 
   void received(PeerMessage.Changes changes) {

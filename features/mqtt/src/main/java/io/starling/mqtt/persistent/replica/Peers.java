@@ -55,6 +55,7 @@ public final class Peers {
   private final Probes probes;
   private final Stewards stewards;
   private final OrphanedChanges orphans;
+  private final MissedEndings endings;
   private final Map<String, Peer> all = new TreeMap<>();
   private List<Peer> responsive = List.of();
   private List<Long> origins = List.of();
@@ -73,7 +74,9 @@ public final class Peers {
       SessionLog log,
       LogicalClock clock,
       PeerListener listener,
+      MissedEndings endings,
       int replicas) {
+    this.endings = endings;
     this.environment = environment;
     this.table = table;
     this.log = log;
@@ -173,6 +176,9 @@ public final class Peers {
       advanceHistory();
       contents.tick();
       backfill.tick();
+      if (endings.isPending() && reachesAll() && hasAllSnapshots()) {
+        endings.finish();
+      }
     }
   }
 
@@ -304,13 +310,18 @@ public final class Peers {
         place();
       }
       case PeerMessage.Changes changes -> {
-        Batch effective = table.apply(BatchCodec.fromNetwork(changes.batch()));
+        Batch batch = BatchCodec.fromNetwork(changes.batch());
+        endings.received(batch);
+        Batch effective = table.apply(batch);
         if (effective != null) {
           log.add(effective);
           backfill.received(effective);
         }
         peer.received(changes);
         if (changes.stage() == PeerMessage.Stage.WHOLE_SNAPSHOT) {
+          if (peer.hasSentAllSessions(batch.reached())) {
+            endings.receivedAll(batch.reached());
+          }
           orphans.compareWithAll();
         }
       }

@@ -49,6 +49,7 @@ public final class Replica implements Closeable {
   private final Options options;
   private final LogicalClock clock;
   private final SessionLog log;
+  private final MissedEndings endings;
   private final Peers peers;
   private final Repair repair;
   private final Contents contents;
@@ -82,7 +83,8 @@ public final class Replica implements Closeable {
     this.options = options;
     this.clock = new LogicalClock(environment);
     this.log = new SessionLog(environment, table, options.slackBytes());
-    this.peers = new Peers(environment, table, log, clock, listener, options.replicas());
+    this.endings = new MissedEndings(table, environment, this::write);
+    this.peers = new Peers(environment, table, log, clock, listener, endings, options.replicas());
     this.repair = peers.repair();
     this.contents = peers.contents();
     this.dissemination = new Dissemination(environment, table, peers, contents);
@@ -95,7 +97,9 @@ public final class Replica implements Closeable {
   /** Fills the table from the disk. */
   public void load() throws IOException {
     repair.replay();
-    if (!repair.isIntact()) {
+    if (repair.isIntact()) {
+      endings.loaded();
+    } else {
       peers.backfill().rebuild();
     }
   }

@@ -48,6 +48,7 @@ public final class SessionTable {
   private final ChangeHistory history = new ChangeHistory();
   private long absentBytes;
   private VersionVector seen = VersionVector.EMPTY;
+  private VersionVector highestFloor = VersionVector.EMPTY;
   private Listener listener = Listener.NONE;
 
   /** Creates an empty table. */
@@ -68,6 +69,11 @@ public final class SessionTable {
   /** Returns up to where the table has applied all changes of each origin. */
   public VersionVector seen() {
     return seen;
+  }
+
+  /** Returns a position that covers all records. A snapshot brings them ahead of {@link #seen}. */
+  public VersionVector horizon() {
+    return seen.max(highestFloor);
   }
 
   /** Returns the mailbox of a session or group, or null. */
@@ -144,6 +150,7 @@ public final class SessionTable {
 
   /** Applies a batch. Returns the part that had an effect, or null if nothing had one. */
   public @Nullable Batch apply(Batch batch) {
+    highestFloor = highestFloor.max(batch.floor());
     Floor floor = new Floor(batch.floor(), this);
     List<Change> effective = new ArrayList<>();
     for (Change change : batch.changes()) {
