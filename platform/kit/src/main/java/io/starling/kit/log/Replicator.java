@@ -179,6 +179,7 @@ final class Replicator {
   private void checkDoubt(LocalLog log) {
     tracker.setReachable(context.network().reachable());
     if (tracker.verdict() != Verdict.COMPLETE) {
+      tracker.nodes().forEach(node -> node.isToBeAsked |= node.isRefusing());
       resume();
     } else if (!tracker.nodes().isEmpty()) {
       log.clearDoubt();
