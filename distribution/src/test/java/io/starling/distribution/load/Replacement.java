@@ -392,15 +392,16 @@ public final class Replacement implements Callable<Void> {
     assertThat(items.missing(anyHost())).isEmpty();
   }
 
-  /** Nodes that stop together refuse each other's data, until their supervisor kills them. */
+  /** A supervisor kills both nodes just after one has begun its hand-over. */
   private void failedHandOver() throws Exception {
     start(2);
     List<Host> both = List.copyOf(fleet.hosts);
-    for (Host host : both) {
-      take(Step.RESTART, host.with("hand-over-on-stop: 10m"));
+    take(Step.RESTART, both.getLast().with("hand-over-on-stop: 10m"));
+    Thread.sleep(Duration.ofSeconds(2)); // Retained events reach the disk once a second.
+    both.getLast().terminate();
+    while (!both.getFirst().hasInStore("handing_over_member")) {
+      Thread.sleep(1);
     }
-    both.forEach(Host::terminate);
-    Thread.sleep(Duration.ofSeconds(1));
     both.forEach(fleet::kill);
 
     fleet.start(both.getFirst());
