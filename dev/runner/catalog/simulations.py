@@ -54,6 +54,13 @@ TOOLS: list[Tool] = [
         seeds_per_jvm=100,  # Each seed leaves about 10 MB in the JVM.
         details='It prints each failing seed. To replay one with its log: dev/run simulate-replacement 1 SEED'),
     JavaTests(
+        'simulate-incidents', 'Sequences of faults and operator actions in virtual time',
+        Smallest('simulations', '1', minutes=3),
+        module='distribution', tests='IncidentTest#anySequence*',
+        arguments=[Parameter('SEEDS', 'seeds', 200), FIRST_SEED], properties=OPTIMIZING_JIT,
+        seeds_per_jvm=50,
+        details='It prints each failing seed. To replay one with its log: dev/run simulate-incidents 1 SEED'),
+    JavaTests(
         'simulate-presence', 'Presence in clusters with kills, partitions and resumption',
         Smallest('simulations', '2', minutes=2),
         module='features/presence', tests='PresenceSimulationTest',

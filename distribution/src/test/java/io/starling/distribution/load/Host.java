@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
@@ -68,7 +69,7 @@ final class Host {
   private final Path data;
   private final Path snapshot;
   private final String clusterSettings;
-  private String nodeSettings = "";
+  private final Map<String, String> nodeSettings = new TreeMap<>();
   private EffectiveConfiguration configuration;
   private Node node;
   private SimulatedProcess process;
@@ -94,9 +95,9 @@ final class Host {
         MQTT.formatted(FIRST_MQTT_PORT + number) + clusterOf(number, joined));
   }
 
-  /** Adds a key of the section {@code node} for the next start. */
+  /** Sets a key of the section {@code node} for the next start. */
   Host with(String setting) throws IOException {
-    nodeSettings += ", " + setting;
+    nodeSettings.put(setting.split(":")[0], ", " + setting);
     configuration = parse(1, clusterSettings);
     return this;
   }
@@ -113,7 +114,9 @@ final class Host {
   }
 
   private EffectiveConfiguration parse(int loops, String cluster) throws IOException {
-    String text = CONFIGURATION.formatted(name, data, nodeSettings, loops, port, cluster);
+    String text =
+        CONFIGURATION.formatted(
+            name, data, String.join("", nodeSettings.values()), loops, port, cluster);
     if (!PARSED.containsKey(text)) {
       Path file = Files.writeString(data.resolveSibling(name + ".yaml"), text);
       PARSED.put(text, Configurations.load(ConfigurationSources.none().withFile(file)));

@@ -138,6 +138,14 @@ final class StoredItems {
     promises = earlier.copy();
   }
 
+  /** The operator has returned one kind to an earlier state. */
+  void rollBack(ItemKind kind, Promises earlier) {
+    for (int item : keys.getOrDefault(kind, Map.of()).keySet()) {
+      promises.kept.set(item, earlier.kept.get(item));
+      promises.deleted.set(item, earlier.deleted.get(item));
+    }
+  }
+
   /** The items of a kind that were deleted so far may return. */
   void releaseDeleted(ItemKind kind) {
     promises.deleted.andNot(deleted(kind));

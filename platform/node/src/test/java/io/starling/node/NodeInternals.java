@@ -8,6 +8,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.store.Store;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 
 /** Gives the tests of other modules access to parts that a {@link Node} does not publish. */
@@ -47,6 +48,10 @@ public final class NodeInternals {
   /** Returns the folder of each {@code StoredData} that the node and its features declare. */
   public static Set<String> dataFolders(Node node) {
     return node.storedData().folders();
+  }
+
+  public static UUID id(Node node) {
+    return node.administration().nodeId();
   }
 
   public static Store store(Node node) {
