@@ -7,6 +7,9 @@ import io.starling.contract.node.Testbed;
 import io.starling.contract.wire.RawSocket;
 import io.starling.testing.LongTier;
 import io.starling.wamp.message.SerializerFormat;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,8 +90,20 @@ class PatternFanOutIT {
             tenant.node().awaitQuiet();
           }
 
+          awaitEventOrEnd(sockets.getFirst());
+          awaitEventOrEnd(sockets.getLast());
+          tenant.status(tenant.node());
           assertThat(tenant.node().log())
               .doesNotContain("OutOfMemoryError", "OutOfDirectMemoryError");
         });
+  }
+
+  /** A loop that waits for direct memory looks quiet. */
+  private static void awaitEventOrEnd(RawSocket subscriber) throws IOException {
+    try {
+      subscriber.wire().read(100_000);
+    } catch (EOFException | SocketException _) {
+      // The node may close a subscriber that does not read.
+    }
   }
 }
