@@ -467,6 +467,11 @@ final class TestBroker implements AutoCloseable {
           : user.allowsSome(Permission.of(action), uri, match);
     }
 
+    @Override
+    public boolean allowByName(Principal.Rights rights, Action action, Uri uri) {
+      return allow(rights, action, uri, MatchPolicy.EXACT);
+    }
+
     private Policy.@Nullable Subject userOf(Principal.Rights rights) {
       return policy == null || rights.shared().equals(Principal.Rights.ANONYMOUS)
           ? null
