@@ -63,7 +63,8 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
             request, request instanceof Request.Start start ? start.input() : null, call.options());
     MemoryHolder holder = request.waitMillis() > 0 ? MemoryHolder.FOLLOWERS : MemoryHolder.REQUESTS;
     Lease<?> memory =
-        Lease.withOverhead(kept, REQUEST_OVERHEAD, node.budget().account(call.realm(), holder));
+        Lease.withOverhead(
+            kept, REQUEST_OVERHEAD, node.budget().account(call.realm(), holder).of(userOf(call)));
     if (memory == null) {
       call.decline(
           WampUris.UNAVAILABLE, "the realm has too many open requests about tasks; try again");
@@ -159,6 +160,10 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
             }
           });
     }
+  }
+
+  private static String userOf(ServiceCall call) {
+    return Caller.of(call.principal(), 0).user();
   }
 
   private static @Nullable Uri procedureOf(@Nullable Object taskOrPage) {

@@ -1,6 +1,7 @@
 package io.starling.router.port;
 
 import io.starling.router.heap.Account;
+import io.starling.router.heap.UserShares;
 import io.starling.router.heap.UserTurns;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,25 @@ public record MemoryAccount(MemoryBudget budget, Uri realm, MemoryHolder holder)
   public void letGo(long bytes) {
     budget.add(this, -bytes);
     budget.serveWaiters();
+  }
+
+  /** Returns this account for one user, whom another user cannot starve; see {@link UserShares}. */
+  public Account of(String user) {
+    return new OfUser(this, user);
+  }
+
+  private record OfUser(MemoryAccount shared, String user) implements Account {
+
+    @Override
+    public boolean keep(long bytes) {
+      return shared.budget.takeFor(user, shared, bytes);
+    }
+
+    @Override
+    public void letGo(long bytes) {
+      shared.budget.attribute(user, shared, -bytes);
+      shared.letGo(bytes);
+    }
   }
 
   /** Returns an empty reservation, which can grow. */

@@ -1,6 +1,7 @@
 package io.starling.router.port;
 
 import io.starling.router.heap.NodeMemory;
+import io.starling.router.heap.UserShares;
 import io.starling.router.heap.UserTurns;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -84,6 +85,7 @@ public final class MemoryBudget {
   private final Map<Uri, Long> byRealm = new HashMap<>();
   private final Map<MemoryAccount, Long> byAccount = new HashMap<>();
   private final SequencedMap<MemoryAccount, UserTurns<Waiter>> waiters = new LinkedHashMap<>();
+  private final Map<MemoryAccount, UserShares> byUser = new HashMap<>();
   private long used;
   private long usedLongLived;
   private boolean isServing;
@@ -166,6 +168,25 @@ public final class MemoryBudget {
     }
     add(account, bytes);
     return true;
+  }
+
+  synchronized boolean takeFor(String user, MemoryAccount account, long bytes) {
+    UserShares shares = byUser.get(account);
+    if (shares != null && shares.mayExceedLimit(user, bytes) && bytes <= (size - used) / 8) {
+      add(account, bytes);
+    } else if (!take(account, bytes)) {
+      return false;
+    }
+    attribute(user, account, bytes);
+    return true;
+  }
+
+  synchronized void attribute(String user, MemoryAccount account, long bytes) {
+    UserShares shares = byUser.computeIfAbsent(account, _ -> new UserShares());
+    shares.add(user, bytes);
+    if (shares.isEmpty()) {
+      byUser.remove(account);
+    }
   }
 
   private boolean hasRoom(MemoryAccount account, long bytes) {

@@ -35,6 +35,26 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void aUserWhoFillsAnAccountLeavesRoomForOthersWithinAQuarterMore() {
+    long ofEve = fill("eve");
+    long ofBob = fill("bob");
+
+    assertThat(ofBob).isBetween(ofEve / 5, ofEve / 4);
+    assertThat(fill("eve") + fill("carl")).isZero();
+    consumers.of("eve").letGo(ofEve);
+    consumers.of("bob").letGo(ofBob);
+    assertThat(budget.used()).isZero();
+  }
+
+  private long fill(String user) {
+    long bytes = 0;
+    while (consumers.of(user).keep(1024)) {
+      bytes += 1024;
+    }
+    return bytes;
+  }
+
+  @Test
   void aGreedyRealmLeavesHalfToOthers() {
     for (MemoryHolder holder : MemoryHolder.values()) {
       takeAll(SHOP, holder);

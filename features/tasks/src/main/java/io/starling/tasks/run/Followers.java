@@ -35,7 +35,8 @@ final class Followers {
       return false;
     }
     Lease<Request.Follow> lease =
-        Lease.withOverhead(request, FOLLOWER_OVERHEAD, context.room().followers);
+        Lease.withOverhead(
+            request, FOLLOWER_OVERHEAD, context.room().followers.of(request.caller().user()));
     if (lease == null) {
       throw new TaskRefusal(
           WampUris.UNAVAILABLE, "the realm has no memory for more followers; try again");

@@ -41,7 +41,7 @@ final class Room {
   final Meter output;
 
   /** Followers that wait for news. */
-  final Meter followers;
+  final MemoryAccount followers;
 
   private long running;
 
@@ -72,7 +72,7 @@ final class Room {
     this.index = budget.account(realm, MemoryHolder.TASKS).open();
     this.attempts = new Meter(budget.account(realm, MemoryHolder.TASK_ATTEMPTS));
     this.output = new Meter(budget.account(realm, MemoryHolder.TASK_OUTPUT));
-    this.followers = new Meter(budget.account(realm, MemoryHolder.FOLLOWERS));
+    this.followers = budget.account(realm, MemoryHolder.FOLLOWERS);
   }
 
   /** Charges the table as it is. Stored tasks are never refused. */
@@ -155,6 +155,5 @@ final class Room {
     index.close();
     attempts.memory.close();
     output.memory.close();
-    followers.memory.close();
   }
 }
