@@ -43,9 +43,10 @@ record Hello(
 
     /**
      * What this program speaks. Version 6 has the messages of version 5, and shows that the node
-     * keeps login cookies from applications.
+     * keeps login cookies from applications. Version 9 has the messages of version 8, and shows
+     * that the node keeps the task keys of HTTP endpoints apart.
      */
-    static final Versions OURS = new Versions(1, 8);
+    static final Versions OURS = new Versions(1, 9);
 
     /** The first version in which nodes keep retained events of others. */
     private static final int KEEPS_EVENTS = 2;

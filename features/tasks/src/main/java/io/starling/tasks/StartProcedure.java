@@ -47,11 +47,14 @@ final class StartProcedure implements Services.Service {
   private final TaskSettings settings;
   private final FeatureContext node;
   private final ClientRequests requests;
+  private final KeyScopes scopes;
 
   StartProcedure(TaskSettings settings, ClientRequests requests) {
     this.settings = settings;
     this.node = requests.node();
     this.requests = requests;
+    this.scopes = new KeyScopes(node.loginSecret(), node::awaitedMembers);
+    node.onLink(scopes::linked);
   }
 
   @Override
@@ -147,7 +150,7 @@ final class StartProcedure implements Services.Service {
       throw new IllegalArgumentException(TaskUris.KEY_SOURCE + ": needs a key");
     }
     UUID plainId = key == null ? UUID.randomUUID() : idOf(call.realm(), mandate, key);
-    UUID id = within(within(plainId, "endpoint", mandate.caller().endpoint()), "source", source);
+    UUID id = scopes.idOf(plainId, mandate.caller().endpoint(), source);
     return new Request.Start(id, mandate, delayMillis(call), policy.deadline(), input, plainId);
   }
 
@@ -190,14 +193,6 @@ final class StartProcedure implements Services.Service {
             mandate.procedure().text(),
             text);
     return TaskIds.of(node.loginSecret().hmac(Json.write(name)));
-  }
-
-  /** Returns the id within an endpoint or source; unchanged if the name is empty. */
-  private UUID within(UUID id, String kind, String name) {
-    return name.isEmpty()
-        ? id
-        : TaskIds.of(
-            node.loginSecret().hmac(Json.write(List.of("task " + kind, name, TaskIds.text(id)))));
   }
 
   private static long delayMillis(ServiceCall call) {
