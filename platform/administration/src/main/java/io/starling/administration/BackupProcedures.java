@@ -8,15 +8,19 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.backup.Backup;
 import io.starling.administration.backup.Backups;
 import io.starling.administration.backup.EventArchive;
+import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
 import io.starling.security.durable.StoredDocuments;
 import io.starling.security.model.RealmContent;
+import io.starling.security.model.User;
 import io.starling.settings.FileTrouble;
 import io.starling.store.Key;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -178,14 +182,15 @@ final class BackupProcedures {
     List<RealmDocuments.Document> documents = StoredDocuments.of(entries, context.routing());
     Set<Object> restored = new HashSet<>();
     documents.forEach(document -> restored.add(document.document().get("uri")));
-    List<Map<String, String>> items = new ArrayList<>(restored(call, documents, restored));
+    List<Map<String, String>> items =
+        new ArrayList<>(restored(call, documents, restored, backup.created()));
     entries.keySet().removeIf(key -> !restored.contains(key.realm()));
     items.addAll(sections.restore(call, entries));
     return context.uploads().first(call.call().session(), items, Pages.limit(call));
   }
 
   private List<Map<String, String>> restored(
-      AdminCall call, List<RealmDocuments.Document> documents, Set<Object> uris) {
+      AdminCall call, List<RealmDocuments.Document> documents, Set<Object> uris, Instant backedUp) {
     return context
         .changes()
         .call(
@@ -195,6 +200,7 @@ final class BackupProcedures {
               List<Map<String, String>> items = new ArrayList<>();
               for (RealmContent content :
                   RealmDocuments.readStored(documents, others, context.maker()).realms()) {
+                removeNamesakes(call, directory, content, backedUp);
                 RealmDifference difference = context.difference(directory, content, true);
                 difference.apply(directory);
                 call.remark(difference.findings(directory));
@@ -203,6 +209,30 @@ final class BackupProcedures {
               }
               return items;
             });
+  }
+
+  /**
+   * A user who is newer than the backup can be another person. Overwriting their credentials would
+   * give their tasks and messages to the earlier holder of the name.
+   */
+  private void removeNamesakes(
+      AdminCall call, SecurityDirectory draft, RealmContent content, Instant backedUp) {
+    Uri uri = content.definition().uri();
+    Realm realm = draft.realm(uri);
+    if (realm == null || uri.equals(call.call().realm())) { // That could end the caller's session.
+      return;
+    }
+    List<String> namesakes = new ArrayList<>();
+    for (User saved : content.users()) {
+      String name = saved.username();
+      if (new Change.UserChanged(uri, name, realm.user(name), saved, false).changesCredentials()
+          && context.directory().isDeleted(uri, name, backedUp.toEpochMilli())) {
+        namesakes.add(name);
+      }
+    }
+    if (!namesakes.isEmpty()) {
+      draft.removeUsers(uri, namesakes);
+    }
   }
 
   private Backup read(Map<String, @Nullable Object> asked) {

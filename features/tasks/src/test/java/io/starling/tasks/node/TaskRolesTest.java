@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A task's owner loses a role after the start. */
+/** A task's owner loses a role or their name after the start. */
 @Timeout(180)
 @FullTier
 class TaskRolesTest {
@@ -49,6 +49,31 @@ class TaskRolesTest {
   @AfterAll
   static void stop() {
     node.close();
+  }
+
+  @Test
+  void aRestoredUserGetsNothingFromALaterUserOfTheSameName() {
+    admin.call("starling.user.add", "shop", sue("first secret")).join();
+    admin
+        .call("starling.backup.create", Map.of("filename", "sue", "realms", List.of("shop")))
+        .join();
+    admin.call("starling.user.delete", "shop", "sue").join();
+    admin.call("starling.user.add", "shop", sue("second secret")).join();
+    WampClient second = node.join("shop", Authentication.wampCra("sue", "second secret"));
+    String id = new Client(second).start("app.private");
+
+    admin.call("starling.backup.restore", "sue").join();
+
+    WampClient first = node.join("shop", Authentication.wampCra("sue", "first secret"));
+    assertThat(TestNode.outcome(first, "starling.task.get", id)).contains("no_such_task");
+    String own = new Client(first).start("app.private");
+    admin.call("starling.backup.restore", "sue").join();
+    assertThat(TestNode.outcome(first, "starling.task.get", own)).startsWith("done");
+    await().until(() -> second.closed().isDone());
+  }
+
+  private static Map<String, ?> sue(String password) {
+    return Map.of("username", "sue", "password", password, "groups", List.of("staff"));
   }
 
   @Test
