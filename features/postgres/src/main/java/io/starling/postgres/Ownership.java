@@ -25,12 +25,17 @@ final class Ownership {
 
   static final Duration RENEWAL = Duration.ofSeconds(2);
 
+  /** A living owner renews within this time, even while it waits to retry. */
+  private static final Duration RENEWAL_MAX = Duration.ofSeconds(8);
+
   /** What a cluster has found out about a table. */
   enum Role {
     UNKNOWN,
     OWNER,
     /** The cluster has seen another owner at work. */
-    OUTSIDER
+    OUTSIDER,
+    /** This single node has seen another process renew the lease under its own id. */
+    COPY
   }
 
   /** This cluster, and what all its nodes remember of the table. */
@@ -40,6 +45,9 @@ final class Ownership {
 
     /** Returns whether a member had this cluster id before it joined the others. */
     boolean hasUsed(String id);
+
+    /** Returns whether this is a single node that has not read the table since its start. */
+    boolean mayBeCopy();
 
     Role role();
 
@@ -65,14 +73,17 @@ final class Ownership {
   private final Cluster cluster;
   private final TableName name;
   private final Duration lease;
+  private final Duration renewalMax;
   private final LongSupplier nanos;
   private long nextRenewal;
+  private boolean hasWritten;
   private @Nullable Watch watch;
 
   Ownership(Cluster cluster, TableName name, Duration pollInterval, LongSupplier nanos) {
     this.cluster = cluster;
     this.name = name;
     this.lease = LEASE.plus(pollInterval);
+    this.renewalMax = RENEWAL_MAX.plus(pollInterval);
     this.nanos = nanos;
     this.nextRenewal = nanos.getAsLong();
   }
@@ -80,7 +91,7 @@ final class Ownership {
   /** Starts using a new connection. The database may have been down for the owner too. */
   void connected(Table table) throws IOException {
     watch = null;
-    if (isOurs(table.owner())) {
+    if (mayRenew(table.owner())) {
       renew(table); // An outbox that cannot publish still keeps its table.
     }
     table.commit();
@@ -89,10 +100,18 @@ final class Ownership {
   /** Renews or takes the ownership if that is allowed. The caller ends the transaction. */
   Access check(Table table) throws IOException {
     Table.Owner owner = table.owner();
-    if (isOurs(owner)) {
+    Role role = cluster.role();
+    if (role == Role.COPY) {
+      return new Access.Refused(
+          "a node with a copy of this data directory reads the table; to move the table to this"
+              + " node, stop the other one, then delete this outbox and load it again");
+    }
+    if (mayRenew(owner)) {
       return renew(table) ? granted() : new Access.Undecided();
     }
-    Role role = cluster.role();
+    if (isOurs(owner)) {
+      return checkForCopy(table);
+    }
     if (role == Role.OUTSIDER) {
       return ownedByAnother(owner);
     }
@@ -119,11 +138,34 @@ final class Ownership {
     return owner.isExpired() && table.tryLock() ? claim(table) : ownedByAnother(owner);
   }
 
+  /** A valid lease from before this node's start belongs to a crashed process, or to a copy. */
+  private Access checkForCopy(Table table) throws IOException {
+    Watch unchanged = watch(table);
+    if (unchanged == null) {
+      cluster.setRole(Role.COPY);
+      return check(table);
+    }
+    return nanos.getAsLong() - unchanged.sinceNanos >= renewalMax.toNanos() && table.tryLock()
+        ? claim(table)
+        : new Access.Refused(
+            "this node waits a few seconds to see whether its last process, or a copy, still reads"
+                + " the table");
+  }
+
+  private boolean mayRenew(Table.Owner owner) {
+    return isOurs(owner)
+        && cluster.role() != Role.COPY
+        && (hasWritten
+            || owner.isExpired()
+            || cluster.role() == Role.OUTSIDER
+            || !cluster.mayBeCopy());
+  }
+
   /** Returns null if the owner has worked since the last call. */
   private @Nullable Watch watch(Table table) throws IOException {
     Table.Owner owner = table.owner();
     Watch before = watch;
-    if (before == null) {
+    if (before == null || isOurs(owner) != isOurs(before.owner)) {
       watch = new Watch(owner, table.nextPending(Long.MIN_VALUE).orElse(null), nanos.getAsLong());
     } else if (!Objects.equals(owner.lease(), before.owner.lease())
         || (before.row != null && !table.nextPending(before.row).equals(Optional.of(before.row)))) {
@@ -154,6 +196,7 @@ final class Ownership {
     boolean isWritten = table.setOwner(cluster.identity().id(), lease);
     table.commit();
     nextRenewal = nanos.getAsLong() + RENEWAL.toNanos();
+    hasWritten |= isWritten;
     return isWritten;
   }
 
@@ -193,7 +236,7 @@ final class Ownership {
   }
 
   private void endRenewals(Table table, @Nullable Duration remaining) throws IOException {
-    if (isOurs(table.owner()) && table.owner().isWritable()) {
+    if (mayRenew(table.owner()) && table.owner().isWritable()) {
       table.setOwner(cluster.identity().id(), remaining);
     }
     table.commit();

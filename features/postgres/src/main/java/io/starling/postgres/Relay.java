@@ -41,6 +41,7 @@ final class Relay implements Job {
     final LongAdder published = new LongAdder();
     final LongAdder superseded = new LongAdder();
     final LongAdder setAside = new LongAdder();
+    volatile boolean hasRead;
   }
 
   private final FeatureContext node;
@@ -74,7 +75,7 @@ final class Relay implements Job {
     this.totals = totals;
     this.ownership =
         new Ownership(
-            new StoredRole(node, document, this::isWanted),
+            new StoredRole(node, document, this::isWanted, () -> totals.hasRead),
             TableName.of(document.content().table()),
             databases.pollInterval(document.content()),
             System::nanoTime);
@@ -173,6 +174,14 @@ final class Relay implements Job {
 
   private Duration moveRows(Table table, RowPublisher publisher)
       throws IOException, InterruptedException {
+    if (!totals.hasRead && !table.owner().isWritable()) {
+      LOG.atWarn()
+          .addKeyValue("outbox", document.id())
+          .log(
+              "the outbox table has no lease, so another cluster can take its rows; run the SQL of"
+                  + " 'starling postgres schema' again, and grant UPDATE on the owner table");
+    }
+    totals.hasRead = true;
     if (!table.tryLock()) {
       table.commit();
       return blocked("another node or outbox is reading the table");

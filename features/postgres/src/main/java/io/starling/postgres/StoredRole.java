@@ -28,12 +28,18 @@ final class StoredRole implements Ownership.Cluster {
   private final FeatureContext node;
   private final Document<OutboxKeys> outbox;
   private final BooleanSupplier isCurrent;
+  private final BooleanSupplier hasRead;
   private Ownership.@Nullable Role unsaved;
 
-  StoredRole(FeatureContext node, Document<OutboxKeys> outbox, BooleanSupplier isCurrent) {
+  StoredRole(
+      FeatureContext node,
+      Document<OutboxKeys> outbox,
+      BooleanSupplier isCurrent,
+      BooleanSupplier hasRead) {
     this.node = node;
     this.outbox = outbox;
     this.isCurrent = isCurrent;
+    this.hasRead = hasRead;
   }
 
   /** Removes the role, in the transaction that deletes its outbox. */
@@ -54,6 +60,11 @@ final class StoredRole implements Ownership.Cluster {
   @Override
   public boolean hasUsed(String id) {
     return find(id) != null;
+  }
+
+  @Override
+  public boolean mayBeCopy() {
+    return !hasRead.getAsBoolean() && node.memberNames().size() == 1;
   }
 
   @Override

@@ -77,6 +77,11 @@ class OwnershipTest {
     }
 
     @Override
+    public boolean mayBeCopy() {
+      return true;
+    }
+
+    @Override
     public Role role() {
       return role;
     }
@@ -127,6 +132,31 @@ class OwnershipTest {
     assertThat(mayReadAfterWaiting(restored)).isTrue();
 
     assertThat(mayReadAfterWaiting(production)).isFalse();
+  }
+
+  @Test
+  void aCopyOfASingleNodeNeitherReadsNorRenews() throws IOException {
+    Reader copy = new Reader("production", 0);
+    copy.role = Role.OWNER;
+    assertThat(production.mayRead()).isTrue();
+    copy.ownership.connected(table);
+    assertThat(copy.mayRead()).isFalse();
+    nanos += Ownership.RENEWAL.toNanos();
+    assertThat(production.mayRead()).isTrue();
+    assertThat(copy.mayRead()).isFalse();
+
+    expireLease();
+    copy.ownership.connected(table);
+
+    assertThat(mayReadAfterWaiting(copy)).isFalse();
+    assertThat(table.owner().isExpired()).isTrue();
+  }
+
+  @Test
+  void aSingleNodeContinuesItsLeaseAfterACrash() throws IOException {
+    assertThat(production.mayRead()).isTrue();
+
+    assertThat(mayReadAfterWaiting(new Reader("production", 0))).isTrue();
   }
 
   @Test
