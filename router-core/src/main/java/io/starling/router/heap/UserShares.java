@@ -36,11 +36,6 @@ public final class UserShares {
     }
   }
 
-  /** Returns whether no user holds anything. */
-  public synchronized boolean isEmpty() {
-    return byUser.isEmpty();
-  }
-
   /** Returns whether a user may take an amount although the limit has refused it. */
   public synchronized boolean mayExceedLimit(String user, long amount) {
     long most = byUser.getOrDefault(largest, 0L);

@@ -1,7 +1,6 @@
 package io.starling.router.port;
 
 import io.starling.router.heap.Account;
-import io.starling.router.heap.UserShares;
 import io.starling.router.heap.UserTurns;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.CompletableFuture;
@@ -31,22 +30,22 @@ public record MemoryAccount(MemoryBudget budget, Uri realm, MemoryHolder holder)
     budget.serveWaiters();
   }
 
-  /** Returns this account for one user, whom another user cannot starve; see {@link UserShares}. */
+  /** Returns this account for one user, who can take two thirds of what the other users leave. */
   public Account of(String user) {
     return new OfUser(this, user);
   }
 
-  private record OfUser(MemoryAccount shared, String user) implements Account {
+  record OfUser(MemoryAccount shared, String user) implements Account {
 
     @Override
     public boolean keep(long bytes) {
-      return shared.budget.takeFor(user, shared, bytes);
+      return shared.budget.takeFor(this, bytes);
     }
 
     @Override
     public void letGo(long bytes) {
-      shared.budget.attribute(user, shared, -bytes);
-      shared.letGo(bytes);
+      shared.budget.addFor(this, -bytes);
+      shared.budget.serveWaiters();
     }
   }
 

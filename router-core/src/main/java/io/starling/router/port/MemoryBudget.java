@@ -1,7 +1,6 @@
 package io.starling.router.port;
 
 import io.starling.router.heap.NodeMemory;
-import io.starling.router.heap.UserShares;
 import io.starling.router.heap.UserTurns;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -85,7 +84,7 @@ public final class MemoryBudget {
   private final Map<Uri, Long> byRealm = new HashMap<>();
   private final Map<MemoryAccount, Long> byAccount = new HashMap<>();
   private final SequencedMap<MemoryAccount, UserTurns<Waiter>> waiters = new LinkedHashMap<>();
-  private final Map<MemoryAccount, UserShares> byUser = new HashMap<>();
+  private final Map<MemoryAccount.OfUser, Long> byUser = new HashMap<>();
   private long used;
   private long usedLongLived;
   private boolean isServing;
@@ -170,22 +169,19 @@ public final class MemoryBudget {
     return true;
   }
 
-  synchronized boolean takeFor(String user, MemoryAccount account, long bytes) {
-    UserShares shares = byUser.get(account);
-    if (shares != null && shares.mayExceedLimit(user, bytes) && bytes <= (size - used) / 8) {
-      add(account, bytes);
-    } else if (!take(account, bytes)) {
+  synchronized boolean takeFor(MemoryAccount.OfUser user, long bytes) {
+    if (!hasRoom(user.shared(), bytes + byUser.getOrDefault(user, 0L) / 2)) {
+      countRefusal(user.shared());
       return false;
     }
-    attribute(user, account, bytes);
+    addFor(user, bytes);
     return true;
   }
 
-  synchronized void attribute(String user, MemoryAccount account, long bytes) {
-    UserShares shares = byUser.computeIfAbsent(account, _ -> new UserShares());
-    shares.add(user, bytes);
-    if (shares.isEmpty()) {
-      byUser.remove(account);
+  synchronized void addFor(MemoryAccount.OfUser user, long bytes) {
+    if (bytes != 0) {
+      add(user.shared(), bytes);
+      byUser.merge(user, bytes, MemoryBudget::sumUnlessZero);
     }
   }
 

@@ -35,12 +35,12 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void aUserWhoFillsAnAccountLeavesRoomForOthersWithinAQuarterMore() {
+  void aUserLeavesAThirdOfAnAccountToOthers() {
     long ofEve = fill("eve");
     long ofBob = fill("bob");
 
-    assertThat(ofBob).isBetween(ofEve / 5, ofEve / 4);
-    assertThat(fill("eve") + fill("carl")).isZero();
+    assertThat(ofBob).isBetween(ofEve / 4, ofEve / 2);
+    assertThat(fill("eve")).isZero();
     consumers.of("eve").letGo(ofEve);
     consumers.of("bob").letGo(ofBob);
     assertThat(budget.used()).isZero();
