@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * database. Another cluster takes over only if that lease has expired, and if it has never seen the
  * owner at work.
  *
- * <p>Older tables and older releases record no lease. A restored cluster therefore also watches a
- * pending row: if the row disappears, the owner is alive.
+ * <p>Older tables and older releases record no lease. A newcomer then looks for their polls in the
+ * database's statistics. A restored cluster also watches a pending row: if the row disappears, the
+ * owner is alive.
  *
  * <p>Threads: confined to one thread, which it blocks.
  */
@@ -49,6 +50,9 @@ final class Ownership {
     /** Returns whether this is a single node that has not read the table since its start. */
     boolean mayBeCopy();
 
+    /** Returns whether this node started empty, and may have members that it has not met yet. */
+    boolean isForming();
+
     Role role();
 
     void setRole(Role role);
@@ -77,6 +81,7 @@ final class Ownership {
   private final LongSupplier nanos;
   private long nextRenewal;
   private boolean hasWritten;
+  private boolean hasLooked;
   private @Nullable Watch watch;
 
   Ownership(Cluster cluster, TableName name, Duration pollInterval, LongSupplier nanos) {
@@ -112,7 +117,10 @@ final class Ownership {
     if (isOurs(owner)) {
       return checkForCopy(table);
     }
-    if (role == Role.OUTSIDER) {
+    if (role != Role.OUTSIDER && owner.cluster() == null && hasReaderWithoutLease(table)) {
+      cluster.setRole(Role.OUTSIDER);
+    }
+    if (cluster.role() == Role.OUTSIDER) {
       return ownedByAnother(owner);
     }
     boolean isRestored = cluster.identity().isRestored();
@@ -136,6 +144,16 @@ final class Ownership {
               + " s to see whether another cluster reads the table");
     }
     return owner.isExpired() && table.tryLock() ? claim(table) : ownedByAnother(owner);
+  }
+
+  /** Looks once. A member of a larger cluster could mistake another member for a stranger. */
+  private boolean hasReaderWithoutLease(Table table) throws IOException {
+    boolean isNewcomer =
+        cluster.mayBeCopy() || (cluster.identity().isRestored() && cluster.role() != Role.OWNER);
+    boolean hasReader =
+        !hasLooked && isNewcomer && !cluster.isForming() && table.isPolledByAnother();
+    hasLooked = true;
+    return hasReader;
   }
 
   /** A valid lease from before this node's start belongs to a crashed process, or to a copy. */

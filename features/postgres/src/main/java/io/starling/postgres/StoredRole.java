@@ -2,6 +2,7 @@ package io.starling.postgres;
 
 import io.starling.documents.json.Json;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.ClusterIdentity;
 import io.starling.kit.document.Document;
 import io.starling.security.token.SecretStore;
@@ -65,6 +66,11 @@ final class StoredRole implements Ownership.Cluster {
   @Override
   public boolean mayBeCopy() {
     return !hasRead.getAsBoolean() && node.memberNames().size() == 1;
+  }
+
+  @Override
+  public boolean isForming() {
+    return node.clusterContact() != ClusterContact.SETTLED;
   }
 
   @Override

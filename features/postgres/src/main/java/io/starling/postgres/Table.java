@@ -50,6 +50,9 @@ public interface Table extends AutoCloseable {
    */
   boolean setOwner(String cluster, @Nullable Duration lease) throws IOException;
 
+  /** Returns whether another connection keeps polling the table. It can take three seconds. */
+  boolean isPolledByAnother() throws IOException;
+
   /** Returns the lowest id of a pending row, starting at an id. It takes no lock. */
   Optional<Long> nextPending(long firstId) throws IOException;
 

@@ -82,6 +82,11 @@ class OwnershipTest {
     }
 
     @Override
+    public boolean isForming() {
+      return false;
+    }
+
+    @Override
     public Role role() {
       return role;
     }
@@ -248,6 +253,18 @@ class OwnershipTest {
       await()
           .until(() -> database.run("SELECT lease_until FROM outbox_owner").contains("infinity"));
     }
+  }
+
+  @Test
+  void withoutALeaseANewcomerSeesThePollsOfAnIdleOwner(@TempDir Path folder) throws IOException {
+    database.run(OLDER_TABLE);
+    try (TestNode owner = start(folder)) {
+      awaitStatus(owner, "idle");
+      // Each attempt is a new cluster, because the owner's node can stall during one.
+      await().until(() -> !new Reader("test", 0).mayRead());
+    }
+
+    assertThat(test.mayRead()).isTrue();
   }
 
   private static TestNode start(Path folder) throws IOException {

@@ -43,6 +43,12 @@ final class JdbcTable implements Table {
   /** The first key of the advisory lock: "STAR" in ASCII. The second key is the table's OID. */
   private static final int LOCK_CLASS = 0x5354_4152;
 
+  /** Longer than the second after which a busy server process reports its statistics. */
+  private static final double WINDOW_SECONDS = 1.5;
+
+  /** A reader polls about 30 times in a window, and a blocked outbox much less often. */
+  private static final int POLLS_MIN = 6;
+
   @FunctionalInterface
   private interface Step<I, O> {
     O apply(I input) throws SQLException;
@@ -54,6 +60,7 @@ final class JdbcTable implements Table {
   private final String realm;
   private final SecretMask mask;
   private boolean isInTransaction;
+  private boolean isFirstReader;
   private Owner owner = new Owner(null, null, true, false);
 
   JdbcTable(Connection connection, TableName name, String realm, SecretMask mask) {
@@ -85,6 +92,30 @@ final class JdbcTable implements Table {
             before.cluster(),
             before.lease())
         > 0;
+  }
+
+  /** Two windows must agree, because a reader that has stopped can report its last polls late. */
+  @Override
+  public boolean isPolledByAnother() throws IOException {
+    if (isFirstReader) {
+      return false;
+    }
+    long before = 0;
+    for (double pause : List.of(0.0, WINDOW_SECONDS, WINDOW_SECONDS)) {
+      long polls = countPollsAfter(pause);
+      if (polls - before < POLLS_MIN) {
+        return false;
+      }
+      before = polls;
+    }
+    return true;
+  }
+
+  /** Every release reads the owner table in each transaction, and applications never read it. */
+  private long countPollsAfter(double seconds) throws IOException {
+    execute("SELECT pg_sleep(?), pg_stat_clear_snapshot()", PreparedStatement::execute, seconds);
+    String sql = "SELECT seq_scan FROM pg_stat_all_tables WHERE relid = '{owner}'::regclass";
+    return query(sql, row -> row.getLong(1)).stream().findFirst().orElse(0L);
   }
 
   @Override
@@ -229,7 +260,8 @@ final class JdbcTable implements Table {
   private void beginAsOwner() throws IOException {
     List<String> realms = beginAndReadOwner();
     if (realms.isEmpty()) {
-      update("INSERT INTO {owner} (realm) VALUES (?) ON CONFLICT DO NOTHING", realm);
+      isFirstReader =
+          update("INSERT INTO {owner} (realm) VALUES (?) ON CONFLICT DO NOTHING", realm) > 0;
       commit();
       realms = beginAndReadOwner();
     }
