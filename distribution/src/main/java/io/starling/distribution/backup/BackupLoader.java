@@ -107,7 +107,7 @@ public final class BackupLoader {
         choices.contains(Choice.DRILL)
             ? "This is a drill. A node with this data directory contacts no other node or system."
             : "This starts a new generation of the cluster. Other nodes can join it only with empty"
-                  + " data directories.");
+                + " data directories.");
   }
 
   /** Real data never becomes a drill, and what a drill has changed never becomes real. */
