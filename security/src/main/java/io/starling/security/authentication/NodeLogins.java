@@ -96,7 +96,7 @@ public final class NodeLogins {
     return Map.of(AS_EXTERNAL_USER, List.of(role), ENDPOINT, endpoint);
   }
 
-  /** Returns whether an authmethod is that of the node's own sessions. */
+  /** Returns whether the node's own sessions use an authmethod. */
   public static boolean isOwn(String authmethod) {
     return authmethod.equals(NAME);
   }

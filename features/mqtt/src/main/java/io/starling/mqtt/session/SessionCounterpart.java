@@ -28,7 +28,7 @@ public final class SessionCounterpart implements SessionPeers {
   /** Publishes a delayed will with the permissions of its client. */
   public static void publishWill(
       Host host, Services router, Owner owner, DelayedWill will, Runnable then) {
-    if (host.isUserDeleted(owner)) { // The permissions would be those of the name's next holder.
+    if (host.isUserDeleted(owner)) { // It would use the permissions of the name's next holder.
       then.run();
       return;
     }

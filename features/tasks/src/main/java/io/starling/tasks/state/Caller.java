@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The stored form of a {@link Principal}. It contains no secret. The roles are those of the login,
- * so look up the present ones before you act on them.
+ * The stored form of a {@link Principal}. It contains no secret. The roles date from the login, so
+ * look up the present ones before you act on them.
  *
  * @param credential the name of a ticket, token, browser login or HTTP endpoint; empty for none
  */
@@ -92,7 +92,7 @@ public record Caller(
         || (authmethod.equals("anonymous") && !authprovider.equals("dynamic"));
   }
 
-  /** Returns the HTTP bridge endpoint that calls. Empty for none, and for that of an older node. */
+  /** Returns the HTTP bridge endpoint that calls. Empty for none, or if an older node serves it. */
   public String endpoint() {
     return NodeLogins.isOwn(authmethod) ? credential : "";
   }
