@@ -15,6 +15,7 @@ import java.util.UUID;
  * @param expires the deadline of an unfinished task, or the end of a finished task's retention
  * @param outcome a random id that tells the outcomes of different runners apart; 0 if unfinished
  * @param isSeen whether a client may have seen the outcome
+ * @param isRead whether a client has received the error of a failed task
  */
 public record TaskState(
     UUID id,
@@ -29,7 +30,8 @@ public record TaskState(
     long updated,
     Lineage output,
     int outcome,
-    boolean isSeen) {
+    boolean isSeen,
+    boolean isRead) {
 
   /** Oldest first. */
   public static final Comparator<TaskState> BY_AGE =
@@ -73,6 +75,7 @@ public record TaskState(
         updated,
         output,
         0,
+        false,
         false);
   }
 
@@ -136,11 +139,26 @@ public record TaskState(
         now,
         output,
         outcomeId,
+        false,
         false);
   }
 
   /** Returns this finished state as one that clients can see. */
   public TaskState seen() {
+    return marked(expires, isRead);
+  }
+
+  /** Returns this seen state after a client has received its error. */
+  public TaskState read() {
+    return marked(expires, true);
+  }
+
+  /** Returns this seen state as one that has expired by every clock. */
+  public TaskState deleted() {
+    return marked(0, isRead);
+  }
+
+  private TaskState marked(long keptUntil, boolean wasRead) {
     return new TaskState(
         id,
         mandate,
@@ -150,11 +168,16 @@ public record TaskState(
         attempt,
         failures,
         due,
-        expires,
+        keptUntil,
         updated,
         output,
         outcome,
-        true);
+        true,
+        wasRead);
+  }
+
+  public boolean isUnreadFailure() {
+    return phase == Phase.FAILED && !isRead;
   }
 
   public boolean hasUnseenOutcome() {
@@ -197,7 +220,8 @@ public record TaskState(
         updated,
         output,
         outcome,
-        isSeen);
+        isSeen,
+        isRead);
   }
 
   List<?> toValues() {
@@ -214,7 +238,8 @@ public record TaskState(
         updated,
         output.toValues(),
         outcome,
-        isSeen);
+        isSeen,
+        isRead);
   }
 
   static TaskState from(Fields in) {
@@ -231,6 +256,8 @@ public record TaskState(
         in.number(),
         Lineage.from(in.nested()),
         in.count(),
-        in.flag());
+        in.flag(),
+        !in.hasNext()
+            || in.flag()); // Older nodes record no reads, so their failures raise no alarm.
   }
 }
