@@ -1,6 +1,7 @@
 package io.starling.events;
 
 import io.starling.events.EventStorage.Name;
+import io.starling.kit.AlarmCause;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.router.port.HistorySettings;
@@ -25,7 +26,8 @@ record HistoryChecks(
   List<Condition> conditions() {
     return List.of(
         new Condition("history_matches_nothing", Severity.WARNING, this::mistakenPatterns),
-        new Condition("histories_exceed_disk", Severity.WARNING, this::exceedDisk));
+        new Condition("histories_exceed_disk", Severity.WARNING, this::exceedDisk)
+            .causedBy(AlarmCause.onSameNode("disk_full", "events_without_room")));
   }
 
   /** Finds the patterns that a configuration file or an earlier version has let in. */

@@ -1,5 +1,6 @@
 package io.starling.tasks;
 
+import io.starling.kit.AlarmCause;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.kit.Feature.Measure;
@@ -85,7 +86,8 @@ final class TaskReports {
   List<Condition> conditions() {
     return List.of(
         new Condition("tasks_blocked", Severity.WARNING, () -> byRealm(TaskReports::blocked)),
-        new Condition("tasks_refused", Severity.CRITICAL, () -> byRealm(TaskReports::refused)));
+        new Condition("tasks_refused", Severity.CRITICAL, () -> byRealm(TaskReports::refused))
+            .causedBy(AlarmCause.OWN_DISK));
   }
 
   private Map<String, String> byRealm(Function<RealmTasks, Optional<String>> problem) {

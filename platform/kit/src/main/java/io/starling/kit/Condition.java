@@ -1,5 +1,6 @@
 package io.starling.kit;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -15,8 +16,22 @@ import java.util.function.Supplier;
  * @param severity how soon somebody should see to it
  * @param wrong returns what is wrong now: a sentence that says what to do, by what it is about,
  *     such as a node or a file; asked every second, always by the same thread
+ * @param causes what can explain it, in order of preference
  */
-public record Condition(String name, Severity severity, Supplier<Map<String, String>> wrong) {
+public record Condition(
+    String name, Severity severity, Supplier<Map<String, String>> wrong, List<AlarmCause> causes) {
+  /** Creates a condition that no other alarm explains. */
+  public Condition(String name, Severity severity, Supplier<Map<String, String>> wrong) {
+    this(name, severity, wrong, List.of());
+  }
+
+  /**
+   * Returns this condition as a consequence of other alarms. An alarm about lost or unreachable
+   * data must have no cause, because an operator needs to see it before they act on any other.
+   */
+  public Condition causedBy(AlarmCause... possible) {
+    return new Condition(name, severity, wrong, List.of(possible));
+  }
 
   /** How soon somebody should see to something. */
   public enum Severity {

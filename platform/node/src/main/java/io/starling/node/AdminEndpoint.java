@@ -18,7 +18,7 @@ record AdminEndpoint(NodeParts node, NodeMonitoring monitoring) {
   /** Adds the procedures that report on the node and its cluster, or control them. */
   void addProcedures(NodeReports reports, LossReports losses, Reload reload) {
     ClusterHealth health =
-        new ClusterHealth(node.name(), reports, monitoring.alarms()::now, node.features(), losses);
+        new ClusterHealth(node.name(), reports, monitoring.alarms(), node.features(), losses);
     reports.add(node.features().reports());
     node.router().reportWith(reports);
     node.administration()

@@ -6,6 +6,8 @@ import io.starling.kit.Feature;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.node.monitoring.Alarm;
+import io.starling.node.monitoring.Alarms;
+import io.starling.node.monitoring.ClusterAlarms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -29,16 +31,12 @@ final class ClusterHealth {
 
   private final String node;
   private final NodeReports reports;
-  private final Supplier<List<Alarm>> alarms;
+  private final Alarms alarms;
   private final Feature features;
   private final LossReports losses;
 
   ClusterHealth(
-      String node,
-      NodeReports reports,
-      Supplier<List<Alarm>> alarms,
-      Feature features,
-      LossReports losses) {
+      String node, NodeReports reports, Alarms alarms, Feature features, LossReports losses) {
     this.node = node;
     this.reports = reports;
     this.alarms = alarms;
@@ -60,7 +58,7 @@ final class ClusterHealth {
     }
     return Map.of(
         "alarms",
-        alarms.get().stream().map(Alarm::view).toList(),
+        alarms.now().stream().map(Alarm::view).toList(),
         "states",
         states,
         "blocked",
@@ -74,29 +72,10 @@ final class ClusterHealth {
     return alarms(answers);
   }
 
-  /**
-   * An alarm that several nodes raise with the same text is listed once. Critical ones are first.
-   */
-  private static List<Map<Object, Object>> alarms(NodeAnswers answers) {
-    Map<List<?>, Map<Object, Object>> merged = new LinkedHashMap<>();
-    Map<List<?>, List<String>> nodes = new LinkedHashMap<>();
-    answers
-        .byNode()
-        .forEach(
-            (name, report) -> {
-              for (Object each : list(report, "alarms")) {
-                Map<?, ?> alarm = (Map<?, ?>) each;
-                List<?> key =
-                    List.of(
-                        "" + alarm.get("name"), "" + alarm.get("subject"), "" + alarm.get("text"));
-                List<String> raisedBy = nodes.computeIfAbsent(key, _ -> new ArrayList<>());
-                raisedBy.add(name);
-                merged.computeIfAbsent(key, _ -> new LinkedHashMap<>(alarm)).put("nodes", raisedBy);
-              }
-            });
-    return merged.values().stream()
-        .sorted(Comparator.comparing(alarm -> !"critical".equals(alarm.get("severity"))))
-        .toList();
+  private List<Map<Object, Object>> alarms(NodeAnswers answers) {
+    Map<String, List<?>> byNode = new LinkedHashMap<>();
+    answers.byNode().forEach((name, report) -> byNode.put(name, list(report, "alarms")));
+    return ClusterAlarms.list(alarms.conditions(), byNode);
   }
 
   /** Returns this node's status, with the problems and feature states of all nodes added. */

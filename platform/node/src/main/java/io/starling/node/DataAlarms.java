@@ -1,6 +1,7 @@
 package io.starling.node;
 
 import io.starling.cluster.port.ClusterMember;
+import io.starling.kit.AlarmCause;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.kit.Feature;
@@ -86,9 +87,10 @@ final class DataAlarms implements Feature {
   public List<Condition> conditions() {
     return List.of(
         new Condition(
-            "data_under_replicated",
-            Severity.WARNING,
-            () -> texts(underReplicated, DataAlarms::underReplicatedText)),
+                "data_under_replicated",
+                Severity.WARNING,
+                () -> texts(underReplicated, DataAlarms::underReplicatedText))
+            .causedBy(AlarmCause.UNAVAILABLE_NODE),
         new Condition(
             "data_unreachable", Severity.CRITICAL, () -> texts(unreachable, this::unreachableText)),
         new Condition(

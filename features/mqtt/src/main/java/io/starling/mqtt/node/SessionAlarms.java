@@ -1,5 +1,6 @@
 package io.starling.mqtt.node;
 
+import io.starling.kit.AlarmCause;
 import io.starling.kit.Condition;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,14 @@ public final class SessionAlarms {
   /** Returns the declarations. */
   public List<Condition> all() {
     return List.of(
-        alarm("mqtt_sessions_not_stored", Condition.Severity.CRITICAL, this::storageFailure),
-        alarm("mqtt_replica_missing", Condition.Severity.CRITICAL, this::missingReplica),
-        alarm("mqtt_copies_missing", Condition.Severity.WARNING, this::missingCopies),
-        alarm("mqtt_expiry_delayed", Condition.Severity.WARNING, this::delayedExpiry));
+        alarm("mqtt_sessions_not_stored", Condition.Severity.CRITICAL, this::storageFailure)
+            .causedBy(AlarmCause.OWN_DISK),
+        alarm("mqtt_replica_missing", Condition.Severity.CRITICAL, this::missingReplica)
+            .causedBy(AlarmCause.UNAVAILABLE_NODE),
+        alarm("mqtt_copies_missing", Condition.Severity.WARNING, this::missingCopies)
+            .causedBy(AlarmCause.UNAVAILABLE_NODE),
+        alarm("mqtt_expiry_delayed", Condition.Severity.WARNING, this::delayedExpiry)
+            .causedBy(AlarmCause.UNAVAILABLE_NODE));
   }
 
   private static Condition alarm(
