@@ -166,7 +166,7 @@ public final class Table {
     String rest = text;
     while (rest.length() > width) {
       int space = rest.lastIndexOf(' ', width);
-      int end = space > 0 ? space : width;
+      int end = space > 0 && !rest.substring(0, space).isBlank() ? space : width;
       parts.add(rest.substring(0, end));
       rest = rest.substring(end).stripLeading();
     }

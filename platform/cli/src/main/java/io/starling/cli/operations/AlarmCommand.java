@@ -1,7 +1,7 @@
 package io.starling.cli.operations;
 
 import io.starling.cli.AdminOptions;
-import java.util.List;
+import io.starling.cli.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -14,7 +14,9 @@ public final class AlarmCommand {
       description =
           "Lists the active alarms of all nodes, with when each was raised and what to do.")
   int list(@Mixin AdminOptions admin) {
-    return admin.run(
-        "alarm.list", List.of(), "name", "subject", "severity", "nodes", "raised_at", "text");
+    try (AdminOptions.Session session = admin.session()) {
+      AlarmTable.print(admin, AlarmTable.fetch(session));
+    }
+    return ExitCode.DONE;
   }
 }

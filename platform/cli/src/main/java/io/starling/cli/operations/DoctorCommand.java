@@ -1,6 +1,7 @@
 package io.starling.cli.operations;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.CommandFailure;
 import io.starling.cli.ExitCode;
 import io.starling.cli.Terminal;
 import java.util.List;
@@ -15,7 +16,8 @@ import picocli.CommandLine.Mixin;
     description =
         "Lists inconsistencies in realms, and fails if there are any. An example is a user"
             + " in a deleted group. Concurrent changes on two nodes can cause them. They never"
-            + " grant extra permissions. To fix them, edit the objects.")
+            + " grant extra permissions. To fix them, edit the objects. Without --json, it also"
+            + " shows the active alarms, which do not affect the exit code.")
 public final class DoctorCommand implements Callable<Integer> {
 
   private final Terminal terminal;
@@ -39,7 +41,21 @@ public final class DoctorCommand implements Callable<Integer> {
       if (found.isEmpty()) {
         terminal.print("no inconsistencies found");
       }
+      printAlarms(session);
       return found.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+    }
+  }
+
+  /** A user who may call only {@code starling.doctor} still gets its result. */
+  private void printAlarms(AdminOptions.Session session) {
+    try {
+      List<?> alarms = AlarmTable.fetch(session);
+      if (!alarms.isEmpty()) {
+        terminal.print("");
+        AlarmTable.print(admin, alarms);
+      }
+    } catch (CommandFailure failure) {
+      terminal.complain(failure.getMessage() + "; alarms are not shown");
     }
   }
 }
