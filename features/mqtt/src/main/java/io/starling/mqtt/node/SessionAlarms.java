@@ -38,7 +38,7 @@ public final class SessionAlarms {
         alarm("mqtt_copies_missing", Condition.Severity.WARNING, this::missingCopies)
             .causedBy(AlarmCause.UNAVAILABLE_NODE),
         alarm("mqtt_expiry_delayed", Condition.Severity.WARNING, this::delayedExpiry)
-            .causedBy(AlarmCause.UNAVAILABLE_NODE));
+            .causedBy(AlarmCause.onAnyNode("node_down", "link_down")));
   }
 
   private static Condition alarm(
