@@ -4,6 +4,8 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
@@ -23,7 +25,7 @@ public final class Machine {
 
   private static final long SYNC_NANOS_MAX = 3_000_000;
   private static final long HEAP_BYTES = 1L << 30;
-  private static final long DISK_BYTES = 1L << 40;
+  static final long DISK_BYTES = 1L << 40;
   private static final Logger LOG = new SimulationLogger();
 
   private static FileStore anyFileStore;
@@ -54,7 +56,7 @@ public final class Machine {
   }
 
   private static long freeBytes() {
-    return Simulation.current().process().isDiskFull() ? 0 : DISK_BYTES;
+    return Simulation.current().process().freeBytes();
   }
 
   /** The real lookup parses the mount table, which is too slow for every virtual second. */
@@ -84,6 +86,18 @@ public final class Machine {
   @Replaces(File.class)
   public static long getTotalSpace(File folder) {
     return DISK_BYTES;
+  }
+
+  /** The simulated network has no name server. */
+  @Replaces(InetAddress.class)
+  public static InetAddress[] getAllByName(String host) throws UnknownHostException {
+    try {
+      return new InetAddress[] {
+        host.equals("localhost") ? InetAddress.getLoopbackAddress() : InetAddress.ofLiteral(host)
+      };
+    } catch (IllegalArgumentException _) {
+      throw new UnknownHostException(host);
+    }
   }
 
   @Replaces(Runtime.class)

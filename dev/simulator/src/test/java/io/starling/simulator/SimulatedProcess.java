@@ -24,7 +24,7 @@ public final class SimulatedProcess {
   private Duration clockSkew = Duration.ZERO;
   private boolean isAlive = true;
   private boolean isFrozen;
-  private boolean isDiskFull;
+  private long freeBytes = Machine.DISK_BYTES;
   private long packets;
 
   SimulatedProcess(Simulation simulation, String name) {
@@ -81,11 +81,16 @@ public final class SimulatedProcess {
 
   /** Sets whether the disk reports no free space, and refuses the writes that extend a file. */
   public void setDiskFull(boolean isFull) {
-    isDiskFull = isFull;
+    setFreeBytes(isFull ? 0 : Machine.DISK_BYTES);
   }
 
-  boolean isDiskFull() {
-    return isDiskFull;
+  /** Sets the free space that the disk reports. Writes do not reduce it. */
+  public void setFreeBytes(long bytes) {
+    freeBytes = bytes;
+  }
+
+  long freeBytes() {
+    return freeBytes;
   }
 
   String name() {

@@ -102,6 +102,16 @@ final class Host {
     return this;
   }
 
+  /** Applies the original configuration at the next start, with settings as {@code key=value}. */
+  Host configure(String... settings) throws IOException {
+    configuration = parse(1, clusterSettings, settings);
+    return this;
+  }
+
+  Path data() {
+    return data;
+  }
+
   /** Sends SIGTERM, and does not wait. */
   void terminate() {
     process.start(node::drain);
@@ -113,15 +123,20 @@ final class Host {
     start();
   }
 
-  private EffectiveConfiguration parse(int loops, String cluster) throws IOException {
+  private EffectiveConfiguration parse(int loops, String cluster, String... settings)
+      throws IOException {
     String text =
         CONFIGURATION.formatted(
             name, data, String.join("", nodeSettings.values()), loops, port, cluster);
-    if (!PARSED.containsKey(text)) {
+    String key = text + List.of(settings);
+    if (!PARSED.containsKey(key)) {
       Path file = Files.writeString(data.resolveSibling(name + ".yaml"), text);
-      PARSED.put(text, Configurations.load(ConfigurationSources.none().withFile(file)));
+      PARSED.put(
+          key,
+          Configurations.load(
+              ConfigurationSources.none().withFile(file).withSettings(List.of(settings))));
     }
-    return PARSED.get(text);
+    return PARSED.get(key);
   }
 
   private static String clusterOf(int number, int... joined) {

@@ -27,6 +27,16 @@ public final class NodeInternals {
     return node.alarms().conditions();
   }
 
+  /** Returns the names of the node's own alarms. It needs no event loop. */
+  public static List<String> alarms(Node node) {
+    return node.alarms().now().stream().map(alarm -> alarm.condition().name()).toList();
+  }
+
+  /** Blocks every event loop permanently, as a deadlock does. */
+  public static void stallLoops(Node node) {
+    node.onEachLoop(_ -> new Semaphore(0).acquireUninterruptibly());
+  }
+
   public static SecurityDirectory directory(Node node) {
     return node.administration().directory();
   }
