@@ -56,6 +56,10 @@ class ConsumersTest {
         Objects.requireNonNull(joinAsAnn().call("starling.consumer.get", "billing").join().value());
   }
 
+  private boolean hasAllAnswers() {
+    return shop.get("billing").get("pending").equals(0L);
+  }
+
   private static void register(WampClient client, InvocationHandler handler) {
     client.register("com.billing.on_sold", handler).join();
   }
@@ -128,7 +132,7 @@ class ConsumersTest {
     List<Object> done = new CopyOnWriteArrayList<>();
     register(join(), invocation -> done.add(invocation.args().getFirst()));
     publish(1, 10);
-    await().until(() -> done.size() == 10);
+    await().until(() -> done.size() == 10 && hasAllAnswers());
 
     shop.restart();
     publish(11, 20);
@@ -236,10 +240,15 @@ class ConsumersTest {
     await().until(() -> history.readers() == 0);
 
     ann.call("starling.consumer.resume", "billing").join();
-    await().until(() -> done.size() == 3);
+    await().until(() -> done.size() == 3 && hasAllAnswers());
     ann.call("starling.consumer.seek", "billing", "earliest").join();
     await().until(() -> done.size() == 6);
-    ann.call("starling.consumer.delete", "billing").join();
+    // The deletion is refused until the worker's last answer has reached the node.
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(SmallNode.outcome(ann, "starling.consumer.delete", "billing"))
+                    .startsWith("done"));
 
     await().until(() -> history.readers() == 0);
     assertThat(SmallNode.outcome(ann, "starling.consumer.get", "billing"))
