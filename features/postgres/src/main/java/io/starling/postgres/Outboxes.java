@@ -38,6 +38,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
   private final FeatureContext node;
   private final Databases databases;
   private final Map<Subject, Relay.Totals> totals = new ConcurrentHashMap<>();
+  private volatile boolean hasMetMember;
 
   Outboxes(FeatureContext node, Databases databases) {
     this.node = node;
@@ -45,6 +46,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
     this.documents = new DocumentStore<>(new OutboxKind(), node.documents(), this);
     this.runner = new JobRunner<>(node, OutboxKind.NAME, null, (outbox, _) -> run(outbox));
     runner.requireProtocol(PROTOCOL);
+    node.onLink((_, _) -> hasMetMember = true);
     documents.open();
   }
 
@@ -53,7 +55,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
   }
 
   private Relay run(Document<OutboxKeys> outbox) {
-    Relay relay = new Relay(node, databases, outbox, documents, totals(outbox));
+    Relay relay = new Relay(node, databases, outbox, documents, totals(outbox), () -> hasMetMember);
     relay.start();
     return relay;
   }

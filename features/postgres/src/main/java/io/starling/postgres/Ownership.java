@@ -47,8 +47,10 @@ final class Ownership {
     /** Returns whether a member had this cluster id before it joined the others. */
     boolean hasUsed(String id);
 
-    /** Returns whether this is a single node that has not read the table since its start. */
+    /** Returns whether this node has neither read the table nor met a member since its start. */
     boolean mayBeCopy();
+
+    boolean hasOtherMembers();
 
     /** Returns whether this node started empty, and may have members that it has not met yet. */
     boolean isForming();
@@ -82,6 +84,7 @@ final class Ownership {
   private long nextRenewal;
   private boolean hasWritten;
   private boolean hasLooked;
+  private boolean hasSeenUnreachableMember;
   private @Nullable Watch watch;
 
   Ownership(Cluster cluster, TableName name, Duration pollInterval, LongSupplier nanos) {
@@ -110,6 +113,11 @@ final class Ownership {
       return new Access.Refused(
           "a node with a copy of this data directory reads the table; to move the table to this"
               + " node, stop the other one, then delete this outbox and load it again");
+    }
+    if (yieldsToMember()) {
+      return new Access.Refused(
+          "a member that this node has not reached since its start has read the table; connect the"
+              + " nodes, or restart this node if that member has stopped");
     }
     if (mayRenew(owner)) {
       return renew(table) ? granted() : new Access.Undecided();
@@ -149,7 +157,8 @@ final class Ownership {
   /** Looks once. A member of a larger cluster could mistake another member for a stranger. */
   private boolean hasReaderWithoutLease(Table table) throws IOException {
     boolean isNewcomer =
-        cluster.mayBeCopy() || (cluster.identity().isRestored() && cluster.role() != Role.OWNER);
+        (cluster.mayBeCopy() && !cluster.hasOtherMembers())
+            || (cluster.identity().isRestored() && cluster.role() != Role.OWNER);
     boolean hasReader =
         !hasLooked && isNewcomer && !cluster.isForming() && table.isPolledByAnother();
     hasLooked = true;
@@ -160,7 +169,11 @@ final class Ownership {
   private Access checkForCopy(Table table) throws IOException {
     Watch unchanged = watch(table);
     if (unchanged == null) {
-      cluster.setRole(Role.COPY);
+      if (cluster.hasOtherMembers()) {
+        hasSeenUnreachableMember = true; // A stored role would block the other members too.
+      } else {
+        cluster.setRole(Role.COPY);
+      }
       return check(table);
     }
     return nanos.getAsLong() - unchanged.sinceNanos >= renewalMax.toNanos() && table.tryLock()
@@ -170,9 +183,14 @@ final class Ownership {
                 + " the table");
   }
 
+  private boolean yieldsToMember() {
+    return hasSeenUnreachableMember && cluster.mayBeCopy();
+  }
+
   private boolean mayRenew(Table.Owner owner) {
     return isOurs(owner)
         && cluster.role() != Role.COPY
+        && !yieldsToMember()
         && (hasWritten
             || owner.isExpired()
             || cluster.role() == Role.OUTSIDER

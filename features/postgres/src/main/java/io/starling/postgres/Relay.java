@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +68,8 @@ final class Relay implements Job {
       Databases databases,
       Document<OutboxKeys> document,
       DocumentStore<OutboxKeys> documents,
-      Totals totals) {
+      Totals totals,
+      BooleanSupplier hasMetMember) {
     this.node = node;
     this.databases = databases;
     this.document = document;
@@ -75,7 +77,11 @@ final class Relay implements Job {
     this.totals = totals;
     this.ownership =
         new Ownership(
-            new StoredRole(node, document, this::isWanted, () -> totals.hasRead),
+            new StoredRole(
+                node,
+                document,
+                this::isWanted,
+                () -> !totals.hasRead && !hasMetMember.getAsBoolean()),
             TableName.of(document.content().table()),
             databases.pollInterval(document.content()),
             System::nanoTime);

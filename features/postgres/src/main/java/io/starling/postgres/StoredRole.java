@@ -29,18 +29,18 @@ final class StoredRole implements Ownership.Cluster {
   private final FeatureContext node;
   private final Document<OutboxKeys> outbox;
   private final BooleanSupplier isCurrent;
-  private final BooleanSupplier hasRead;
+  private final BooleanSupplier mayBeCopy;
   private Ownership.@Nullable Role unsaved;
 
   StoredRole(
       FeatureContext node,
       Document<OutboxKeys> outbox,
       BooleanSupplier isCurrent,
-      BooleanSupplier hasRead) {
+      BooleanSupplier mayBeCopy) {
     this.node = node;
     this.outbox = outbox;
     this.isCurrent = isCurrent;
-    this.hasRead = hasRead;
+    this.mayBeCopy = mayBeCopy;
   }
 
   /** Removes the role, in the transaction that deletes its outbox. */
@@ -65,7 +65,12 @@ final class StoredRole implements Ownership.Cluster {
 
   @Override
   public boolean mayBeCopy() {
-    return !hasRead.getAsBoolean() && node.memberNames().size() == 1;
+    return mayBeCopy.getAsBoolean();
+  }
+
+  @Override
+  public boolean hasOtherMembers() {
+    return node.memberNames().size() > 1;
   }
 
   @Override

@@ -55,6 +55,8 @@ class OwnershipTest {
     final Ownership ownership = new Ownership(this, NAME, Duration.ZERO, () -> nanos);
     Role role = Role.UNKNOWN;
     Access access;
+    boolean isMember;
+    boolean hasMetMember;
 
     Reader(String id, long generation) {
       identity = new ClusterIdentity(id, generation);
@@ -78,7 +80,12 @@ class OwnershipTest {
 
     @Override
     public boolean mayBeCopy() {
-      return true;
+      return !hasMetMember;
+    }
+
+    @Override
+    public boolean hasOtherMembers() {
+      return isMember;
     }
 
     @Override
@@ -155,6 +162,24 @@ class OwnershipTest {
 
     assertThat(mayReadAfterWaiting(copy)).isFalse();
     assertThat(table.owner().isExpired()).isTrue();
+  }
+
+  @Test
+  void aCopyOfAMemberReadsNothingUntilItsClusterHasAcceptedIt() throws IOException {
+    Reader copy = new Reader("production", 0);
+    copy.role = Role.OWNER;
+    copy.isMember = true;
+    assertThat(production.mayRead()).isTrue();
+    assertThat(copy.mayRead()).isFalse();
+    nanos += Ownership.RENEWAL.toNanos();
+    assertThat(production.mayRead()).isTrue();
+    assertThat(copy.mayRead()).isFalse();
+    expireLease();
+    assertThat(mayReadAfterWaiting(copy)).isFalse();
+
+    copy.hasMetMember = true;
+
+    assertThat(copy.mayRead()).isTrue();
   }
 
   @Test
