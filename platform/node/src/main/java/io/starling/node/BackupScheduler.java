@@ -111,6 +111,7 @@ final class BackupScheduler {
             .map(answer -> Candidate.of(answer, now.plus(SKEW)))
             .sorted(Comparator.comparing(Candidate::failed).thenComparing(Candidate::node))
             .toList();
+    all.forEach(candidate -> rotation.accept(candidate.newest));
     newest = all.stream().map(Candidate::newest).reduce(newest, (a, b) -> a.isAfter(b) ? a : b);
     Candidate last = all.getLast();
     clusterFailure = last.failed.isAfter(newest) ? last.failure : "";

@@ -11,6 +11,7 @@ import io.starling.node.config.Configuration;
 import io.starling.node.host.Drill;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,8 @@ final class ScheduledBackups implements Feature {
             : new BackupScheduler(
                 configuration.node().name(),
                 schedule,
-                new BackupRotation(folder, () -> node.identity().id(), schedule.keep(), source),
+                new BackupRotation(
+                    folder, () -> node.identity().id(), schedule.keep(), Instant.now(), source),
                 () -> reports.ask(REPORT).byNode(),
                 InstantSource.system());
   }

@@ -36,24 +36,28 @@ class BackupSchedulerTest {
   private Runnable duringBackup = () -> {};
 
   private BackupScheduler start(String node) {
-    Path own = folder.resolve(node);
+    return start(node, folder.resolve(node), nodes);
+  }
+
+  private BackupScheduler start(String node, Path own, Map<String, BackupScheduler> members) {
     BackupRotation rotation =
         new BackupRotation(
             own,
             () -> HexFormat.of().toHexDigits(cluster),
             DAILY.keep(),
+            now,
             name -> {
               attempts.add(node);
               Files.createFile(Files.createDirectories(own).resolve(name));
               duringBackup.run();
               return failing.contains(node) ? List.of("orders are unreachable") : List.of();
             });
-    nodes.put(node, new BackupScheduler(node, DAILY, rotation, this::states, () -> now));
-    return nodes.get(node);
+    members.put(node, new BackupScheduler(node, DAILY, rotation, () -> states(members), () -> now));
+    return members.get(node);
   }
 
-  private Map<String, Object> states() {
-    return nodes.entrySet().stream()
+  private static Map<String, Object> states(Map<String, BackupScheduler> members) {
+    return members.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().state()));
   }
 
@@ -163,5 +167,39 @@ class BackupSchedulerTest {
     run(DAY.multipliedBy(3));
 
     assertThat(files("a")).contains(earlier).hasSize(2 * DAILY.keep());
+  }
+
+  @Test
+  void aCopiedDataDirectoryNeitherSuppressesNorDeletesTheBackupsOfItsOriginal() {
+    BackupScheduler original = start("a");
+    original.tick();
+    now = now.plusSeconds(60);
+    BackupScheduler copy = start("a", folder.resolve("a"), new TreeMap<>());
+
+    for (int day = 0; day < 3; day++) {
+      now = now.plus(DAY);
+      copy.tick();
+      now = now.plusSeconds(1);
+      original.tick();
+    }
+
+    assertThat(files("a"))
+        .contains(
+            "scheduled-20260303-120102-00000001.backup",
+            "scheduled-20260304-120103-00000001.backup")
+        .hasSize(2 * DAILY.keep());
+  }
+
+  @Test
+  void membersWithOneFolderRotateEachOthersBackups() {
+    start("a");
+    start("b", folder.resolve("a"), nodes);
+    run(DAY);
+    nodes.remove("a");
+
+    run(DAY.multipliedBy(2));
+
+    assertThat(attempts).containsExactly("a", "a", "b", "b");
+    assertThat(files("a")).hasSize(DAILY.keep());
   }
 }
