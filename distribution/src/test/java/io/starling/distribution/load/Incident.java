@@ -124,6 +124,7 @@ public final class Incident implements Callable<Void> {
   private void checkRest() throws Exception {
     Simulation.current().log("all faults end");
     site.settle();
+    site.followAdvice();
     site.await(site::alarms);
     for (Host host : site.hosts) {
       site.items.writeAt(host);

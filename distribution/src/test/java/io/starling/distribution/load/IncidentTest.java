@@ -60,6 +60,11 @@ class IncidentTest {
     run("3 task value: write 0, stop 0, write 1, stop 1, stop 2, start 0, wait, forget 0");
   }
 
+  @Test
+  void aNodeThatLeavesDuringAnOutageTakesItsPredecessorAlong() {
+    run("4 history: write 0, replace 1, settle, kill 0, kill 2, wait, leave 1");
+  }
+
   private static void run(String script) {
     Sweeps.run(Incident.class, folder, script);
   }

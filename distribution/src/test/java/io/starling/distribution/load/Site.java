@@ -3,7 +3,9 @@ package io.starling.distribution.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.CallRequest;
+import io.starling.client.CallResult;
 import io.starling.client.WampException;
+import io.starling.node.NodeInternals;
 import io.starling.simulator.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,6 +33,8 @@ final class Site {
 
   private static final int[] ALL_MACHINES = IntStream.range(0, MACHINES).toArray();
   private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Pattern FORGET_ADVICE =
+      Pattern.compile("when all other nodes are up, run: starling cluster forget (\\S{36})");
 
   /** A backup that the cluster has called whole, and what it must therefore contain. */
   record WholeBackup(Path file, StoredItems.Promises promises) {}
@@ -51,6 +56,7 @@ final class Site {
   boolean isFragile;
 
   private final Set<Host> withFullDisk = new HashSet<>();
+  private final List<String> advisedRemovals = new ArrayList<>();
   private boolean isCut;
   private int machinesUsed;
 
@@ -141,6 +147,20 @@ final class Site {
     isFragile = false;
   }
 
+  /** Removes the members that the warnings of earlier commands have named. */
+  void followAdvice() throws InterruptedException {
+    Host at = running().getFirst();
+    await(
+        () ->
+            rows(call(at, "cluster.members"))
+                .map(it -> (String) it.get("id"))
+                .filter(
+                    id ->
+                        advisedRemovals.contains(id) && tryCall(at, "cluster.forget", id).isEmpty())
+                .map(id -> id + " cannot be removed")
+                .toList());
+  }
+
   /** Both sides of a split run tasks, so one side can run a task that the other has canceled. */
   void excuseSplit() {
     if (isSplit) {
@@ -151,6 +171,9 @@ final class Site {
   private Stream<String> risks(Host host) {
     if (!cluster.isReady(host)) {
       return Stream.of(host + " is not ready");
+    }
+    if (NodeInternals.isFenced(host.node())) {
+      return Stream.of(host + " has not recovered from a pause");
     }
     if (rows(call(host, "cluster.members")).filter(it -> it.get("state").equals("up")).count()
         != hosts.size()) {
@@ -183,7 +206,13 @@ final class Site {
   /** Calls a procedure that the node may refuse. */
   Optional<Map<?, ?>> tryCall(Host host, String procedure, Object... args) {
     try {
-      return Optional.of((Map<?, ?>) call(host, procedure, args));
+      CallResult result =
+          cluster.call(host, CallRequest.to("starling." + procedure).withArgs(args));
+      FORGET_ADVICE
+          .matcher(String.valueOf(result.kwargs().get("warnings")))
+          .results()
+          .forEach(it -> advisedRemovals.add(it.group(1)));
+      return Optional.of((Map<?, ?>) result.value());
     } catch (CompletionException failed) {
       assertThat(failed).hasCauseInstanceOf(WampException.class);
       Simulation.current().log(procedure + " refused: " + failed.getMessage());

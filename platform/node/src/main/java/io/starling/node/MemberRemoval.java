@@ -157,12 +157,22 @@ final class MemberRemoval {
   /** Without their successor, the members that it has replaced would count as down again. */
   private void forgetPredecessors() {
     DownMembers members = node.storedData().members();
-    List<ClusterMember> rebuilt =
+    List<ClusterMember> predecessors =
         members.all().stream()
-            .filter(it -> it.replaced() && it.name().equals(member.name()) && members.isRebuilt(it))
+            .filter(it -> it.replaced() && it.name().equals(member.name()))
             .toList();
-    if (!rebuilt.isEmpty() && node.storedData().report().unreachable().isEmpty()) {
-      rebuilt.forEach(it -> cluster.forget(it.id()));
+    for (ClusterMember predecessor : predecessors) {
+      if (members.isRebuilt(predecessor)
+          && DataRisks.unreplicated(node.storedData().report()).isEmpty()) {
+        cluster.forget(predecessor.id());
+      } else {
+        call.warn(
+            "an earlier disk of "
+                + member.name()
+                + " may still hold data, so it stays a member; when all other nodes are up, run:"
+                + " starling cluster forget "
+                + predecessor.id());
+      }
     }
   }
 

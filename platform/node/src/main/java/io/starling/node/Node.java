@@ -263,7 +263,7 @@ public final class Node {
       Node node = new Node(effective, version, data, needsTime);
       node.readiness.open(node::hasClusterData, node.listeners::isNodeSuspended);
       node.backups.startWhen(
-          () -> node.readiness.state() != Readiness.State.JOINING && !node.news.isFenced());
+          () -> node.readiness.state() != Readiness.State.JOINING && !node.isFenced());
       return node;
     } catch (FeatureException e) {
       data.close();
@@ -292,6 +292,10 @@ public final class Node {
 
   private boolean lacksStoreOf(UUID member) {
     return cluster != null && cluster.isLinkedTo(member) && !cluster.hasCaughtUpWith(member);
+  }
+
+  boolean isFenced() {
+    return news.isFenced();
   }
 
   private boolean isLinkedTo(UUID member) {

@@ -60,6 +60,10 @@ public final class NodeInternals {
     return node.storedData().folders();
   }
 
+  public static boolean isFenced(Node node) {
+    return node.isFenced();
+  }
+
   public static UUID id(Node node) {
     return node.administration().nodeId();
   }
