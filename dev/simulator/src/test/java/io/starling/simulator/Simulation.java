@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.slf4j.event.Level;
 
 /**
  * Runs unchanged product code deterministically: threads, clocks, random numbers and sockets all
@@ -79,6 +80,8 @@ public final class Simulation {
   private long now;
   private long serial;
   private long steps;
+  private Level watchedLevel = Level.WARN;
+  private Consumer<String> logWatcher = _ -> {};
   private volatile Throwable failure;
 
   private Simulation(long seed, Consumer<String> log) {
@@ -210,6 +213,25 @@ public final class Simulation {
   /** Logs a line with the virtual time and the name of the running process. */
   public void log(String line) {
     log.accept(now / 1_000_000 + " ms " + running + ": " + line);
+  }
+
+  /** Passes the product's log lines of a level or above to a watcher, on the thread that logs. */
+  public void watchLog(Level level, Consumer<String> watcher) {
+    watchedLevel = level;
+    logWatcher = watcher;
+  }
+
+  boolean isWatched(Level level) {
+    return level.toInt() >= watchedLevel.toInt();
+  }
+
+  void productLogged(Level level, String line) {
+    if (level.toInt() >= Level.WARN.toInt()) {
+      log(line);
+    }
+    if (isWatched(level)) {
+      logWatcher.accept(running + ": " + line);
+    }
   }
 
   long now() {

@@ -13,7 +13,15 @@ final class SimulationLogger extends LegacyAbstractLogger {
   protected void handleNormalizedLoggingCall(
       Level level, Marker marker, String pattern, Object[] arguments, Throwable cause) {
     String message = level + " " + MessageFormatter.basicArrayFormat(pattern, arguments);
-    Simulation.current().log(cause == null ? message : message + ": " + describe(cause));
+    Simulation.current()
+        .productLogged(level, cause == null ? message : message + ": " + describe(cause));
+    if (cause instanceof AssertionError) { // The product has caught it, and continues.
+      Simulation.current().fail(cause);
+    }
+  }
+
+  private static boolean isWatched(Level level) {
+    return Simulation.current() != null && Simulation.current().isWatched(level);
   }
 
   private static String describe(Throwable cause) {
@@ -28,17 +36,17 @@ final class SimulationLogger extends LegacyAbstractLogger {
 
   @Override
   public boolean isTraceEnabled() {
-    return false;
+    return isWatched(Level.TRACE);
   }
 
   @Override
   public boolean isDebugEnabled() {
-    return false;
+    return isWatched(Level.DEBUG);
   }
 
   @Override
   public boolean isInfoEnabled() {
-    return false;
+    return isWatched(Level.INFO);
   }
 
   @Override
