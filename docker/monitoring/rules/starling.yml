@@ -128,6 +128,14 @@ groups:
         expr: starling_alarm{name="memory_short"} == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} is short of memory and refuses new sessions"}
+      - alert: StarlingAlarmCheckFailed
+        expr: starling_alarm{name="alarm_check_failed"} == 1
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot check the alarm {{ $labels.subject }}; its log has the stack trace"}
+      - alert: StarlingPeriodicWorkFails
+        expr: increase(starling_periodic_failures_total{work!="alarm-condition"}[5m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "The periodic work {{ $labels.work }} of {{ $labels.instance }} fails; its log has the stack trace"}
       - alert: StarlingThreadStalled
         expr: starling_alarm{name="thread_stalled"} == 1
         labels: {severity: critical}

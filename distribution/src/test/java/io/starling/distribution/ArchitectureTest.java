@@ -22,6 +22,7 @@ import io.starling.kit.delivery.DeliveryWindow;
 import io.starling.router.heap.Account;
 import io.starling.router.heap.NodeMemory;
 import io.starling.router.heap.RemoteRouteMemory;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.loop.MemoryLease;
 import io.starling.router.port.Access;
 import io.starling.router.port.RealmRights;
@@ -116,6 +117,18 @@ class ArchitectureTest {
           RemoteRouteMemory.class, Set.of("add"),
           SessionHandle.class, Set.of("reserve"),
           DeliveryWindow.class, Set.of("tryLease", "leaseOrWait", "request", "settle"));
+
+  /** The classes that start a thread and wait with a time limit, and why they need no guard. */
+  private static final Map<String, String> UNGUARDED_THREADS =
+      Map.ofEntries(
+          entry("store.Store", "a failed turn fails the store, which raises an alarm"),
+          entry("postgres.Relay", "shows every failure in the outbox's status, and reconnects"),
+          entry("telemetry.library.Outbox", "its loop only hands batches to other threads"),
+          entry("kafka.link.ConsumerThread", "reports every failure, and restarts its consumer"),
+          entry("node.Shutdown", "runs once"),
+          entry("node.DataMonitor", "logs a failed check, and retries"),
+          entry("node.LossReports", "waits once"),
+          entry("node.host.ReloadSocket", "waits for connections"));
 
   private static JavaClasses classes;
 
@@ -229,6 +242,59 @@ class ArchitectureTest {
             it ->
                 it.getValue().contains(call.getName())
                     && call.getTargetOwner().isAssignableTo(it.getKey()));
+  }
+
+  @Test
+  void executorsRepeatOnlyGuardedWork() {
+    assertThat(
+            accessesInANode()
+                .filter(
+                    call -> call.getName().matches("scheduleWithFixedDelay|scheduleAtFixedRate"))
+                .map(JavaAccess::getOrigin))
+        .as("an executor silently stops repeating a task that throws: use Periodic")
+        .isNotEmpty()
+        .allMatch(
+            method -> method.getAccessesFromSelf().stream().anyMatch(ArchitectureTest::isGuard));
+  }
+
+  @Test
+  void threadsThatPauseRunGuardedWork() {
+    assertThat(
+            accessesInANode()
+                .filter(
+                    call ->
+                        call.getTargetOwner().isAssignableTo(Thread.class)
+                            || call.getTargetOwner().isAssignableTo(Thread.Builder.class))
+                .filter(call -> call.getName().matches("start|unstarted|startVirtualThread"))
+                .map(JavaAccess::getOriginOwner)
+                .distinct()
+                .filter(
+                    type -> type.getAccessesFromSelf().stream().anyMatch(ArchitectureTest::isPause))
+                .filter(
+                    type ->
+                        type.getAccessesFromSelf().stream().noneMatch(ArchitectureTest::isGuard))
+                .map(type -> type.getName().substring("io.starling.".length())))
+        .as("an exception ends a thread's loop: use Periodic or GuardedWork")
+        .isNotEmpty()
+        .isSubsetOf(UNGUARDED_THREADS.keySet());
+  }
+
+  private static Stream<JavaAccess<?>> accessesInANode() {
+    return classes.stream()
+        .filter(
+            resideOutsideOfPackages(
+                "io.starling..cli..", "io.starling.client..", "io.starling.testkit.."))
+        .flatMap(type -> type.getAccessesFromSelf().stream());
+  }
+
+  private static boolean isGuard(JavaAccess<?> call) {
+    return call.getTargetOwner().isEquivalentTo(GuardedWork.class);
+  }
+
+  private static boolean isPause(JavaAccess<?> call) {
+    return call.getTarget()
+        .getFullName()
+        .matches(".*\\.((sleep|parkNanos)\\(|(await|poll|tryAcquire)\\(.*TimeUnit).*");
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.starling.router.Router;
 import io.starling.router.RouterLoop;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Origin;
@@ -213,9 +214,10 @@ public final class NettyTransport implements AutoCloseable {
     certificates.put(name, context);
     server.closeFuture().addListener(_ -> certificates.remove(name, context));
     if (interval.isPositive()) {
+      GuardedWork reloads = new GuardedWork("certificate-reload");
       Future<?> looking =
           acceptors.scheduleWithFixedDelay(
-              () -> Thread.startVirtualThread(context::reloadIfChanged),
+              () -> Thread.startVirtualThread(() -> reloads.attempt(context::reloadIfChanged)),
               interval.toNanos(),
               interval.toNanos(),
               TimeUnit.NANOSECONDS);

@@ -108,6 +108,10 @@ public final class Replicator implements Correspondent, AutoCloseable {
     } catch (RuntimeException bug) {
       LOG.atError().setCause(bug).log("replication failed because of an internal error");
     }
+    publishSoon();
+  }
+
+  private void publishSoon() {
     if (!isPublishQueued) {
       isPublishQueued = true;
       thread.execute(this::publish);
@@ -238,7 +242,14 @@ public final class Replicator implements Correspondent, AutoCloseable {
 
     private @Nullable DurableMessage last;
     private byte[] encoded = new byte[0];
-    private final Alarm alarm = new Alarm(thread, () -> carryOut(Replicator.this::woken));
+    private final Alarm alarm =
+        new Alarm(
+            "store-replication",
+            thread,
+            () -> {
+              publishSoon();
+              woken(this);
+            });
 
     @Override
     @SuppressWarnings("ReferenceEquality") // Equal ones are encoded once more, that is all.

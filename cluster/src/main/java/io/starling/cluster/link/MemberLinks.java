@@ -79,7 +79,7 @@ final class MemberLinks implements Effects<MemberMessage> {
     this.self = own.id();
     this.memory = memory;
     this.listener = listener;
-    this.alarm = new Alarm(eventLoop, this::woken);
+    this.alarm = new Alarm("cluster-members", eventLoop, this::woken);
     this.deaths = new DeathWatch(core.nodes()::dead);
     this.membership =
         new Membership(own, load(), new SplittableRandom(new SecureRandom().nextLong()));

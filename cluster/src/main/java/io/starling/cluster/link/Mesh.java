@@ -19,6 +19,7 @@ import io.starling.cluster.port.NodeIdentity;
 import io.starling.cluster.port.OwnGeneration;
 import io.starling.cluster.routes.OwnRoutes;
 import io.starling.cluster.wire.ControlMessage.Leaving;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.RemoteNode;
 import io.starling.transport.IoBackend;
 import io.starling.transport.link.NettyLoop;
@@ -247,9 +248,10 @@ public final class Mesh implements AutoCloseable {
           .filter(member -> !member.self())
           .forEach(member -> neighbours.seek(member.address(), member.id()));
     }
+    GuardedWork ticks = new GuardedWork("cluster-links");
     Future<?> _ =
         eventLoop.scheduleWithFixedDelay(
-            this::tickAnyway, 0, interval(settings), TimeUnit.NANOSECONDS);
+            () -> ticks.attempt(this::tick), 0, interval(settings), TimeUnit.NANOSECONDS);
     startupSync.begin(this::show);
   }
 
@@ -385,15 +387,6 @@ public final class Mesh implements AutoCloseable {
   }
 
   // Time.
-
-  /** Without ticks, others would take this node for dead: a bug must not end them. */
-  private void tickAnyway() {
-    try {
-      tick();
-    } catch (RuntimeException bug) {
-      LOG.atError().setCause(bug).log("a periodic cluster task failed");
-    }
-  }
 
   private void tick() {
     long now = now();

@@ -20,7 +20,7 @@ final class Pacer {
   Pacer(ScheduledExecutorService thread, Runnable task, LongSupplier pauseNanos) {
     this.task = task;
     this.pauseNanos = pauseNanos;
-    this.alarm = new Alarm(thread, this::run);
+    this.alarm = new Alarm("cluster-batches", thread, this::run);
   }
 
   void request() {

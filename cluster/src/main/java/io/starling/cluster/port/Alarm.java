@@ -1,5 +1,6 @@
 package io.starling.cluster.port;
 
+import io.starling.router.loop.GuardedWork;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Alarm {
 
+  /** A plane that fails has not asked for its next time. */
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final GuardedWork work;
   private final ScheduledExecutorService thread;
   private final Runnable ring;
   private @Nullable Future<?> next;
@@ -21,10 +26,12 @@ public final class Alarm {
   /**
    * Makes an alarm that is not set.
    *
+   * @param name see {@link GuardedWork}
    * @param thread the one that the plane runs on
    * @param ring wakes the plane
    */
-  public Alarm(ScheduledExecutorService thread, Runnable ring) {
+  public Alarm(String name, ScheduledExecutorService thread, Runnable ring) {
+    this.work = new GuardedWork(name, thread::isShutdown);
     this.thread = thread;
     this.ring = ring;
   }
@@ -40,7 +47,9 @@ public final class Alarm {
 
   private void ring() {
     next = null;
-    ring.run();
+    if (!work.attempt(ring::run)) {
+      set(System.nanoTime() + RETRY_NANOS);
+    }
   }
 
   /** Cancels it. */

@@ -1,12 +1,11 @@
 package io.starling.example;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.starling.example.HeartbeatKind.Heartbeat;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.kit.Periodic;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
@@ -19,6 +18,7 @@ import io.starling.router.Router;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -96,9 +96,9 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
 
   /** Called on the node that owns the heartbeat. */
   private Timer startTimer(Document<Heartbeat> document, Map<String, String> checkpoint) {
-    long interval = document.content().interval().toNanos();
+    Duration interval = document.content().interval();
     return new Timer(
-        node.loop().scheduleWithFixedDelay(() -> beat(document), interval, interval, NANOSECONDS));
+        Periodic.on(node.loop(), "heartbeat", interval, interval, () -> beat(document)));
   }
 
   private void beat(Document<Heartbeat> document) {

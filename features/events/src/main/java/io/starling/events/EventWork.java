@@ -2,6 +2,7 @@ package io.starling.events;
 
 import io.starling.kit.log.LogHost;
 import io.starling.kit.work.LogThreads;
+import io.starling.router.loop.GuardedWork;
 import io.starling.store.disk.OpenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,15 +89,20 @@ final class EventWork extends LogThreads {
    */
   void start(Runnable often, Runnable seldom) {
     if (hasStarted.compareAndSet(false, true)) {
-      repeat(this::measureSpace, Duration.ZERO, Duration.ofSeconds(1));
-      repeat(often, Duration.ofSeconds(1), Duration.ofSeconds(1));
-      repeat(seldom, Duration.ofMinutes(1), Duration.ofMinutes(1));
+      repeat("events-space", Duration.ZERO, Duration.ofSeconds(1), this::measureSpace);
+      repeat("events-tick", Duration.ofSeconds(1), Duration.ofSeconds(1), often);
+      repeat("events-retention", Duration.ofMinutes(1), Duration.ofMinutes(1), seldom);
     }
   }
 
   /** Runs something that may wait for the disk, now and every hour. */
   void hourly(Runnable task) {
-    repeat(() -> write(task), Duration.ZERO, Duration.ofHours(1));
+    GuardedWork sweep = new GuardedWork("events-sweep");
+    repeat(
+        "events-sweep",
+        Duration.ZERO,
+        Duration.ofHours(1),
+        () -> write(() -> sweep.attempt(task::run)));
   }
 
   /**

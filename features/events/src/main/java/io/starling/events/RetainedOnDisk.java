@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedStorage;
 import io.starling.router.port.Outlet.Failure;
@@ -54,6 +55,7 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
   private final Map<Uri, Collection<RetainedRecord>> found = new ConcurrentHashMap<>();
 
   private final AtomicBoolean isDue = new AtomicBoolean();
+  private final GuardedWork writes = new GuardedWork("events-retained");
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1,
@@ -156,9 +158,15 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
   private void writeAll() {
     isDue.set(false); // First, since more may change.
     for (RetainedFile file : files.values()) {
-      if (!file.write()) {
+      if (!writes.attempt(() -> writeOrRetry(file))) {
         writeLater();
       }
+    }
+  }
+
+  private void writeOrRetry(RetainedFile file) {
+    if (!file.write()) {
+      writeLater();
     }
   }
 

@@ -17,6 +17,7 @@ import io.starling.mqtt.session.MqttRealm;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.Statistics;
 import io.starling.router.Router;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.Outlet;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
@@ -64,6 +65,7 @@ final class MqttFeature implements Feature {
   private final StoreThread sessions;
 
   private final FeatureContext node;
+  private final GuardedWork routeUpdates = new GuardedWork("mqtt-routes");
   private boolean isUpdateScheduled;
 
   MqttFeature(FeatureContext node, StoreThread sessions, MqttService service) {
@@ -96,7 +98,8 @@ final class MqttFeature implements Feature {
 
   /** Runs only while the cluster has older nodes. */
   private synchronized void updateRoutes(Router router) {
-    isUpdateScheduled = service.olderNodes().update(router, System.nanoTime());
+    routeUpdates.attempt(
+        () -> isUpdateScheduled = service.olderNodes().update(router, System.nanoTime()));
     if (isUpdateScheduled) {
       var _ =
           node.loop().schedule(() -> updateRoutes(router), UPDATE_MILLIS, TimeUnit.MILLISECONDS);

@@ -6,6 +6,7 @@ import io.starling.kit.Condition;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.Periodic;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
@@ -22,6 +23,7 @@ import io.starling.security.token.SecretStore;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -32,7 +34,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -261,9 +262,8 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
 
   private synchronized void scheduleSweeps() {
     if (isStarted && sweeps == null && !realmsWithLogins().isEmpty()) {
-      sweeps =
-          node.loop()
-              .scheduleWithFixedDelay(this::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+      Duration pause = Duration.ofSeconds(SWEEP_SECONDS);
+      sweeps = Periodic.on(node.loop(), "openid-sweep", pause, pause, this::sweep);
     }
   }
 

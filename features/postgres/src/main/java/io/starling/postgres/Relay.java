@@ -119,7 +119,7 @@ final class Relay implements Job {
       } catch (IOException e) {
         counts = null;
         pause(blocked(String.valueOf(e.getMessage())));
-      } catch (RuntimeException bug) {
+      } catch (RuntimeException | Error bug) {
         LOG.atError()
             .addKeyValue("outbox", document.id())
             .setCause(bug)

@@ -5,8 +5,8 @@ import io.starling.presence.state.Batch;
 import io.starling.presence.state.RoomId;
 import io.starling.presence.state.Tracker;
 import io.starling.router.Router;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.PresenceUris;
-import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -33,6 +33,7 @@ final class TrackerHost {
 
   private final long createdAt = System.nanoTime();
   private final LongAdder batches = new LongAdder();
+  private final GuardedWork polls = new GuardedWork("presence");
   private final Tracker tracker;
   private @Nullable Running running;
   private boolean isPollScheduled;
@@ -104,7 +105,15 @@ final class TrackerHost {
   }
 
   private void poll(Router router) {
-    for (Batch batch : dueBatches()) {
+    polls.attempt(() -> publishDue(router));
+    synchronized (this) {
+      isPollScheduled = false;
+      schedulePoll();
+    }
+  }
+
+  private void publishDue(Router router) {
+    for (Batch batch : query(Tracker::poll)) {
       RoomId room = batch.room();
       batches.increment();
       router
@@ -115,10 +124,5 @@ final class TrackerHost {
               () -> ClientFormat.event(batch),
               () -> update((state, now) -> state.delivered(room, now)));
     }
-  }
-
-  private synchronized List<Batch> dueBatches() {
-    isPollScheduled = false;
-    return query(Tracker::poll);
   }
 }

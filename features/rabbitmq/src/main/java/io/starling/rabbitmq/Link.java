@@ -1,5 +1,6 @@
 package io.starling.rabbitmq;
 
+import io.starling.router.loop.GuardedWork;
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.Random;
@@ -135,11 +136,12 @@ abstract sealed class Link permits Sender, Receiver {
   }
 
   private void run() {
+    GuardedWork connections = new GuardedWork("rabbitmq");
     Backoff.Retries retries = BACKOFF.start(new Random());
     try {
       while (!isStopping) {
         long began = System.nanoTime();
-        serveOnce();
+        connections.attempt(this::serveOnce);
         Duration healthy = Duration.ofNanos(isConnected ? System.nanoTime() - began : 0);
         isConnected = false;
         pause(retries.next(healthy));

@@ -12,6 +12,7 @@ import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Status;
 import io.starling.kit.secret.SecretMask;
 import io.starling.router.history.api.Place;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.MemoryHolder;
 import io.starling.security.token.SecretStore;
 import io.starling.settings.UrlSecrets;
@@ -141,18 +142,15 @@ final class Span {
   // ------------------------------------------------------------------------------ connecting
 
   private void run() {
+    GuardedWork connections = new GuardedWork("bridge");
     try {
       while (true) {
         while (detachment() != null) {
           Thread.sleep(RETRY_PERIOD);
         }
         Instant began = Instant.now();
-        try {
-          join();
-        } catch (ExecutionException failed) {
-          disconnected(reason(failed));
-        } catch (RuntimeException failed) {
-          disconnected(String.valueOf(failed.getMessage()));
+        if (!connections.attempt(this::serveOnce)) {
+          disconnected("an internal error has occurred; see the node's log");
         }
         if (detachment() == null) {
           outage.start();
@@ -162,6 +160,16 @@ final class Span {
     } catch (InterruptedException _) {
       outageReason = "stopped";
       outage.stop();
+    }
+  }
+
+  private void serveOnce() throws InterruptedException {
+    try {
+      join();
+    } catch (ExecutionException failed) {
+      disconnected(reason(failed));
+    } catch (RuntimeException failed) {
+      disconnected(String.valueOf(failed.getMessage()));
     }
   }
 

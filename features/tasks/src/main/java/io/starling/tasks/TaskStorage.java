@@ -218,10 +218,12 @@ final class TaskStorage implements StoredData {
     if (!isTicking) {
       isTicking = true;
       threads.repeat(
-          () -> all().forEach(RealmTasks::tick),
+          "tasks-tick",
           Duration.ZERO,
-          Duration.ofMillis(RealmTasks.TICK_MILLIS));
-      threads.repeat(() -> everySecond(started), Duration.ZERO, Duration.ofSeconds(1));
+          Duration.ofMillis(RealmTasks.TICK_MILLIS),
+          () -> all().forEach(RealmTasks::tick));
+      threads.repeat(
+          "tasks-logs", Duration.ZERO, Duration.ofSeconds(1), () -> everySecond(started));
     }
     return tasks;
   }

@@ -7,6 +7,7 @@ import io.starling.kafka.out.Backlog.Added;
 import io.starling.kafka.rule.OutgoingRule;
 import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.MemoryHolder;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +20,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes events to Kafka over one connection, in the order in which they came.
@@ -35,8 +34,6 @@ import org.slf4j.LoggerFactory;
  * makes the records.
  */
 final class Writer {
-
-  private static final Logger LOG = LoggerFactory.getLogger(Writer.class);
 
   /** What may wait for the thread. */
   private static final long QUEUE_MAX = 64 << 20;
@@ -152,14 +149,12 @@ final class Writer {
   // ---------------------------------------------------------------------------- its thread
 
   private void run() {
-    long rest = 0;
+    GuardedWork steps = new GuardedWork("kafka-write");
+    AtomicLong rest = new AtomicLong();
     try {
-      while (!closing.await(rest, TimeUnit.MILLISECONDS)) {
-        try {
-          rest = step();
-        } catch (RuntimeException | Error failure) { // Also a bug does not end it for ever.
-          LOG.atError().setCause(failure).log("writing to Kafka failed; continuing");
-          rest = REST_MILLIS;
+      while (!closing.await(rest.get(), TimeUnit.MILLISECONDS)) {
+        if (!steps.attempt(() -> rest.set(step()))) {
+          rest.set(REST_MILLIS);
         }
       }
     } catch (InterruptedException e) {

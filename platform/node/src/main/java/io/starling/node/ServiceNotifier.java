@@ -1,11 +1,14 @@
 package io.starling.node;
 
+import io.starling.kit.Periodic;
 import io.starling.node.host.NodeException;
 import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,7 +32,9 @@ public final class ServiceNotifier {
 
   private final @Nullable NotifySocket socket;
   private final @Nullable Duration watchdog;
-  private final CountDownLatch stopping = new CountDownLatch(1);
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("watchdog").factory());
   private String trouble = "";
 
   private ServiceNotifier(@Nullable NotifySocket socket, @Nullable Duration watchdog) {
@@ -69,7 +74,8 @@ public final class ServiceNotifier {
   public void ready(Node node) {
     tell(READY);
     if (watchdog != null) {
-      Thread.ofPlatform().daemon().name("watchdog").start(() -> watch(node, watchdog.dividedBy(3)));
+      Duration pause = watchdog.dividedBy(3);
+      Future<?> _ = Periodic.on(thread, "watchdog", pause, pause, () -> watch(node, pause));
     }
   }
 
@@ -101,7 +107,7 @@ public final class ServiceNotifier {
    * @param most how long clients may make that take
    */
   public void stopping(Duration most) {
-    stopping.countDown();
+    thread.shutdown();
     tell("STOPPING=1");
     needsTime(most.plus(CLOSING));
   }
@@ -118,12 +124,11 @@ public final class ServiceNotifier {
 
   private void watch(Node node, Duration pause) {
     try {
-      while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-        if (node.isResponsive(pause)) {
-          tell("WATCHDOG=1");
-        } else {
-          LOG.atError().log("an event loop is stalled; the supervisor may restart this node");
-        }
+
+      if (node.isResponsive(pause)) {
+        tell("WATCHDOG=1");
+      } else {
+        LOG.atError().log("an event loop is stalled; the supervisor may restart this node");
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

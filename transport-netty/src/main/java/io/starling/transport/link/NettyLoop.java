@@ -6,6 +6,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.SingleThreadEventLoop;
 import io.netty.util.concurrent.Future;
 import io.starling.router.RouterLoop;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.loop.TimerWheel;
 import io.starling.router.port.Counter;
 import io.starling.transport.metrics.TransportCounter;
@@ -96,6 +97,8 @@ public final class NettyLoop {
 
   private boolean isLeaving;
   private final Runnable tick = this::tick;
+  private final GuardedWork ticks = new GuardedWork("loop-timers");
+  private final GuardedWork.Round<RuntimeException> fireTimers = this::fireTimers;
   private final Runnable earlierTick = this::tickSoon;
   private @Nullable Future<?> nextTick;
   private volatile boolean stopped;
@@ -139,8 +142,7 @@ public final class NettyLoop {
     if (stopped) {
       return;
     }
-    core.advance(System.nanoTime());
-    roomQueue.callNext();
+    ticks.attempt(fireTimers);
     long now = System.nanoTime();
     long rest =
         roomQueue.isEmpty()
@@ -150,6 +152,11 @@ public final class NettyLoop {
     if (rest > TICK_NANOS) {
       timers().rest(now + rest, earlierTick);
     }
+  }
+
+  private void fireTimers() {
+    core.advance(System.nanoTime());
+    roomQueue.callNext();
   }
 
   /** Ends a rest: there is something to look after that was not there when it began. */

@@ -2,6 +2,7 @@ package io.starling.agents.remote;
 
 import io.starling.agents.rpc.RpcException;
 import io.starling.kit.session.ServingSession;
+import io.starling.router.loop.GuardedWork;
 import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -101,13 +103,15 @@ final class ToolServer implements Runnable {
 
   @Override
   public void run() {
+    GuardedWork looks = new GuardedWork("agents-tools");
+    AtomicBoolean isReached = new AtomicBoolean();
     Backoff.Retries pauses = pauses();
     Duration pause = Duration.ZERO;
     try {
       while (!stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
         wish = Duration.ZERO;
         news.drainPermits(); // This look sees what has happened so far.
-        if (look()) {
+        if (looks.attempt(() -> isReached.set(look())) && isReached.get()) {
           long looked = System.nanoTime();
           boolean isTold = news.tryAcquire(rest(looked), TimeUnit.NANOSECONDS);
           pause =

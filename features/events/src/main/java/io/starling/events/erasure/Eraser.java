@@ -1,8 +1,10 @@
 package io.starling.events.erasure;
 
+import io.starling.kit.Periodic;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,9 +106,8 @@ public final class Eraser implements AutoCloseable {
     if (target != null && !realms.isEmpty()) {
       thread.execute(this::run);
       if (isRepeating.compareAndSet(false, true)) {
-        Future<?> _ =
-            thread.scheduleWithFixedDelay(
-                this::run, REPEAT_SECONDS, REPEAT_SECONDS, TimeUnit.SECONDS);
+        Duration pause = Duration.ofSeconds(REPEAT_SECONDS);
+        Future<?> _ = Periodic.on(thread, "events-erasure", pause, pause, this::run);
       }
     }
   }

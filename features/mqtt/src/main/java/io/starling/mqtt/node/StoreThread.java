@@ -9,6 +9,7 @@ import io.starling.mqtt.persistent.SessionStore;
 import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.mqtt.session.SessionCounterpart;
 import io.starling.router.Router;
+import io.starling.router.loop.GuardedWork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,8 @@ public final class StoreThread implements StoreExecutor {
   private volatile Set<String> otherNodes = Set.of();
   private volatile boolean hasOnlyLegacyPeers;
   private volatile boolean isStopping;
+  private final GuardedWork turns = new GuardedWork("mqtt-sessions");
+  private boolean hasMoreWork;
   private boolean isWanted;
   private boolean isLoaded;
 
@@ -148,7 +151,7 @@ public final class StoreThread implements StoreExecutor {
 
   private void run() {
     List<Consumer<SessionStore>> turn = new ArrayList<>();
-    boolean hasMoreWork = true;
+    hasMoreWork = true;
     try {
       while (!isStopping || !commands.isEmpty()) {
         Consumer<SessionStore> first =
@@ -157,7 +160,7 @@ public final class StoreThread implements StoreExecutor {
           turn.add(first);
           commands.drainTo(turn, COMMANDS_PER_TURN);
         }
-        hasMoreWork = runTurn(turn);
+        runTurn(turn);
         turn.clear();
       }
     } catch (InterruptedException _) {
@@ -166,24 +169,16 @@ public final class StoreThread implements StoreExecutor {
   }
 
   /** A bug in one command does not stop the others. */
-  private boolean runTurn(List<Consumer<SessionStore>> turn) {
+  private void runTurn(List<Consumer<SessionStore>> turn) {
     host.readClocks();
     attempt(SessionStore::beginTurn);
     turn.forEach(this::attempt);
-    try {
-      return store.endTurn();
-    } catch (RuntimeException bug) {
-      LOG.atError().setCause(bug).log("a processing cycle of the MQTT session store failed");
-      return false;
-    }
+    hasMoreWork = false;
+    turns.attempt(() -> hasMoreWork = store.endTurn());
   }
 
   private void attempt(Consumer<SessionStore> command) {
-    try {
-      command.accept(store);
-    } catch (RuntimeException bug) {
-      LOG.atError().setCause(bug).log("a command for the MQTT session store failed");
-    }
+    turns.attempt(() -> command.accept(store));
   }
 
   /** Waits until other nodes hold the messages that this node holds. */

@@ -9,6 +9,7 @@ import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentId;
+import io.starling.router.loop.GuardedWork;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import java.time.Duration;
@@ -74,6 +75,8 @@ public final class JobRunner<T, J extends Job> {
 
   /** A fenced node may have missed a deletion, so it saves nothing. Confined to the thread. */
   private boolean isSaveDeferred;
+
+  private long savedAt;
 
   // Guarded by this.
   private final Assignments<DocumentId, Checkpoint> assignments;
@@ -242,20 +245,26 @@ public final class JobRunner<T, J extends Job> {
   // ----------------------------------------------------------------------------------- running
 
   private void run() {
-    long savedAt = System.nanoTime();
-    while (!isFinished()) {
-      try {
+    GuardedWork rounds = new GuardedWork("jobs");
+    savedAt = System.nanoTime();
+    try {
+      while (!isFinished()) {
         awaitWork(savedAt + SAVE_PERIOD_NANOS);
-        if (adjust() || System.nanoTime() - savedAt >= SAVE_PERIOD_NANOS) {
-          savedAt = System.nanoTime();
-          running.values().forEach(run -> run.job().tick());
-          save();
+        if (!rounds.attempt(this::runRound)) {
+          Thread.sleep(Duration.ofNanos(SAVE_PERIOD_NANOS));
+          wakeUps.release();
         }
-      } catch (InterruptedException _) {
-        return;
-      } catch (RuntimeException bug) {
-        LOG.atError().setCause(bug).log("cannot stop background jobs, such as bridges");
       }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void runRound() {
+    if (adjust() || System.nanoTime() - savedAt >= SAVE_PERIOD_NANOS) {
+      savedAt = System.nanoTime();
+      running.values().forEach(run -> run.job().tick());
+      save();
     }
   }
 

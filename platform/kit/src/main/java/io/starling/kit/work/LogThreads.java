@@ -1,6 +1,7 @@
 package io.starling.kit.work;
 
 import io.starling.kit.log.LogScheduler;
+import io.starling.router.loop.GuardedWork;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -59,20 +60,14 @@ public class LogThreads implements LogScheduler, AutoCloseable {
   }
 
   /** Repeats a task that does not block, even if it throws. */
-  public void repeat(Runnable task, Duration delay, Duration pause) {
-    Runnable guarded =
-        () -> {
-          try {
-            task.run();
-          } catch (RuntimeException | OutOfMemoryError failure) {
-            if (!timer.isShutdown()) {
-              LOG.atError().setCause(failure).log("a periodic task of the storage failed");
-            }
-          }
-        };
+  public void repeat(String name, Duration delay, Duration pause, Runnable task) {
+    GuardedWork work = new GuardedWork(name, timer::isShutdown);
     Future<?> _ =
         timer.scheduleWithFixedDelay(
-            guarded, delay.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+            () -> work.attempt(task::run),
+            delay.toMillis(),
+            pause.toMillis(),
+            TimeUnit.MILLISECONDS);
   }
 
   @Override

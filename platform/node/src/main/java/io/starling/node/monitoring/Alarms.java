@@ -1,6 +1,8 @@
 package io.starling.node.monitoring;
 
 import io.starling.kit.Condition;
+import io.starling.kit.Periodic;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -11,11 +13,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What is wrong with the node now. Each condition is looked at every second. One that comes and
@@ -25,8 +23,6 @@ import org.slf4j.LoggerFactory;
  * to the thread that {@link #start} makes, or to who looks without one.
  */
 public final class Alarms implements AutoCloseable {
-
-  private static final Logger LOG = LoggerFactory.getLogger(Alarms.class);
 
   /** How often in a row a condition is not found before it is over. */
   static final int CALM = 30;
@@ -68,10 +64,11 @@ public final class Alarms implements AutoCloseable {
   }
 
   private final List<Condition> conditions;
+  private final ConditionResults results = new ConditionResults();
   private final InstantSource clock;
   private final Listener listener;
   private final Map<Key, Raised> raised = new LinkedHashMap<>();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Periodic checks = new Periodic();
   private volatile List<Alarm> now = List.of();
   private volatile List<Alarm> uncleared = List.of();
   private final Deque<Map<String, Object>> cleared = new ArrayDeque<>();
@@ -79,24 +76,14 @@ public final class Alarms implements AutoCloseable {
 
   /** Makes a list in which nothing is wrong. */
   public Alarms(List<Condition> conditions, InstantSource clock, Listener listener) {
-    this.conditions = List.copyOf(conditions);
+    this.conditions = Stream.concat(conditions.stream(), Stream.of(results.failures())).toList();
     this.clock = clock;
     this.listener = listener;
   }
 
   /** Begins to look. */
   public void start() {
-    Thread.ofVirtual().name("starling-alarms").start(this::run);
-  }
-
-  private void run() {
-    try {
-      do {
-        look();
-      } while (!closed.await(1, TimeUnit.SECONDS));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    checks.start("starling-alarms", Duration.ofSeconds(1), this::look);
   }
 
   /** Returns the conditions, whether they hold or not. */
@@ -127,7 +114,7 @@ public final class Alarms implements AutoCloseable {
     raised.values().forEach(each -> each.calm++);
     List<Alarm> holding = new ArrayList<>();
     for (Condition condition : conditions) {
-      wrong(condition).entrySet().stream()
+      results.check(condition).entrySet().stream()
           .limit(SUBJECTS_MAX)
           .map(each -> holds(condition, each.getKey(), each.getValue()))
           .forEach(holding::add);
@@ -141,19 +128,6 @@ public final class Alarms implements AutoCloseable {
     // Who is told may ask at once.
     tellNew();
     over.forEach(listener::cleared);
-  }
-
-  /** A bug in one condition leaves the others. */
-  private static Map<String, String> wrong(Condition condition) {
-    try {
-      return condition.wrong().get();
-    } catch (RuntimeException bug) {
-      LOG.atError()
-          .addKeyValue("alarm", condition.name())
-          .setCause(bug)
-          .log("an alarm's condition cannot be checked");
-      return Map.of();
-    }
   }
 
   private Alarm holds(Condition condition, String subject, String text) {
@@ -198,6 +172,6 @@ public final class Alarms implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    checks.close();
   }
 }

@@ -1,14 +1,14 @@
 package io.starling.node.monitoring;
 
+import io.starling.kit.Periodic;
 import io.starling.router.port.CallTimes.Part;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -39,7 +39,7 @@ public final class LastHour implements AutoCloseable {
   private final Supplier<Map<String, Object>> status;
   private final CallQuantiles calls;
   private final Deque<long[]> samples = new ArrayDeque<>();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Periodic sampling = new Periodic();
 
   /** Makes one without samples. */
   public LastHour(Supplier<Map<String, Object>> status, CallQuantiles calls) {
@@ -49,17 +49,7 @@ public final class LastHour implements AutoCloseable {
 
   /** Begins to look. */
   public void start() {
-    Thread.ofVirtual().name("starling-last-hour").start(this::run);
-  }
-
-  private void run() {
-    try {
-      do {
-        look();
-      } while (!closed.await(SECONDS, TimeUnit.SECONDS));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    sampling.start("starling-last-hour", Duration.ofSeconds(SECONDS), this::look);
   }
 
   /** Takes a sample; to be called every ten seconds. */
@@ -96,6 +86,6 @@ public final class LastHour implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    sampling.close();
   }
 }

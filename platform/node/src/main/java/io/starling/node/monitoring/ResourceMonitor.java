@@ -1,10 +1,13 @@
 package io.starling.node.monitoring;
 
+import io.starling.kit.Periodic;
 import io.starling.router.Router;
 import io.starling.router.port.MemoryPressure;
 import io.starling.wamp.uri.Uri;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * Looks every second whether there is much garbage, whether memory is short and whether the
@@ -13,10 +16,15 @@ import java.util.concurrent.TimeUnit;
  * <p>Threads: safe for all.
  */
 public final class ResourceMonitor implements AutoCloseable {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
   private final MemoryWatch memory;
-  private final GarbageWatch garbage;
   private final ClockWatch clock;
-  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** A platform thread, because load shedding must not wait for busy virtual threads. */
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("starling-lookout").factory());
 
   /**
    * Begins to look.
@@ -26,7 +34,7 @@ public final class ResourceMonitor implements AutoCloseable {
    */
   public ResourceMonitor(int memoryShort, Uri administration, Router router) {
     Heap heap = Heap.ofProcess();
-    this.garbage = new GarbageWatch(heap);
+    GarbageWatch garbage = new GarbageWatch(heap);
     this.memory =
         new MemoryWatch(
             memoryShort,
@@ -34,19 +42,9 @@ public final class ResourceMonitor implements AutoCloseable {
             System::nanoTime,
             stage -> router.relieve(new MemoryPressure(stage, administration)));
     this.clock = new ClockWatch(System::currentTimeMillis, System::nanoTime, router::setWallClock);
-    Thread.ofPlatform().daemon().name("starling-lookout").start(this::run);
-  }
-
-  private void run() {
-    try {
-      while (!closed.await(1, TimeUnit.SECONDS)) {
-        garbage.look();
-        memory.look();
-        clock.look();
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    Future<?> _ = Periodic.on(thread, "garbage-watch", PAUSE, PAUSE, garbage::look);
+    Future<?> _ = Periodic.on(thread, "memory-watch", PAUSE, PAUSE, memory::look);
+    Future<?> _ = Periodic.on(thread, "clock-watch", PAUSE, PAUSE, clock::look);
   }
 
   /** Returns how short memory is: 0 for not at all, to 3. */
@@ -61,6 +59,6 @@ public final class ResourceMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    thread.shutdown();
   }
 }

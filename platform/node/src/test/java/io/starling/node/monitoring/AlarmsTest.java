@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,7 @@ class AlarmsTest {
   private final Map<String, String> nodesDown = new HashMap<>();
   private final Map<String, String> disksFull = new HashMap<>();
   private final List<String> told = new ArrayList<>();
+  private Supplier<Map<String, String>> nodesCheck = () -> nodesDown;
   private Instant time = Instant.ofEpochSecond(1_000);
 
   private final List<List<Alarm>> foundWhenTold = new ArrayList<>();
@@ -24,13 +26,7 @@ class AlarmsTest {
   private final Alarms alarms =
       new Alarms(
           List.of(
-              new Condition("node_down", Severity.WARNING, () -> nodesDown),
-              new Condition(
-                  "broken",
-                  Severity.WARNING,
-                  () -> {
-                    throw new IllegalStateException("a bug");
-                  }),
+              new Condition("node_down", Severity.WARNING, () -> nodesCheck.get()),
               new Condition("disk_full", Severity.CRITICAL, () -> disksFull)),
           () -> time,
           new Alarms.Listener() {
@@ -153,6 +149,27 @@ class AlarmsTest {
     look(1);
 
     assertThat(foundWhenTold).hasSize(2).containsOnly(alarms.now());
+  }
+
+  @Test
+  void aConditionThatThrowsKeepsItsAlarmsAndRaisesAnother() {
+    nodesDown.put("b", "start b");
+    look(1);
+
+    nodesCheck =
+        () -> {
+          throw new StackOverflowError("a bug");
+        };
+    disksFull.put("/data", "free some space");
+    look(Alarms.CALM + 1);
+    assertThat(alarms.now())
+        .extracting(alarm -> alarm.condition().name() + " " + alarm.subject())
+        .containsExactlyInAnyOrder(
+            "disk_full /data", "node_down b", "alarm_check_failed node_down");
+
+    nodesCheck = Map::of;
+    look(1);
+    assertThat(alarms.now()).extracting(Alarm::subject).containsExactly("/data");
   }
 
   private List<Alarm> listed() {

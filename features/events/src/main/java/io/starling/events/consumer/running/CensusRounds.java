@@ -5,6 +5,7 @@ import io.starling.events.consumer.progress.Backlog;
 import io.starling.events.consumer.progress.Letters;
 import io.starling.events.consumer.progress.Missed;
 import io.starling.events.consumer.progress.Report;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.RemoteRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,8 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes a {@link Census} of each consumer that this node owns, one after the other. It pauses
@@ -31,8 +30,6 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: has its own thread, and reads and updates consumers on theirs.
  */
 final class CensusRounds implements AutoCloseable {
-
-  private static final Logger LOG = LoggerFactory.getLogger(CensusRounds.class);
 
   private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
   private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
@@ -44,6 +41,8 @@ final class CensusRounds implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("consumers-census").factory());
+
+  private final GuardedWork rounds = new GuardedWork("consumers-census", thread::isShutdown);
 
   private final class Counter {
     private final Census census = new Census(consumers.source());
@@ -79,17 +78,14 @@ final class CensusRounds implements AutoCloseable {
 
   private void round() {
     long start = System.nanoTime();
-    try {
-      if (start - letterSearchNanos >= LETTER_SEARCH_INTERVAL.toNanos()) {
-        letterSearchNanos = start;
-        considerLateLetters();
-      }
-      List.copyOf(candidates).forEach(this::visit);
-    } catch (RuntimeException failure) {
-      if (!thread.isShutdown()) {
-        LOG.atError().setCause(failure).log("counting the backlog of durable consumers failed");
-      }
-    }
+    rounds.attempt(
+        () -> {
+          if (start - letterSearchNanos >= LETTER_SEARCH_INTERVAL.toNanos()) {
+            letterSearchNanos = start;
+            considerLateLetters();
+          }
+          List.copyOf(candidates).forEach(this::visit);
+        });
     long pause = PAUSE_PER_WORK * (System.nanoTime() - start);
     scheduleAfter(Math.clamp(pause, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos()));
   }

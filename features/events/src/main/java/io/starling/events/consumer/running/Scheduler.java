@@ -5,6 +5,7 @@ import io.starling.events.consumer.progress.FullName;
 import io.starling.events.consumer.progress.ProgressWriter;
 import io.starling.events.consumer.progress.ProgressWriter.Update;
 import io.starling.events.consumer.progress.Report;
+import io.starling.kit.Periodic;
 import io.starling.kit.assignment.Assignments;
 import io.starling.router.Router;
 import io.starling.security.token.SecretStore;
@@ -105,11 +106,10 @@ public final class Scheduler implements AutoCloseable {
 
   void start() {
     census.start();
-    Future<?> _ =
-        worker.scheduleWithFixedDelay(guarded(this::look), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    Future<?> _ =
-        worker.scheduleWithFixedDelay(
-            guarded(this::write), WRITE_MILLIS, WRITE_MILLIS, TimeUnit.MILLISECONDS);
+    Duration look = Duration.ofMillis(LOOK_MILLIS);
+    Duration write = Duration.ofMillis(WRITE_MILLIS);
+    Future<?> _ = Periodic.on(worker, "consumers-owners", Duration.ZERO, look, this::look);
+    Future<?> _ = Periodic.on(worker, "consumers-progress", write, write, this::write);
   }
 
   /** Returns the node that runs a consumer, or will run it after a handover. */
