@@ -25,6 +25,7 @@ final class NodeView {
   private final FeatureContext node;
   private final Router router;
   private final Peers peers;
+  private final OlderMembers older;
   private final Attendance attendance;
   private final long startNanos = System.nanoTime();
   private volatile long restartUntil;
@@ -35,6 +36,7 @@ final class NodeView {
     this.node = node;
     this.router = router;
     this.peers = peers;
+    this.older = OlderMembers.of(node);
     this.attendance = new Attendance(node, peers);
     node.followNodes(
         live ->
@@ -100,6 +102,11 @@ final class NodeView {
       @Override
       public boolean mayMemberReturn() {
         return attendance.mayMemberReturn();
+      }
+
+      @Override
+      public boolean hasOlderMember() {
+        return older.exist();
       }
 
       @Override

@@ -53,8 +53,7 @@ final class StartProcedure implements Services.Service {
     this.settings = settings;
     this.node = requests.node();
     this.requests = requests;
-    this.scopes = new KeyScopes(node.loginSecret(), node::awaitedMembers);
-    node.onLink(scopes::linked);
+    this.scopes = new KeyScopes(node.loginSecret(), OlderMembers.of(node));
   }
 
   @Override

@@ -14,13 +14,14 @@ class KeyScopesTest {
   private static final UUID PLAIN = new UUID(1, 2);
 
   private final Set<String> members = new HashSet<>(Set.of("a", "b", "c"));
-  private final KeyScopes scopes = new KeyScopes(LoginSecret.of(new byte[32]), () -> members);
+  private final OlderMembers older = new OlderMembers(() -> members);
+  private final KeyScopes scopes = new KeyScopes(LoginSecret.of(new byte[32]), older);
 
   @Test
   void keysGetTheirScopeWhenTheLastOlderMemberIsUpgradedOrRemoved() {
-    scopes.linked("b", 8);
-    scopes.linked("c", 8);
-    scopes.linked("b", 9);
+    older.linked("b", 8);
+    older.linked("c", 8);
+    older.linked("b", 9);
     assertThat(scopes.idOf(PLAIN, "/call", "hook")).isEqualTo(PLAIN);
 
     members.remove("c");

@@ -31,9 +31,10 @@ final class SimulatedCluster {
   final VirtualTime time;
   final List<SimulatedNode> nodes = new ArrayList<>();
   final SimulatedApplication application = new SimulatedApplication();
-  final TaskSettings settings = new TaskSettings(1 << 20, 1 << 20, 1 << 20, 1 << 20);
+  TaskSettings settings = new TaskSettings(1 << 20, 1 << 20, 1 << 20, 1 << 20);
   long memory = 64 << 20;
   boolean isRestarting;
+  boolean hasOlderMember;
   long freeSpace = Long.MAX_VALUE;
 
   SimulatedCluster(long seed) {

@@ -229,6 +229,11 @@ final class SimulatedNode {
     }
 
     @Override
+    public boolean hasOlderMember() {
+      return cluster.hasOlderMember;
+    }
+
+    @Override
     public boolean isFenced() {
       return isFenced;
     }
