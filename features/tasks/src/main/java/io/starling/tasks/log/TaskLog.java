@@ -52,9 +52,6 @@ public final class TaskLog {
 
   private static final int PAGE_BYTES = 256 << 10;
 
-  /** The low bits of a revision are random, so that two writers almost never use the same one. */
-  private static final int WRITER_BITS = 20;
-
   private record Hold(Floor floor) implements RetentionHold {
     @Override
     public long firstNeeded(LocalLog local) {
@@ -146,8 +143,8 @@ public final class TaskLog {
     Task task = table.find(state.id());
     boolean hasConflict =
         task != null && task.hasConflict() && task.state().round() == state.round();
-    long count = (table.highestRevision() >> WRITER_BITS) + 1;
-    long revision = count << WRITER_BITS | random.nextInt(1 << WRITER_BITS);
+    long count = (table.highestRevision() >> Update.WRITER_BITS) + 1;
+    long revision = count << Update.WRITER_BITS | random.nextInt(1 << Update.WRITER_BITS);
     Update update = new Update(revision, state, hasConflict, slot, body);
     byte[] entry = append(update);
     table.apply(update, new Address.Queued(entry), entry.length);

@@ -7,7 +7,9 @@ import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +28,15 @@ final class Compactor {
   private static final long FAILURE_PAUSE_MILLIS = 600_000;
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
-  private record Pass(Floor end, Deque<Task> tasks, long foreignEntries, long gaps) {}
+  /** A pass holds the ids of at most this fraction of a large table, and then scans it again. */
+  private static final int BATCHES = 8;
+
+  private static final int BATCH_MIN = 4_096;
+
+  /** About the size of an entry without a part. */
+  private static final int STATE_BYTES = 256;
+
+  private record Pass(Floor end, Deque<UUID> batch, long foreignEntries, long gaps) {}
 
   private final RealmContext context;
   private final TaskLog log;
@@ -59,10 +69,7 @@ final class Compactor {
       isRunning = true;
       step(
           new Pass(
-              new Floor(0, log.coverage().ends()),
-              new ArrayDeque<>(context.table().all()),
-              log.foreignEntries(),
-              gaps));
+              new Floor(0, log.coverage().ends()), new ArrayDeque<>(), log.foreignEntries(), gaps));
     }
   }
 
@@ -78,7 +85,7 @@ final class Compactor {
   private void step(Pass pass) {
     if (!mayDelete() || log.foreignEntries() != pass.foreignEntries) {
       finish(PAUSE_MILLIS); // A task that was skipped may be needed now.
-    } else if (pass.tasks.isEmpty()) {
+    } else if (!findTasksToCopy(pass)) {
       unreplicatedRound = context.table().highestRound() + 1;
       log.put(new Floor(unreplicatedRound, pass.end.numbers()));
       context.application().countLoss(TaskLosses.UNREADABLE, pass.gaps, null);
@@ -97,26 +104,46 @@ final class Compactor {
     }
   }
 
+  /** Refills an empty batch. Returns false if no kept task needs the start of the log any more. */
+  private boolean findTasksToCopy(Pass pass) {
+    if (pass.batch.isEmpty()) {
+      long now = context.slowestNow();
+      Collection<Task> all = context.table().all();
+      all.stream()
+          .filter(task -> needsCopy(task, pass, now))
+          .limit(Math.max(BATCH_MIN, all.size() / BATCHES + 1))
+          .forEach(task -> pass.batch.add(task.state().id()));
+    }
+    return !pass.batch.isEmpty();
+  }
+
+  private static boolean needsCopy(Task task, Pass pass, long now) {
+    return task.isKept(now) && task.hasEntryBelow(pass.end);
+  }
+
   private void copySome(Pass pass) throws IOException {
     long now = context.slowestNow();
     long copied = 0;
-    while (copied < STEP_BYTES && !pass.tasks.isEmpty()) {
-      Task task = pass.tasks.element();
-      boolean isKept = task.isKept(now);
-      Task.Part old =
-          task.parts().stream()
-              .filter(part -> pass.end.covers(part.address()))
-              .findFirst()
-              .orElse(null);
-      if (isKept && old != null) {
-        log.put(task.state(), old.slot(), log.read(old));
-        copied += old.size();
-      } else if (isKept && pass.end.covers(task.address())) {
-        log.put(task.state());
+    while (copied < STEP_BYTES && !pass.batch.isEmpty()) {
+      Task task = context.table().find(pass.batch.element());
+      if (task != null && needsCopy(task, pass, now)) {
+        copied += copyOneEntry(task, pass.end);
       } else {
-        pass.tasks.remove();
+        pass.batch.remove();
       }
     }
+  }
+
+  /** Returns the size of the entry. */
+  private int copyOneEntry(Task task, Floor end) throws IOException {
+    for (Task.Part part : task.parts()) {
+      if (end.covers(part.address())) {
+        log.put(task.state(), part.slot(), log.read(part));
+        return part.size();
+      }
+    }
+    log.put(task.state());
+    return STATE_BYTES;
   }
 
   private void finish(long pauseMillis) {

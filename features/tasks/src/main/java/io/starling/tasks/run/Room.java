@@ -7,21 +7,35 @@ import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Reservation;
 import io.starling.tasks.state.Task;
 import io.starling.tasks.state.TaskTable;
+import io.starling.tasks.state.Usage;
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Charges a realm's tasks to the memory budget, and decides whether more of them fit.
  *
- * <p>A task grows when it runs. As the room fills, new tasks stop first, then new attempts, then
- * output, and large results last. On disk, a user's own bytes count twice, so one user reaches all
- * these limits before the others reach the first. An accepted task's arguments count only once, so
- * that a backlog can run.
+ * <p>New tasks leave a reserve of disk space and of memory, into which accepted tasks grow. As it
+ * fills, new attempts stop first, then output, and large results last. On disk, a user's own bytes
+ * count twice, so one user uses up their reserve before other users' tasks are refused. An accepted
+ * task's arguments count only once, so that a backlog can run.
  */
 final class Room {
 
-  /** New tasks leave this fraction of their user's memory free. Output can take half of that. */
-  private static final int HEADROOM = 16;
+  // Parts of tasks.realm-size.
+  private static final double DISK_FOR_NEW_TASKS = 3.0 / 4;
+  private static final double DISK_RESERVE = 5.0 / 16;
+
+  /** The part of a user's memory that their new tasks leave free. */
+  private static final double MEMORY_RESERVE = 1.0 / 16;
+
+  // The parts of the reserve up to which accepted tasks can add something.
+  private static final double FOR_ERRORS = 0;
+  private static final double FOR_ATTEMPTS = 0.5;
+  private static final double FOR_OUTPUT = 0.8;
+  private static final double FOR_RESULTS = 1;
+
+  /** Retried tasks stop before attempts do, so that they can run. */
+  private static final double FOR_RETRIES = 0.25;
 
   /** A result of this size is always stored. The number of tasks bounds their sum. */
   static final int SMALL_RESULT_BYTES = 1 << 10;
@@ -82,22 +96,31 @@ final class Room {
 
   /** Returns the setting that leaves no room for a user's new task, or null if the task fits. */
   @Nullable String limitFor(String user, int bytes) {
-    TaskTable.Usage own = table.usageOf(user);
+    Usage own = table.usageOf(user);
     if (machine.freeSpace() < settings.spaceLeft()) {
       return "tasks.space-left";
     }
-    if (table.usage().disk() + own.disk() + bytes > settings.realmSize() / 4 * 3) {
+    if (table.usage().disk() + own.disk() + bytes > settings.realmSize() * DISK_FOR_NEW_TASKS) {
       return "tasks.realm-size";
     }
     long expectedOutput =
-        own.outputMemory() == 0 ? 0 : (long) own.unfinished() * Task.OUTPUT_MEMORY;
-    return hasMemory(own.memory() / HEADROOM + expectedOutput) ? null : "limits.memory-budget";
+        own.unpackedHeap().growth() == 0 ? 0 : (long) own.unfinished() * Task.OUTPUT_MEMORY;
+    return hasMemory(own, 0, expectedOutput) ? null : "limits.memory-budget";
+  }
+
+  /** Returns whether a finished task can start over, which unpacks it. */
+  boolean takesRetry(Task task) {
+    Usage own = table.usageOf(task.state().mandate().caller().user());
+    return own.unfinished() == 0 || hasMemory(own, FOR_RETRIES, 0);
+  }
+
+  /** Returns whether a task can keep the error of a failed attempt. */
+  boolean takesError(String user) {
+    return mayGrow(user, FOR_ERRORS);
   }
 
   boolean takesAttempt(String user) {
-    return hasFreeSpace()
-        && weightedDisk(user) <= settings.realmSize() / 8 * 7
-        && mayGrow(user, 2 * HEADROOM);
+    return mayGrow(user, FOR_ATTEMPTS);
   }
 
   /** Charges a new attempt, if a quarter of the attempts' memory then remains for their output. */
@@ -117,38 +140,39 @@ final class Room {
   }
 
   boolean takesOutput(String user) {
-    return hasFreeSpace()
-        && weightedDisk(user) < settings.realmSize()
-        && mayGrow(user, 4 * HEADROOM);
-  }
-
-  /**
-   * Returns whether the table leaves a fraction of a user's memory free. Tasks with little or no
-   * output also run if other realms have shrunk this realm's share.
-   */
-  private boolean mayGrow(String user, int fraction) {
-    TaskTable.Usage own = table.usageOf(user);
-    return own.outputMemory() <= own.memory() / HEADROOM / 2
-        || hasMemory(own.memory() / fraction + running * ATTEMPT_GROWTH);
+    return mayGrow(user, FOR_OUTPUT);
   }
 
   boolean takesResult(String user, int bytes) {
-    return bytes <= SMALL_RESULT_BYTES || weightedDisk(user) < settings.realmSize() / 16 * 17;
+    return bytes <= SMALL_RESULT_BYTES || hasDisk(table.usageOf(user), FOR_RESULTS);
   }
 
-  private long weightedDisk(String user) {
-    return table.usage().disk() + table.usageOf(user).outputDisk();
+  /** Tasks with little or no output also run if other realms have shrunk this realm's share. */
+  private boolean mayGrow(String user, double partOfReserve) {
+    Usage own = table.usageOf(user);
+    Usage.Bytes heap = heapOf(own);
+    boolean hasLittleOutput = heap.growth() <= heap.total() * MEMORY_RESERVE * FOR_ATTEMPTS;
+    return machine.freeSpace() >= settings.spaceLeft() / 2
+        && hasDisk(own, partOfReserve)
+        && (hasLittleOutput || hasMemory(own, partOfReserve, running * ATTEMPT_GROWTH));
   }
 
-  private boolean hasMemory(long bytes) {
+  private boolean hasDisk(Usage own, double partOfReserve) {
+    return table.usage().disk() + own.files().growth()
+        < settings.realmSize() * (DISK_FOR_NEW_TASKS + DISK_RESERVE * partOfReserve);
+  }
+
+  private boolean hasMemory(Usage own, double partOfReserve, long bytes) {
+    long restOfReserve = (long) (heapOf(own).total() * MEMORY_RESERVE * (1 - partOfReserve));
     update();
-    boolean fits = index.tryResize(table.usage().memory() + 1 + bytes);
+    boolean fits = index.tryResize(heapOf(table.usage()).total() + 1 + bytes + restOfReserve);
     update();
     return fits;
   }
 
-  private boolean hasFreeSpace() {
-    return machine.freeSpace() >= settings.spaceLeft() / 2;
+  /** Every node stores every task, so the tasks must also fit on a member that packs none. */
+  private Usage.Bytes heapOf(Usage usage) {
+    return machine.hasOlderMember() ? usage.unpackedHeap() : usage.heap();
   }
 
   void close() {

@@ -58,7 +58,7 @@ final class Runner implements TaskTable.Listener {
     this.revocations = new RevocationCleanup(context, catchUp);
     this.nextSweep = context.machine().uptime();
     context.table().setListener(this);
-    context.table().all().forEach(dispatcher::afterChange);
+    context.table().unfinished().forEach(dispatcher::afterChange);
   }
 
   private boolean isServing() {
@@ -303,6 +303,11 @@ final class Runner implements TaskTable.Listener {
       show(List.of(state), Reply.NO_RUNNER, _ -> {});
       throw new TaskRefusal(Reply.NO_RUNNER);
     }
+    if (state.phase().isFinal() && !context.room().takesRetry(task)) {
+      throw new TaskRefusal(
+          WampUris.LIMIT_EXCEEDED,
+          "there is no room to retry the task until other tasks finish; see limits.memory-budget");
+    }
     switch (dispatcher.phaseOf(task)) {
       case WAITING -> context.log().put(state.waiting(state.failures(), 0, context.now()));
       case FAILED, CANCELED ->
@@ -316,7 +321,7 @@ final class Runner implements TaskTable.Listener {
           throw new TaskRefusal(
               WampUris.INVALID_ARGUMENT, "a " + state.phase().label() + " task cannot be retried");
     }
-    return task;
+    return find(state.id(), Caller.OPERATOR);
   }
 
   // ------------------------------------------------------------------------------------ time
@@ -348,9 +353,8 @@ final class Runner implements TaskTable.Listener {
     Function<Mandate, Application.Standing> decide = context.application()::standing;
     long slowestNow = context.slowestNow();
     int failed = 0;
-    for (Task task : context.table().all()) {
-      if (task.isUnfinished()
-          && dispatcher.failIfOver(
+    for (Task task : context.table().unfinished()) {
+      if (dispatcher.failIfOver(
               task, standings.computeIfAbsent(task.state().mandate(), decide), slowestNow)
           && ++failed == FAILED_PER_SWEEP) {
         return false;

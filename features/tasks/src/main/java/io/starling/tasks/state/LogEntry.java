@@ -34,6 +34,9 @@ public sealed interface LogEntry {
   record Update(long revision, TaskState state, boolean hasConflict, Slot slot, List<?> body)
       implements LogEntry {
 
+    /** A revision's low bits are random, so that two writers almost never use the same one. */
+    public static final int WRITER_BITS = 20;
+
     private static final int KIND = 1;
 
     @Override

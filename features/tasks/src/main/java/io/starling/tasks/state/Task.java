@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The merge of a task's updates: the winning state, and the addresses of its parts. */
 public final class Task {
 
-  /** The heap that a task takes with its input and outcome, in the table and in a queue. */
+  /** The heap of an unpacked task with its input and outcome, in the table and in a queue. */
   static final int MEMORY = 336;
 
   /** The same for each further part, and for each segment of the lineage. */
@@ -27,12 +27,15 @@ public final class Task {
   private TaskState state;
   private long revision;
   private Address address;
-  private List<Part> parts = List.of();
+  private List<Part> parts;
   private boolean hasConflict;
 
-  Task(TaskState state, Address address) {
+  Task(TaskState state, long revision, Address address, List<Part> parts, boolean hasConflict) {
     this.state = state;
+    this.revision = revision;
     this.address = address;
+    this.parts = parts;
+    this.hasConflict = hasConflict;
   }
 
   public TaskState state() {
@@ -41,6 +44,10 @@ public final class Task {
 
   public Uri procedure() {
     return state.mandate().procedure();
+  }
+
+  long revision() {
+    return revision;
   }
 
   /** Returns the address of the winning state. */
@@ -86,6 +93,11 @@ public final class Task {
     return part(new Slot(output.segmentOf(index).run(), index, index + 1));
   }
 
+  /** Returns whether a floor covers the winning state or any part. */
+  public boolean hasEntryBelow(Floor floor) {
+    return floor.covers(address) || parts.stream().anyMatch(part -> floor.covers(part.address));
+  }
+
   /** Returns the size of a part on disk; 0 if it is missing. */
   public long sizeOf(Slot slot) {
     Part part = part(slot);
@@ -101,6 +113,7 @@ public final class Task {
     return bytes;
   }
 
+  /** Returns the heap that the task takes while it is not packed. */
   long memory() {
     return MEMORY
         + (long) PART_MEMORY * (Math.max(0, parts.size() - 2) + state.output().segments().size());
@@ -152,8 +165,10 @@ public final class Task {
     state = state.sharing(id, mandate);
   }
 
-  void trim(Floor floor) {
+  /** Removes the parts that a floor covers, and returns whether anything of the task is left. */
+  boolean trim(Floor floor) {
     removeParts(part -> floor.covers(part.address));
+    return !parts.isEmpty() || !floor.covers(address);
   }
 
   private void removeParts(Predicate<Part> which) {

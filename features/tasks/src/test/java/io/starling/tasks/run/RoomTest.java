@@ -10,6 +10,7 @@ import io.starling.router.port.MemoryHolder;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Phase;
 import io.starling.testing.FullTier;
+import io.starling.wamp.message.WampUris;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -114,6 +115,41 @@ class RoomTest {
 
     assertThat(application.calls).hasSize(1 + accepted);
     assertThatAnotherUsersTaskCompletes();
+  }
+
+  @Test
+  void fourTimesAsManyFinishedTasksFitOnceNoOlderMemberHasToHoldThem() {
+    cluster.settings = new TaskSettings(1 << 30, 1 << 20, 1 << 20, 1 << 20);
+    cluster.memory = 256 << 10;
+    cluster.startNodes(1);
+    application.worker = call -> call.complete("");
+    cluster.hasOlderMember = true;
+    int unpacked = fillWithFinishedTasks();
+    cluster.hasOlderMember = false;
+
+    assertThat(unpacked).isBetween(250, 280);
+    assertThat(unpacked + fillWithFinishedTasks()).isGreaterThan(4 * unpacked);
+    assertThatAnotherUsersTaskCompletes();
+  }
+
+  @Test
+  void retriedTasksStayWithinTheMemoryShareAndRun() {
+    cluster.memory = 128 << 10;
+    cluster.startNodes(1);
+    application.worker = call -> call.end(new Signal.Invalid(WampUris.INVALID_ARGUMENT, ""));
+    fillWithFinishedTasks();
+    SimulatedNode node = cluster.anyNode();
+
+    long retried =
+        application.calls.stream()
+            .map(call -> cluster.ask(node, new Request.Retry(call.assignment.task().id())))
+            .takeWhile(reply -> reply.error() == null)
+            .count();
+
+    assertThat(node.budget().used()).isLessThan(node.budget().limit(MemoryHolder.TASKS));
+    application.worker = RoomTest::completeWithOutput;
+    run(5_000);
+    assertThat(node.tasks().counters().ended()).containsEntry(Phase.COMPLETED, retried);
   }
 
   @Test
@@ -254,6 +290,15 @@ class RoomTest {
       accepted++;
     }
     return accepted;
+  }
+
+  private int fillWithFinishedTasks() {
+    int finished = 0;
+    for (int accepted = fill(10); accepted > 0; accepted = fill(10)) {
+      finished += accepted;
+      run(10_000);
+    }
+    return finished;
   }
 
   /** Starts tasks while there is no worker, and returns the last one. */

@@ -1,0 +1,61 @@
+package io.starling.tasks.state;
+
+/**
+ * What some tasks take.
+ *
+ * @param unpackedHeap the heap on a node of cluster protocol 8, which packs no task
+ * @param unfinished the number of tasks that can still grow
+ */
+public record Usage(Bytes heap, Bytes unpackedHeap, Bytes files, int unfinished) {
+
+  static final Usage NONE = new Usage(Bytes.NONE, Bytes.NONE, Bytes.NONE, 0);
+
+  /**
+   * An amount of heap or disk space.
+   *
+   * @param growth the part of it that the tasks have added since they were accepted
+   */
+  public record Bytes(long total, long growth) {
+
+    private static final Bytes NONE = new Bytes(0, 0);
+
+    private static Bytes of(long total, long accepted) {
+      return new Bytes(total, Math.max(0, total - accepted));
+    }
+
+    private Bytes plus(int sign, Bytes more) {
+      return new Bytes(total + sign * more.total, growth + sign * more.growth);
+    }
+  }
+
+  /** Returns the usage of a task that takes some heap in its present form. */
+  static Usage of(Task task, long memory) {
+    return new Usage(
+        Bytes.of(memory, Task.MEMORY),
+        Bytes.of(task.memory(), Task.MEMORY),
+        Bytes.of(task.bytes(), task.sizeOf(Slot.INPUT)),
+        task.isUnfinished() ? 1 : 0);
+  }
+
+  static Usage ofMandate(long memory) {
+    Bytes heap = new Bytes(memory, 0);
+    return new Usage(heap, heap, Bytes.NONE, 0);
+  }
+
+  public long memory() {
+    return heap.total;
+  }
+
+  public long disk() {
+    return files.total;
+  }
+
+  /** Adds a usage if the sign is 1, and subtracts it if the sign is -1. */
+  Usage plus(int sign, Usage more) {
+    return new Usage(
+        heap.plus(sign, more.heap),
+        unpackedHeap.plus(sign, more.unpackedHeap),
+        files.plus(sign, more.files),
+        unfinished + sign * more.unfinished);
+  }
+}
