@@ -497,9 +497,6 @@ final class Core implements Closeable {
     }
     lastTickMillis = now;
     forget(now);
-    if (failure == null && shortage != null) {
-      lookForRoom();
-    }
     if (!log.isAcknowledgedNoted()) {
       try {
         log.noteAcknowledged();
@@ -508,12 +505,15 @@ final class Core implements Closeable {
         failureOf(notNoted);
       }
     }
+    if (failure == null && shortage != null) {
+      lookForRoom();
+    }
   }
 
   private void lookForRoom() {
     if (!backlog.isEmpty()) {
       writeBacklog();
-    } else if (log.hasRoom()) {
+    } else if (log.isAcknowledgedNoted() && log.hasRoom()) {
       hasRoom();
     }
   }

@@ -297,18 +297,14 @@ public final class Log implements Closeable {
 
   /**
    * Notes in the superblock which records are on the medium, if it does not know: so that their
-   * loss will be noticed.
+   * loss will be noticed. The records are safe without that, so a failed call can be repeated.
    */
   public void noteAcknowledged() throws IOException {
     check();
     if (acknowledged == last) {
       return;
     }
-    try {
-      superblock.write(node, generation, epoch, last);
-    } catch (IOException unknown) {
-      throw fail(unknown);
-    }
+    superblock.write(node, generation, epoch, last);
     syncs++;
     acknowledged = last;
   }
@@ -335,9 +331,14 @@ public final class Log implements Closeable {
 
   /** Notes that records were lost, as when the log is cut off. */
   void beginGeneration() throws IOException {
+    check();
     generation++;
     acknowledged = -1; // So that it is noted in any case.
-    noteAcknowledged();
+    try {
+      noteAcknowledged();
+    } catch (IOException unknown) { // Either generation may be on the medium.
+      throw fail(unknown);
+    }
   }
 
   /** Returns whether there is something to note. */

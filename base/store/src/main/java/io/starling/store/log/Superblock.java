@@ -67,12 +67,16 @@ final class Superblock implements Closeable {
     return isSlotSpoiled;
   }
 
-  /** Writes the facts, and waits until they are on the medium. */
+  /**
+   * Writes the facts, and waits until they are on the medium. After a failure, the next call
+   * rewrites the same slot in full, so the other slot stays intact.
+   */
   void write(UUID node, int generation, long epoch, long acknowledged) throws IOException {
     long sequence = facts == null ? 1 : facts.sequence + 1;
-    facts = new Facts(sequence, node, generation, epoch, acknowledged);
-    put(facts, SLOT);
+    Facts next = new Facts(sequence, node, generation, epoch, acknowledged);
+    put(next, SLOT);
     file.sync();
+    facts = next;
   }
 
   /**

@@ -111,6 +111,7 @@ public final class SimulatedDisk implements Disk {
   private long syncFailsAfter = NEVER;
   private long limit = Long.MAX_VALUE;
   private @Nullable String undeletable;
+  private int writeBytesMax = Integer.MAX_VALUE;
 
   /**
    * @param random decides what survives
@@ -150,6 +151,11 @@ public final class SimulatedDisk implements Disk {
   /** Sets how many bytes the disk can hold. */
   public synchronized void limit(long bytes) {
     limit = bytes;
+  }
+
+  /** Makes each write fail after some bytes, even in place, as on a full copy-on-write disk. */
+  public synchronized void limitWrites(int bytes) {
+    writeBytesMax = bytes;
   }
 
   /** Returns how many bytes the disk holds. */
@@ -361,7 +367,8 @@ public final class SimulatedDisk implements Disk {
         begin();
         long grows = Math.max(0, position + from.remaining() - content.bytes.length);
         long room = limit == Long.MAX_VALUE ? limit : Math.max(0, limit - used());
-        byte[] bytes = new byte[(int) Math.max(0, from.remaining() - Math.max(0, grows - room))];
+        long fitting = from.remaining() - Math.max(0, grows - room);
+        byte[] bytes = new byte[Math.clamp(fitting, 0, writeBytesMax)];
         from.get(bytes);
         content.apply(new Written(position, bytes));
         end();
