@@ -83,6 +83,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   private final HistoryContext context;
   private final EventWork work;
+  private final ClockSaver clockSaver;
   private final JournalKeys keys;
   private final RetainedOnDisk retained;
   private final RemovedHistories removed;
@@ -114,6 +115,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
       throw new UncheckedIOException("cannot rename the histories in " + folder, failure);
     }
     this.work = new EventWork(folder, settings, clock);
+    this.clockSaver = new ClockSaver(work.retention());
     this.removed = new RemovedHistories(open, folders, work, keys, context);
     this.retained = new RetainedOnDisk(folders, keys, clock, RETAINED_PAUSE, context::incarnation);
   }
@@ -401,7 +403,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Looks after the bounds of histories, and closes those that no settings name any more. */
   void tidy() {
     compareClocks();
-    work.write(work.retention()::save);
+    work.write(() -> clockSaver.saveIfChanged(logs()));
     Supplier<Collection<Name>> settings = named;
     if (settings != null) {
       work.write(() -> removed.closeUnnamed(settings));

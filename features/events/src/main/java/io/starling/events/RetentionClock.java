@@ -152,12 +152,14 @@ final class RetentionClock {
         .collect(Collectors.joining());
   }
 
-  /** Saves the state, if its folder exists. An outdated state only delays expiry. */
-  void save() {
+  /** Saves the state, and returns whether that succeeded. An outdated state only delays expiry. */
+  boolean save() {
     try {
       SmallFile.write(file, state().getBytes(US_ASCII));
+      return true;
     } catch (IOException failure) {
       LOG.atDebug().addKeyValue("error", failure).log("cannot save the retention clock");
+      return false;
     }
   }
 }
