@@ -60,6 +60,7 @@ final class Core implements Closeable {
   private volatile @Nullable StoreException shortage;
 
   private volatile @Nullable StoreException failure;
+  private final CompletableFuture<Void> reopenable = new CompletableFuture<>();
   private long lastTickMillis;
 
   private Core(StoreSettings settings, Log log, Loading loading, UUID fresh, long now) {
@@ -496,6 +497,9 @@ final class Core implements Closeable {
       return;
     }
     lastTickMillis = now;
+    if (failure != null && !reopenable.isDone() && log.hasRoom()) {
+      reopenable.complete(null);
+    }
     forget(now);
     if (!log.isAcknowledgedNoted()) {
       try {
@@ -522,7 +526,7 @@ final class Core implements Closeable {
   boolean isResting() {
     return log.isAcknowledgedNoted()
         && forgetting.isEmpty()
-        && (shortage == null || failure != null);
+        && (failure == null ? shortage == null : reopenable.isDone());
   }
 
   private void forget(long now) {
@@ -602,6 +606,11 @@ final class Core implements Closeable {
   /** Returns why it takes no changes any more; null while it does. */
   @Nullable StoreException failure() {
     return failure;
+  }
+
+  /** Completes when the store has failed, and its disk accepts writes. */
+  CompletableFuture<Void> reopenable() {
+    return reopenable;
   }
 
   Actor self() {

@@ -368,6 +368,19 @@ public final class Store implements AutoCloseable {
     return core.failure();
   }
 
+  /**
+   * Returns whether the store has {@linkplain #failure failed}, and its disk has accepted a write
+   * since. Before that, opening it again would fail too.
+   */
+  public boolean isReopenable() {
+    return core.reopenable().isDone();
+  }
+
+  /** Runs an action, which must not wait, as soon as the store {@link #isReopenable}. */
+  public void whenReopenable(Runnable action) {
+    CompletableFuture<?> _ = core.reopenable().thenRun(action);
+  }
+
   private void run() {
     List<Request> batch = new ArrayList<>();
     while (!isClosed || !requests.isEmpty()) {

@@ -184,6 +184,23 @@ class FullDiskTest {
   }
 
   @Test
+  void aFailedStoreAsksToBeReopenedOnlyWhenTheDiskWorks() {
+    disk.failSyncAfter(0);
+    assertThatThrownBy(() -> store.commit(put(BOB, 10), NOW))
+        .isInstanceOf(StoreException.Failed.class);
+
+    disk.failSyncAfter(0);
+    store.tick(NOW + SECOND);
+    fill();
+    store.tick(NOW + 2 * SECOND);
+    assertThat(store.isReopenable()).isFalse();
+
+    makeRoom();
+    store.tick(NOW + 3 * SECOND);
+    assertThat(store.isReopenable()).isTrue();
+  }
+
+  @Test
   void aStoreThatNobodyWritesToNoticesThatThereIsRoom() {
     fill();
     assertThatThrownBy(() -> store.commit(put(BOB, 10), NOW))

@@ -156,6 +156,11 @@ public final class SimulatedStore {
     return core.shortage();
   }
 
+  /** As {@link Store#isReopenable}. */
+  public boolean isReopenable() {
+    return core.reopenable().isDone();
+  }
+
   /** As {@link Store#unwritten}. */
   public long unwritten() {
     return core.unwritten();

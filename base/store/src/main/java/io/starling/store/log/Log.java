@@ -390,6 +390,7 @@ public final class Log implements Closeable {
       disk.delete(ROOM);
       try (DiskFile tried = disk.create(ROOM)) {
         tried.write(0, ByteBuffer.allocate(ROOM_BYTES));
+        tried.sync();
       } finally {
         disk.delete(ROOM);
       }
