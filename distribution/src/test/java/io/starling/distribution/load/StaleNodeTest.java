@@ -98,6 +98,21 @@ class StaleNodeTest {
     fleet.awaitNoAlarm("data_.*");
   }
 
+  @Test
+  void aHistoryShowsTheAgeOfEventsThatOnlyAReplicaHas() throws Exception {
+    start(2);
+    fleet.cluster.change("history.set", REALM, Map.of("uri", "com.state", "durable", true));
+    write();
+    Object oldest = fleet.cluster.get("history.get", REALM, "com.state").get("oldest_at");
+
+    fleet.kill(fleet.hosts.getLast());
+    Thread.sleep(NOTICE);
+
+    assertThat(fleet.cluster.get("history.get", REALM, "com.state").get("oldest_at"))
+        .isNotNull()
+        .isEqualTo(oldest);
+  }
+
   private Map<?, ?> firstWholeBackup() throws InterruptedException {
     for (int attempt = 0; ; attempt++) {
       try {

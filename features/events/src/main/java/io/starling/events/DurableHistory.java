@@ -263,7 +263,8 @@ final class DurableHistory implements NumberedHistory {
 
   @Override
   public List<Long> times(long now) {
-    return files.ownIfOpen().map(LocalLog::times).orElse(List.of());
+    List<Long> all = files.open().flatMap(log -> log.times().stream()).sorted().toList();
+    return all.isEmpty() ? all : List.of(all.getFirst(), all.getLast());
   }
 
   /** Returns a position behind all events that were added so far. */
