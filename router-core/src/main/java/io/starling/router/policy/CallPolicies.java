@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ public final class CallPolicies {
   private record OfRealm(
       PatternTable<Active> byUri,
       PatternTable<TaskPolicy> pausedTasks,
+      PatternTable<Boolean> pauses,
       Map<String, Active> byName,
       long version) {}
 
@@ -50,6 +52,7 @@ public final class CallPolicies {
   public synchronized void set(Uri realm, List<CallPolicy> policies, Set<String> paused) {
     PatternTable<Active> byUri = PatternTable.empty();
     PatternTable<TaskPolicy> pausedTasks = PatternTable.empty();
+    PatternTable<Boolean> pauses = PatternTable.empty();
     Map<String, Active> byName = new HashMap<>();
     for (CallPolicy policy : policies.reversed()) {
       Active active = activate(realm, policy);
@@ -58,13 +61,14 @@ public final class CallPolicies {
       } else if (policy.tasks() != null) {
         pausedTasks = pausedTasks.put(policy.match(), policy.uri(), policy.tasks());
       }
+      pauses = pauses.put(policy.match(), policy.uri(), paused.contains(policy.name()));
       byName.put(policy.name(), active);
     }
     noteDeletions(realm, byName.keySet());
     realms =
         byName.isEmpty()
             ? realms.remove(realm)
-            : realms.put(realm, new OfRealm(byUri, pausedTasks, byName, ++changes));
+            : realms.put(realm, new OfRealm(byUri, pausedTasks, pauses, byName, ++changes));
   }
 
   /** An unchanged policy keeps its identity, so that its waiting calls are left alone. */
@@ -139,6 +143,13 @@ public final class CallPolicies {
     PersistentMap<Uri, OfRealm> all = realms;
     OfRealm policies = all.isEmpty() ? null : all.get(realm);
     return policies == null ? null : policies.pausedTasks.matchBest(procedure);
+  }
+
+  /** Returns whether a paused policy matches a procedure better than every other policy. */
+  public boolean isPaused(Uri realm, Uri procedure) {
+    OfRealm policies = realms.get(realm);
+    return policies != null
+        && Objects.requireNonNullElse(policies.pauses.matchBest(procedure), false);
   }
 
   /** Returns whether a procedure can be started as a task. */
