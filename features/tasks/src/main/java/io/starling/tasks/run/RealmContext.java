@@ -68,9 +68,11 @@ record RealmContext(
    */
   void end(Task task, Phase phase, @Nullable Uri error, byte[] payload) {
     TaskPolicy policy = application.policy(task.procedure());
-    long keptUntil = after(policy == null ? DEFAULT_KEEP : policy.keep());
+    Duration keep = policy == null ? DEFAULT_KEEP : policy.keep();
     TaskState ended =
-        task.state().ended(phase, random.nextInt(1, Integer.MAX_VALUE), keptUntil, now());
+        task.state()
+            .ended(
+                phase, random.nextInt(1, Integer.MAX_VALUE), keep.toMillis(), after(keep), now());
     log.put(
         isOnlyMember() ? ended.seen() : ended,
         ended.outcomeSlot(),

@@ -101,13 +101,14 @@ final class TaskPacker {
   private void write(TaskState state, Writer out) {
     out.number(mandates.indexOf(state.mandate()));
     out.number(state.updated());
+    out.number(state.keep());
     out.number(state.round());
     out.number(state.createdMicros() - state.updated() * 1000);
     out.number(PHASES.indexOf(state.phase()));
     out.number(state.attempt() - 1L);
     out.number(state.failures());
     out.number(state.due());
-    out.number(state.expires() - state.updated());
+    out.number(state.expires() - state.updated() - state.keep());
     write(state.output(), out);
     out.number(state.outcome());
     out.flag(state.isSeen());
@@ -117,6 +118,7 @@ final class TaskPacker {
   private TaskState readState(UUID id, Reader in) {
     Mandate mandate = mandates.get(in.count());
     long updated = in.number();
+    long keep = in.number();
     return new TaskState(
         id,
         mandate,
@@ -126,12 +128,13 @@ final class TaskPacker {
         in.count() + 1,
         in.count(),
         in.number(),
-        in.number() + updated,
+        in.number() + updated + keep,
         updated,
         readLineage(in),
         in.count(),
         in.flag(),
-        in.flag());
+        in.flag(),
+        keep);
   }
 
   private static void write(Lineage output, Writer out) {

@@ -16,6 +16,7 @@ import java.util.UUID;
  * @param outcome a random id that tells the outcomes of different runners apart; 0 if unfinished
  * @param isSeen whether a client may have seen the outcome
  * @param isRead whether a client has received the error of a failed task
+ * @param keep the retention in {@code expires}; 0 if unfinished, or if an older node has written it
  */
 public record TaskState(
     UUID id,
@@ -31,7 +32,8 @@ public record TaskState(
     Lineage output,
     int outcome,
     boolean isSeen,
-    boolean isRead) {
+    boolean isRead,
+    long keep) {
 
   /** Oldest first. */
   public static final Comparator<TaskState> BY_AGE =
@@ -76,7 +78,8 @@ public record TaskState(
         output,
         0,
         false,
-        false);
+        false,
+        0);
   }
 
   /** Returns this state with the number of the next attempt. */
@@ -125,7 +128,7 @@ public record TaskState(
         output);
   }
 
-  public TaskState ended(Phase end, int outcomeId, long keptUntil, long now) {
+  public TaskState ended(Phase end, int outcomeId, long keptFor, long keptUntil, long now) {
     return new TaskState(
         id,
         mandate,
@@ -140,25 +143,32 @@ public record TaskState(
         output,
         outcomeId,
         false,
-        false);
+        false,
+        keptFor);
   }
 
   /** Returns this finished state as one that clients can see. */
   public TaskState seen() {
-    return marked(expires, isRead);
+    return marked(expires, keep, true, isRead);
   }
 
   /** Returns this seen state after a client has received its error. */
   public TaskState read() {
-    return marked(expires, true);
+    return marked(expires, keep, true, true);
   }
 
   /** Returns this seen state as one that has expired by every clock. */
   public TaskState deleted() {
-    return marked(0, isRead);
+    return marked(0, keep, true, isRead);
   }
 
-  private TaskState marked(long keptUntil, boolean wasRead) {
+  /** Returns this finished state with another retention, which starts at the same time. */
+  public TaskState keptFor(long millis) {
+    long start = keep == 0 ? updated : expires - keep;
+    return marked(start + millis, millis, isSeen, isRead);
+  }
+
+  private TaskState marked(long keptUntil, long keptFor, boolean wasSeen, boolean wasRead) {
     return new TaskState(
         id,
         mandate,
@@ -172,8 +182,9 @@ public record TaskState(
         updated,
         output,
         outcome,
-        true,
-        wasRead);
+        wasSeen,
+        wasRead,
+        keptFor);
   }
 
   public boolean isUnreadFailure() {
@@ -221,7 +232,8 @@ public record TaskState(
         output,
         outcome,
         isSeen,
-        isRead);
+        isRead,
+        keep);
   }
 
   List<?> toValues() {
@@ -239,7 +251,8 @@ public record TaskState(
         output.toValues(),
         outcome,
         isSeen,
-        isRead);
+        isRead,
+        keep);
   }
 
   static TaskState from(Fields in) {
@@ -257,7 +270,8 @@ public record TaskState(
         Lineage.from(in.nested()),
         in.count(),
         in.flag(),
-        !in.hasNext()
-            || in.flag()); // Older nodes record no reads, so their failures raise no alarm.
+        // Older nodes record no reads, so their failures raise no alarm.
+        !in.hasNext() || in.flag(),
+        in.hasNext() ? in.number() : 0);
   }
 }

@@ -58,7 +58,7 @@ class TaskMergeTest {
         Slot.CHECKPOINT);
     if (random.nextInt(4) > 0) {
       Phase end = List.of(Phase.FAILED, Phase.CANCELED, Phase.COMPLETED).get(random.nextInt(3));
-      TaskState ended = state.ended(end, runner, 9, random.nextInt(2));
+      TaskState ended = state.ended(end, runner, 8, 9, random.nextInt(2));
       write(ended, ended.outcomeSlot());
       if (random.nextBoolean()) {
         write(ended.seen(), Slot.NONE);
