@@ -70,8 +70,8 @@ final class StoredLogs implements EventSource, Eraser.Target {
       if (settings.durable()) {
         Name name = new Name(realm, settings.match(), settings.uri());
         holdings.add(
-            Holding.replicated(
-                Subject.ofHistory(realm, settings), settings.copies(), spansOf(name)));
+            Holding.replicated(Subject.ofHistory(realm, settings), settings.copies(), spansOf(name))
+                .withRoomOnlyIf(storage.hasSpace()));
       }
     }
     int retained = countRetained(realm);

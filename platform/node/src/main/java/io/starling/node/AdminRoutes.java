@@ -4,6 +4,8 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.starling.gateway.admin.AdminApi;
 import io.starling.node.config.MetricsSettings;
+import io.starling.node.data.Readiness;
+import io.starling.node.data.Readiness.State;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.text.FailureText;
@@ -11,6 +13,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code /ping}: always 200 with {@code pong};
  *   <li>{@code /live}: always 200, since a process that answers is alive;
- *   <li>{@code /ready}: 200 when clients can connect, otherwise 503, with the state as text, and
- *       with a line for each suspended listener;
+ *   <li>{@code /serving} and {@code /ready}: 200 or 503, with the {@link Readiness} state and a
+ *       line for each suspended listener;
  *   <li>{@code /metrics}: for Prometheus, unless switched off.
  * </ul>
  */
@@ -45,7 +48,9 @@ final class AdminRoutes {
             routes.add(HttpMethod.GET, path, handler).add(HttpMethod.GET, path + "/", handler);
     get.accept("/ping", exchange -> exchange.respond(HttpResponseStatus.OK, "pong\n"));
     get.accept("/live", exchange -> exchange.respond(HttpResponseStatus.OK, "live\n"));
-    get.accept("/ready", exchange -> ready(exchange, readiness, suspended));
+    get.accept(
+        "/serving", exchange -> check(exchange, readiness.state(), State::isServing, suspended));
+    get.accept("/ready", exchange -> check(exchange, readiness.state(), State::isReady, suspended));
     if (metrics != null) {
       get.accept("/metrics", metrics);
     }
@@ -62,9 +67,8 @@ final class AdminRoutes {
     return settings.requireLogin() ? api.onlyForCallersOf(NODE_STATUS, open) : open;
   }
 
-  private static void ready(
-      HttpExchange exchange, Readiness readiness, Map<String, Instant> suspended) {
-    Readiness.State state = readiness.state();
+  private static void check(
+      HttpExchange exchange, State state, Predicate<State> passes, Map<String, Instant> suspended) {
     StringBuilder text = new StringBuilder(state.label()).append('\n');
     suspended.forEach(
         (name, since) ->
@@ -73,9 +77,7 @@ final class AdminRoutes {
                 .append(since)
                 .append('\n'));
     exchange.respond(
-        state == Readiness.State.READY
-            ? HttpResponseStatus.OK
-            : HttpResponseStatus.SERVICE_UNAVAILABLE,
+        passes.test(state) ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
         text.toString());
   }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -25,9 +26,11 @@ final class ClusterData {
   private final Map<String, StoredData> all = new ConcurrentSkipListMap<>();
   private final DataSurvey survey;
   private final DownMembers members;
+  private final BooleanSupplier hasRoom;
   private volatile boolean isStarted;
 
-  ClusterData(NodeReports reports, DownMembers members) {
+  ClusterData(NodeReports reports, DownMembers members, BooleanSupplier hasRoom) {
+    this.hasRoom = hasRoom;
     this.members = members;
     this.survey = new DataSurvey(reports, members);
     reports.addQuery(DataSurvey.HOLDINGS, this::answer);
@@ -123,7 +126,8 @@ final class ClusterData {
       all.values().forEach(StoredData::repair);
     }
     try {
-      return holdings().stream().map(Holding::toJson).toList();
+      boolean isFree = hasRoom.getAsBoolean();
+      return holdings().stream().map(it -> it.withRoomOnlyIf(isFree).toJson()).toList();
     } catch (IOException failure) {
       return "it cannot list its data: " + FailureText.of(failure);
     }

@@ -4,6 +4,7 @@ import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.DataReport;
+import io.starling.node.data.ReplicaWait;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.wamp.text.FailureText;
 import java.time.Duration;
@@ -17,7 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a recent {@link DataReport}, requests repairs, and decides when a starting node is ready.
+ * Keeps a recent {@link DataReport}, requests repairs, and runs the {@link ReplicaWait} of a
+ * starting node.
  *
  * <p>It collects a report when the members change, and at growing intervals while data is at risk.
  * A report opens a link to every node, so only the longest-running node does that in a large
@@ -33,9 +35,7 @@ final class DataMonitor {
   private static final Duration PAUSE_MAX_WHILE_JOINING = Duration.ofSeconds(2);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
   private static final Duration ROUTINE = Duration.ofMinutes(1);
-
-  /** A node that has its data waits this long for a repair that makes no progress. */
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration LOG_INTERVAL = Duration.ofSeconds(15);
 
   /** A change of this starts a check. */
   private record View(
@@ -47,9 +47,11 @@ final class DataMonitor {
   private final NewDisk disk;
   private final ExistingCluster existing;
   private final DataAlarms alarms;
+  private final ReplicaWait wait;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   private volatile boolean isReady;
+  private volatile boolean hasJoined;
   private volatile boolean wasStranded;
   private volatile boolean mayBeCutOff;
   private boolean hadContact;
@@ -57,11 +59,10 @@ final class DataMonitor {
   private DataReport latest = DataReport.EMPTY;
   private Duration pause = TICK;
   private long checkedNanos;
-  private long fewestMissing = Long.MAX_VALUE;
-  private long progressNanos;
   private long loggedNanos = System.nanoTime();
 
   DataMonitor(
+      String node,
       ClusterNode cluster,
       ClusterData data,
       DownMembers members,
@@ -74,6 +75,7 @@ final class DataMonitor {
     this.disk = disk;
     this.existing = existing;
     this.alarms = alarms;
+    this.wait = new ReplicaWait(node, disk.isNew());
     this.wasStranded = existing.isRequired();
     this.mayBeCutOff = !disk.hasMetMember();
   }
@@ -100,6 +102,11 @@ final class DataMonitor {
   /** Returns whether the next node can be replaced, as far as this node's start is concerned. */
   boolean isReady() {
     return isReady;
+  }
+
+  /** Returns false while a node with an empty disk is still looking for its cluster. */
+  boolean hasJoined() {
+    return hasJoined;
   }
 
   ClusterContact contact() {
@@ -171,16 +178,12 @@ final class DataMonitor {
   private boolean isDue(View now) {
     long age = System.nanoTime() - checkedNanos;
     boolean isAtRisk =
-        !isReady || hasSilentNode() || (latest.outdated().isEmpty() && latest.hasRisks());
+        !isReady || latest.hasSilentNode() || (latest.outdated().isEmpty() && latest.hasRisks());
     if (isAtRisk || age < ROUTINE.toNanos()) {
       return isAtRisk && age >= pause.toNanos();
     }
     checkedNanos += age;
     return isSmall(now) && isLongestRunning(now) && data.hasPartialReplicas();
-  }
-
-  private boolean hasSilentNode() {
-    return !latest.outdated().containsAll(latest.unknown().keySet());
   }
 
   private static boolean isSmall(View now) {
@@ -198,9 +201,8 @@ final class DataMonitor {
   }
 
   private void check(View now) {
-    // A new node often takes the place of a missing one, under another name.
-    boolean mayRepair = now.allowsRepair || disk.isNew();
-    boolean hasJoined = isReady || !wasStranded || joinsLate(now);
+    boolean mayRepair = now.allowsRepair || (!isReady && wait.needsRepair(latest));
+    hasJoined = isReady || !wasStranded || joinsLate(now);
     alarms.setAwaitsCluster(existing.isRequired() && !hasJoined);
     boolean isShort =
         !latest.underReplicated().isEmpty()
@@ -212,16 +214,17 @@ final class DataMonitor {
     if ((mayRepair || latest.hasPartialReplicas()) && members.markRebuilt(now.missing, latest)) {
       cluster.awaitHolders();
     }
-    if (!isReady && hasJoined && hasReplicas(mayRepair)) {
+    if (!isReady && hasJoined && wait.isOver(latest, mayRepair, checkedNanos)) {
       disk.markFilled();
       isReady = true;
       if (wasStranded) {
         LOG.atInfo().log("this node has joined its cluster");
       }
-    } else if (!isReady && hasJoined && checkedNanos - loggedNanos >= PATIENCE.toNanos()) {
+    } else if (!isReady && hasJoined && checkedNanos - loggedNanos >= LOG_INTERVAL.toNanos()) {
       loggedNanos = checkedNanos;
       LOG.atInfo()
-          .addKeyValue("items", missingItems())
+          .addKeyValue(
+              "items", latest.underReplicated().stream().mapToLong(DataReport.Risk::items).sum())
           .addKeyValue("unknown", latest.unknown())
           .addKeyValue("down", latest.missing())
           .log("this node is not ready until the cluster's data has all its replicas");
@@ -246,40 +249,5 @@ final class DataMonitor {
       Thread.currentThread().interrupt();
     }
     return false;
-  }
-
-  private boolean hasReplicas(boolean mayRepair) {
-    if (!latest.hasPartialReplicas()) {
-      return true;
-    }
-    long missing = missingItems();
-    if (missing < fewestMissing) {
-      fewestMissing = missing;
-      progressNanos = checkedNanos;
-    }
-    if (disk.isNew()) {
-      return !hasSilentNode()
-          && (latest.outdated().isEmpty() ? missing == 0 : !latest.mayBlockOlderNodes());
-    }
-    return missing == 0
-        || !mayRepair
-        || !latest.unknown().isEmpty()
-        || (checkedNanos - progressNanos >= PATIENCE.toNanos() && !dependsOnOneOtherNode());
-  }
-
-  /** Returns whether the next replacement could destroy the only replica of an item. */
-  private boolean dependsOnOneOtherNode() {
-    return members.all().stream()
-        .filter(member -> member.up() && !member.self())
-        .anyMatch(
-            member ->
-                latest.subjects().stream()
-                    .anyMatch(
-                        row ->
-                            row.underReplicated() > 0 && row.onlyOn().containsKey(member.name())));
-  }
-
-  private long missingItems() {
-    return latest.underReplicated().stream().mapToLong(DataReport.Risk::items).sum();
   }
 }

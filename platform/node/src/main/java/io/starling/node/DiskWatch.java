@@ -3,6 +3,7 @@ package io.starling.node;
 import io.starling.kit.Feature;
 import io.starling.kit.Periodic;
 import io.starling.kit.report.NodeAnswers;
+import io.starling.node.data.Readiness;
 import io.starling.router.Router;
 import java.io.File;
 import java.nio.file.Path;
@@ -12,8 +13,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Decides whether a node with a full disk sends new clients elsewhere. It does so only while
- * another node has room: replicas fill all disks at about the same time, and routing needs no disk.
+ * Decides whether a node with a full disk sends new clients elsewhere. It does so only while a
+ * ready node has room: replicas fill all disks at about the same time, and routing needs no disk.
  *
  * <p>Threads: safe for all.
  */
@@ -23,19 +24,23 @@ final class DiskWatch implements Feature {
   private static final long FULL_BYTES = 1 << 20;
 
   private final BooleanSupplier hasRoom;
+  private final BooleanSupplier isReady;
   private final Supplier<NodeAnswers> others;
   private final Periodic checks = new Periodic();
   private volatile boolean turnsClientsAway;
 
-  DiskWatch(BooleanSupplier hasRoom, Supplier<NodeAnswers> others) {
+  DiskWatch(BooleanSupplier hasRoom, BooleanSupplier isReady, Supplier<NodeAnswers> others) {
+    this.isReady = isReady;
     this.hasRoom = hasRoom;
     this.others = others;
   }
 
-  static DiskWatch of(Path data, Administration administration, NodeReports reports) {
-    return new DiskWatch(
-        () -> !isFull(data, administration) && administration.isStoreWritable() == 1,
-        () -> reports.ask(REPORT));
+  static DiskWatch of(BooleanSupplier hasRoom, Readiness readiness, NodeReports reports) {
+    return new DiskWatch(hasRoom, () -> readiness.state().isReady(), () -> reports.ask(REPORT));
+  }
+
+  static boolean hasRoom(Path data, Administration administration) {
+    return !isFull(data, administration) && administration.isStoreWritable() == 1;
   }
 
   /** The store notices a full disk only when it writes. Some file systems report no size. */
@@ -47,7 +52,7 @@ final class DiskWatch implements Feature {
 
   @Override
   public Map<String, Supplier<Object>> reports() {
-    return Map.of(REPORT, hasRoom::getAsBoolean);
+    return Map.of(REPORT, () -> hasRoom.getAsBoolean() && isReady.getAsBoolean());
   }
 
   @Override

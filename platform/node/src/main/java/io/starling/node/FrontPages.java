@@ -50,7 +50,8 @@ final class FrontPages {
             + " another port, which <code>starling start</code> prints.</p>\n"
             + (ConsoleFiles.areThere() ? CONSOLE : "")
             + manual
-            + "<p>These paths need no login: <a href=\"/ready\">/ready</a>, <a"
+            + "<p>These paths need no login: <a href=\"/serving\">/serving</a>,"
+            + " <a href=\"/ready\">/ready</a>, <a"
             + " href=\"/live\">/live</a> and <a href=\"/metrics\">/metrics</a>. With a"
             + " login, you can also use <code>/realms</code> and the other paths in"
             + " <code>docs/administration.md</code>.</p>\n"

@@ -11,6 +11,7 @@ import io.starling.kit.report.Losses;
 import io.starling.kit.report.Subject;
 import io.starling.node.Departure.Request;
 import io.starling.node.Departure.Stage;
+import io.starling.node.data.Readiness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,6 +16,7 @@ import io.starling.kit.http.OutboundPolicy;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.ListenerSettings;
+import io.starling.node.data.Readiness;
 import io.starling.node.host.DataDirectory;
 import io.starling.node.host.DepartureFile;
 import io.starling.node.host.Drill;
@@ -49,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +139,8 @@ public final class Node {
             System::nanoTime);
     DataAlarms dataAlarms = new DataAlarms(down, name, abandoned);
     losses.losses().setOnLostDisks(dataAlarms::onLostDisks);
-    this.storedData = new ClusterData(reports, down);
+    BooleanSupplier hasRoom = () -> DiskWatch.hasRoom(data.path(), administration);
+    this.storedData = new ClusterData(reports, down, hasRoom);
     storedData.add("store", new StoreData(administration.store(), administration.masterRealm()));
     this.features = new Features(List.of(losses, dataAlarms));
     NodeContext context =
@@ -181,16 +184,15 @@ public final class Node {
                 logins.authenticator().lockouts(),
                 news,
                 version);
+    DiskWatch disk = DiskWatch.of(hasRoom, readiness, reports);
     if (cluster != null) {
-      DiskWatch disk = DiskWatch.of(data.path(), administration, reports);
       features.add(disk);
-      readiness.follow(disk);
     }
     ExistingCluster existing = new ExistingCluster(configuration.node(), newDisk, reports);
     this.dataMonitor =
         cluster == null
             ? null
-            : new DataMonitor(cluster, storedData, down, newDisk, existing, dataAlarms);
+            : new DataMonitor(name, cluster, storedData, down, newDisk, existing, dataAlarms);
     this.router = router(limits);
     router.keepHistories(histories);
     router.keepIdsTo(administration.loginSecret().hmac("ids"));
@@ -207,6 +209,9 @@ public final class Node {
             Wiring.transport(
                 configuration.transport(), configuration.limits(), effective.developmentMode()));
     this.listeners = new OpenListeners(configuration, transport, features, data.path(), version);
+    readiness.follow(
+        new ReadinessFacts(cluster, dataMonitor, storedData, news, disk),
+        listeners::isNodeSuspended);
     NodeParts parts =
         new NodeParts(
             configuration,
@@ -261,9 +266,8 @@ public final class Node {
         DepartureFile.prepareToJoin(data.path(), instance);
       }
       Node node = new Node(effective, version, data, needsTime);
-      node.readiness.open(node::hasClusterData, node.listeners::isNodeSuspended);
-      node.backups.startWhen(
-          () -> node.readiness.state() != Readiness.State.JOINING && !node.isFenced());
+      node.readiness.open();
+      node.backups.startWhen(node.readiness::mayActForCluster);
       return node;
     } catch (FeatureException e) {
       data.close();
@@ -274,24 +278,8 @@ public final class Node {
     }
   }
 
-  private boolean hasClusterData() {
-    return (cluster == null || cluster.isReady())
-        && (dataMonitor == null || dataMonitor.isReady())
-        && !storedData.isRebuilding();
-  }
-
   private boolean hasFetchedData() {
     return storedData.isStarted() && !storedData.isRebuilding();
-  }
-
-  /** A returning member counts as present before its part of the store has arrived. */
-  private boolean isBehind() {
-    return news.isFenced()
-        || members().stream().anyMatch(it -> !it.self() && lacksStoreOf(it.id()));
-  }
-
-  private boolean lacksStoreOf(UUID member) {
-    return cluster != null && cluster.isLinkedTo(member) && !cluster.hasCaughtUpWith(member);
   }
 
   boolean isFenced() {
@@ -332,7 +320,7 @@ public final class Node {
         new CombinedArchive(storedData.archives()),
         storedData::report,
         this::clusterContact,
-        this::isBehind,
+        readiness::isBehind,
         administration.masterRealm());
   }
 

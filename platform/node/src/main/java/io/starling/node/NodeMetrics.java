@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterCounters;
 import io.starling.kit.report.WebhookName;
+import io.starling.node.data.Readiness;
 import io.starling.node.monitoring.Alarm;
 import io.starling.node.monitoring.Alarms;
 import io.starling.node.monitoring.CallMetrics;
@@ -72,6 +73,11 @@ final class NodeMetrics {
     Map<Uri, List<CallTimes>> times = new HashMap<>();
     router.forEachCallTimes(times::put);
     return jvm.scrape() + all.write() + calls.write(times);
+  }
+
+  static void addReadiness(Samples all, Readiness.State state) {
+    all.gauge("node.ready", "1 while /ready returns 200.", state.isReady() ? 1 : 0);
+    all.gauge("node.serving", "1 while /serving returns 200.", state.isServing() ? 1 : 0);
   }
 
   private static void addRouter(Samples all, Router router) {

@@ -133,6 +133,7 @@ final class NodeMonitoring implements AutoCloseable {
       metrics = new NodeMetrics(node.router(), node.version());
     }
     Samples all = new Samples();
+    NodeMetrics.addReadiness(all, node.readiness().state());
     NodeMetrics.addTransport(all, node.transport());
     NodeMetrics.addStore(all, node.administration());
     NodeMetrics.addLogins(all, node.logins().authenticator());

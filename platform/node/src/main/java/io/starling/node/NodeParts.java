@@ -3,6 +3,7 @@ package io.starling.node;
 import io.starling.cluster.ClusterNode;
 import io.starling.kit.Feature;
 import io.starling.node.config.Configuration;
+import io.starling.node.data.Readiness;
 import io.starling.router.Router;
 import io.starling.transport.NettyTransport;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.starling.node;
 
 import io.starling.node.config.Configuration;
 import io.starling.node.config.ListenerSettings;
+import io.starling.node.data.Readiness;
 import io.starling.node.host.Banner;
 import io.starling.node.monitoring.BudgetReport;
 import io.starling.router.Router;

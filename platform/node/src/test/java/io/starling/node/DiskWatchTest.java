@@ -8,17 +8,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DiskWatchTest {
   @ParameterizedTest
-  @CsvSource({"true, true, READY", "false, true, DISK_FULL", "false, false, READY"})
-  void aFullNodeIsUnreadyOnlyWhileAnotherHasRoom(
-      boolean here, boolean there, Readiness.State expected) {
-    DiskWatch disk = new DiskWatch(() -> here, () -> NodeAnswers.of("b", there));
-    Readiness readiness = new Readiness();
-    readiness.follow(disk);
-    readiness.open(() -> true, () -> false);
+  @CsvSource({
+    "true, true, true, false",
+    "false, true, true, true",
+    "false, false, true, false",
+    "false, true, false, false"
+  })
+  void aFullNodeYieldsOnlyToAReadyNodeWithRoom(
+      boolean hasRoom, boolean otherHasRoom, boolean otherIsReady, boolean yields) {
+    DiskWatch other =
+        new DiskWatch(() -> otherHasRoom, () -> otherIsReady, () -> NodeAnswers.of("a", hasRoom));
+    DiskWatch disk =
+        new DiskWatch(
+            () -> hasRoom,
+            () -> true,
+            () -> NodeAnswers.of("b", other.reports().get("node.has_room").get()));
 
     disk.check();
 
-    assertThat(readiness.state()).isEqualTo(expected);
-    assertThat(readiness.isOpen()).isTrue();
+    assertThat(disk.turnsClientsAway()).isEqualTo(yields);
   }
 }

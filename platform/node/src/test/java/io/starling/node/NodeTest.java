@@ -50,6 +50,7 @@ class NodeTest {
         .satisfies(
             ready -> assertThat(ready.statusCode()).isEqualTo(200),
             ready -> assertThat(ready.body()).isEqualTo("ready\n"));
+    assertThat(get(node, "/serving").statusCode()).isEqualTo(200);
     assertThat(get(node, "/other").statusCode()).isEqualTo(404);
   }
 
@@ -74,6 +75,9 @@ class NodeTest {
               ready ->
                   assertThat(ready.body())
                       .startsWith("suspended\nhttp was suspended by an administrator at 20"));
+      assertThat(get(node, "/serving").statusCode()).isEqualTo(503);
+      assertThat(get(node, "/metrics").body())
+          .contains("starling_node_ready 0", "starling_node_serving 0");
       try (WampClient another = administrator(node)) {
         another.call("starling.listener.resume").join();
       }

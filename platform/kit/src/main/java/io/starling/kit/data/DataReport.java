@@ -37,6 +37,7 @@ public record DataReport(
    * @param items the items that the answering nodes store
    * @param underReplicated the items on fewer nodes than {@code copies}, although more have
    *     answered
+   * @param repairable the under-replicated items for which another answering node has room
    * @param isUncertain whether so many nodes are missing or unknown that they can hold all replicas
    *     of some items
    * @param unreachable the items that are known to exist, and that no answering node stores. There
@@ -51,6 +52,7 @@ public record DataReport(
       boolean isSpread,
       long items,
       long underReplicated,
+      long repairable,
       boolean isUncertain,
       long unreachable,
       Map<String, Long> onlyOn,
@@ -59,7 +61,17 @@ public record DataReport(
   /** A number of items of one subject. */
   public record Risk(Subject subject, long items) {}
 
-  /** Returns what has too few replicas, and can be repaired. */
+  /** Returns the number of items that lack a replica which some disk can take. */
+  public long repairableItems() {
+    return subjects.stream().mapToLong(Row::repairable).sum();
+  }
+
+  /** Returns whether a running node has not listed its holdings, although its version can. */
+  public boolean hasSilentNode() {
+    return !outdated.containsAll(unknown.keySet());
+  }
+
+  /** Returns what has too few replicas, although enough nodes have answered. */
   public List<Risk> underReplicated() {
     return risks(Row::underReplicated);
   }

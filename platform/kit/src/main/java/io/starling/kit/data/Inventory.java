@@ -29,10 +29,14 @@ public final class Inventory {
     int copies = Integer.MAX_VALUE;
 
     boolean isSpread;
+    final Set<String> withoutRoom = new HashSet<>();
 
     void add(String node, Holding holding) {
       copies = Math.min(copies, holding.copies());
       isSpread = holding.isSpread();
+      if (!holding.hasRoom()) {
+        withoutRoom.add(node);
+      }
       holding.spans().forEach(span -> add(node, span));
     }
 
@@ -53,13 +57,22 @@ public final class Inventory {
   private final Map<Subject, Combined> subjects = new HashMap<>();
   private final int nodes;
 
+  /** The nodes without room for any subject, including the subjects that they do not list. */
+  private final Set<String> full = new HashSet<>();
+
   /** Combines the holdings of the nodes that have answered. */
   public Inventory(Map<String, List<Holding>> byNode) {
     this.nodes = byNode.size();
-    byNode.forEach(
-        (node, holdings) ->
-            holdings.forEach(
-                it -> subjects.computeIfAbsent(it.subject(), _ -> new Combined()).add(node, it)));
+    byNode.forEach(this::add);
+    subjects.values().forEach(subject -> subject.withoutRoom.addAll(full));
+  }
+
+  private void add(String node, List<Holding> holdings) {
+    holdings.forEach(
+        it -> subjects.computeIfAbsent(it.subject(), _ -> new Combined()).add(node, it));
+    if (!holdings.isEmpty() && holdings.stream().noneMatch(Holding::hasRoom)) {
+      full.add(node);
+    }
   }
 
   /** Adds what an absent node held when it last answered, unless its subject was deleted since. */
@@ -93,6 +106,7 @@ public final class Inventory {
     int wanted = Math.min(now.copies, nodes);
     long items = 0;
     long underReplicated = 0;
+    long repairable = 0;
     long unreachable = 0;
     Map<String, Long> onlyOn = new TreeMap<>();
     for (Map.Entry<Long, List<Placed>> sequence : now.sequences.entrySet()) {
@@ -102,7 +116,10 @@ public final class Inventory {
         items += holders > 0 ? segment.items : 0;
         if (segment.first <= settled) {
           unreachable += holders == 0 ? segment.items : 0;
-          underReplicated += holders > 0 && holders < wanted ? segment.items : 0;
+          if (holders > 0 && holders < wanted) {
+            underReplicated += segment.items;
+            repairable += hasRoomFor(segment, now) ? segment.items : 0;
+          }
           if (holders == 1) {
             onlyOn.merge(segment.holders.iterator().next(), segment.items, Long::sum);
           }
@@ -116,10 +133,18 @@ public final class Inventory {
         now.isSpread,
         items,
         underReplicated,
+        repairable,
         isUncertain,
         isUncertain ? unreachable : 0,
         onlyOn,
         isUncertain || !onlyOn.isEmpty() ? gaps(now) : Map.of());
+  }
+
+  /** Returns whether a node that lacks a segment can store it. */
+  private boolean hasRoomFor(Segment segment, Combined subject) {
+    long refusing =
+        subject.withoutRoom.stream().filter(it -> !segment.holders.contains(it)).count();
+    return segment.holders.size() + refusing < nodes;
   }
 
   /** Omits the end of each sequence, because a reader cannot notice that it is missing. */

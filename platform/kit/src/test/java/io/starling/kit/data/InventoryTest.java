@@ -35,6 +35,7 @@ class InventoryTest {
                 true,
                 105,
                 25,
+                25,
                 false,
                 0,
                 Map.of("a", 20L, "c", 5L),
@@ -84,7 +85,7 @@ class InventoryTest {
         new Inventory(Map.of("a", holds(evicted, stored(51, 60)), "b", holds(stored(1, 60))));
 
     assertThat(row(all, 0))
-        .isEqualTo(new DataReport.Row(ORDERS, 2, true, 10, 0, false, 0, Map.of(), Map.of()));
+        .isEqualTo(new DataReport.Row(ORDERS, 2, true, 10, 0, 0, false, 0, Map.of(), Map.of()));
   }
 
   @Test
@@ -145,6 +146,31 @@ class InventoryTest {
                 List.of(Holding.local(ORDERS, "b", 4))));
 
     assertThat(row(all, 0).onlyOn()).isEqualTo(Map.of("a", 3L, "b", 4L));
+  }
+
+  @Test
+  void anItemIsRepairableOnlyIfANodeThatLacksItHasRoom() {
+    Holding full = holds(stored(8, 12)).getFirst().withRoomOnlyIf(false);
+    Holding other = Holding.everywhere(new Subject(ORDERS.realm(), "store", "changes"), List.of());
+    Inventory all =
+        new Inventory(
+            Map.of(
+                "a",
+                holds(stored(1, 10)),
+                "b",
+                List.of(Holding.fromJson(full.toJson()), other),
+                "c",
+                List.of(other.withRoomOnlyIf(false))));
+
+    assertThat(row(all, 0).underReplicated()).isEqualTo(9);
+    assertThat(row(all, 0).repairable()).isEqualTo(2);
+  }
+
+  @Test
+  void aHoldingOfAnOlderNodeHasRoom() {
+    Holding holding = holds(stored(1, 2)).getFirst();
+
+    assertThat(Holding.fromJson(holding.toJson().subList(0, 6))).isEqualTo(holding);
   }
 
   private static DataReport.Row row(Inventory all, int absent) {

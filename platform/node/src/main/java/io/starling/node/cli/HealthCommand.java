@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "health",
     description =
-        "Checks whether a local node is ready for clients. Exits with code 1 if it is not."
+        "Checks whether a local node is ready. Exits with code 1 if it is not."
             + " Needs no login.")
 final class HealthCommand implements Callable<Integer> {
   private static final String LISTENER = "admin-http";
@@ -49,6 +49,11 @@ final class HealthCommand implements Callable<Integer> {
       description = "How long to wait for a response. Default: ${DEFAULT-VALUE}.")
   private Duration timeout = Duration.ZERO;
 
+  @Option(
+      names = "--serving",
+      description = "Succeed as soon as the node serves clients, even if replicas are missing.")
+  private boolean onlyServing;
+
   HealthCommand(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -56,7 +61,7 @@ final class HealthCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String address = address();
-    URI uri = URI.create("http://" + address + "/ready");
+    URI uri = URI.create("http://" + address + (onlyServing ? "/serving" : "/ready"));
     try {
       HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
       connection.setConnectTimeout((int) timeout.toMillis());

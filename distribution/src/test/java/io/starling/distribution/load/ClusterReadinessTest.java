@@ -1,0 +1,28 @@
+package io.starling.distribution.load;
+
+import io.starling.testing.FullTier;
+import io.starling.testing.Sweep;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks when whole nodes report that they are ready, in a deterministic simulation. */
+@Sweep
+@FullTier
+class ClusterReadinessTest {
+  @TempDir private static Path folder;
+
+  @Test
+  void aNodeWithRoomTakesOverFromALoneFullNode() {
+    run("full");
+  }
+
+  @Test
+  void aRestartWithADeadMemberEndsSoonAndMakesTheNextReplacementSafe() {
+    run("dead");
+  }
+
+  private static void run(String scenario) {
+    Sweeps.run(ReadinessScenarios.class, folder, scenario);
+  }
+}

@@ -1,0 +1,78 @@
+package io.starling.distribution.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.simulator.Simulation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Random;
+import java.util.concurrent.Callable;
+
+/** The scenarios of {@link ClusterReadinessTest}. */
+public final class ReadinessScenarios implements Callable<Void> {
+  private final Path folder;
+  private final String scenario;
+  private Fleet fleet;
+  private StoredItems items;
+
+  /** Creates a run that keeps the nodes' data directories in a folder. */
+  public ReadinessScenarios(Path folder, String scenario) {
+    this.folder = folder;
+    this.scenario = scenario;
+  }
+
+  @Override
+  public Void call() throws Exception {
+    switch (scenario) {
+      case "full" -> fullDisk();
+      case "dead" -> deadMember();
+      default -> throw new IllegalArgumentException(scenario);
+    }
+    assertThat(items.missing(fleet.hosts.getFirst())).isEmpty();
+    return null;
+  }
+
+  private void start(int nodes) throws Exception {
+    fleet = new Fleet(folder, nodes, new Random());
+    items =
+        new StoredItems(
+            fleet.cluster, EnumSet.complementOf(EnumSet.of(ItemKind.VALUE, ItemKind.SESSION)));
+    for (Host host : fleet.hosts) {
+      items.writeAt(host);
+    }
+  }
+
+  private void fullDisk() throws Exception {
+    start(1);
+    Host full = fleet.hosts.getFirst();
+    full.process().setDiskFull(true);
+    Thread.sleep(Duration.ofSeconds(2));
+
+    Host added = fleet.add();
+    fleet.await("the full node yields", () -> !fleet.cluster.isReady(full));
+
+    assertThat(fleet.cluster.isReady(added)).isTrue();
+    replace(full);
+    fleet.awaitNoAlarm("(data|disk)_.*");
+  }
+
+  /** The first two nodes hold all replicas of the items. */
+  private void deadMember() throws Exception {
+    start(2);
+    Host restarted = fleet.add();
+    fleet.awaitReady(restarted);
+    fleet.kill(fleet.hosts.get(1));
+    Thread.sleep(Duration.ofSeconds(10));
+    Duration before = Simulation.current().elapsed();
+
+    fleet.awaitReady(fleet.start(fleet.kill(restarted)));
+
+    assertThat(Simulation.current().elapsed().minus(before)).isLessThan(Duration.ofSeconds(20));
+    replace(fleet.hosts.getFirst());
+  }
+
+  private void replace(Host host) throws Exception {
+    fleet.awaitReady(fleet.startEmpty(fleet.kill(host).number()));
+  }
+}
