@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, beforeEach, test } from 'node:test'
 import { Window } from 'happy-dom'
 import { createElement, StrictMode } from 'react'
-import { password } from '../dist/index.js'
+import { attachTask, password, startTask } from '../dist/index.js'
 import { useLogin } from '../dist/react.js'
 import { startNode } from '../dist/testing/index.js'
 import { eventually } from './support/helpers.js'
@@ -26,6 +26,8 @@ const realm = (uri) => ({
       uri: 'starling.ticket.',
       match: 'prefix',
     },
+    { roles: ['ada'], permissions: ['wamp.call'], uri: 'starling.policy.load' },
+    { roles: ['ada'], permissions: ['wamp.call', 'wamp.register'], uri: 'export' },
   ],
 })
 let node
@@ -77,6 +79,22 @@ test('a login survives a reload, and logging out revokes only its own ticket', a
   assert.deepEqual([reloaded.account, reloaded.error, stored()], [undefined, undefined, null])
   const [remaining, ...more] = await otherTab.account.client.call('starling.ticket.list')
   assert.deepEqual([remaining.id, more], [otherTicket.id, []])
+})
+
+test('a task that starts after a reload survives the logout', async (t) => {
+  const first = await logIn(t, 'ada')
+  await first.account.client.call('starling.policy.load', [{ name: 'export', uri: 'export', durable: true }])
+  first.close()
+  const reloaded = await openPage(t)
+  const { client } = reloaded.account
+  const { id } = await startTask(client, 'export')
+
+  reloaded.logOut()
+  await eventually(() => client.state.status === 'closed')
+
+  const { account } = await logIn(t, 'ada')
+  await account.client.register('export', () => 'done')
+  assert.equal(await attachTask(account.client, id).result(), 'done')
 })
 
 test('a revoked ticket logs the page out', async (t) => {

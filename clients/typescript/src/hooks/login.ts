@@ -19,7 +19,7 @@ export interface LoginState {
   /** Why the login has failed or ended, or why it is still pending. */
   error: Error | undefined
   logIn(login: Login): void
-  /** Revokes the ticket, and closes the client. */
+  /** Ends the ticket, and closes the client. The user's tasks continue. */
   logOut(): void
 }
 
@@ -83,8 +83,7 @@ export function useLogin(options: LoginHookOptions): LoginState {
     open().catch(end)
     return () => {
       if (isCurrent && issued && request.isLoggedOut) {
-        client
-          .call('starling.ticket.revoke', [issued.id], { idempotent: true })
+        endTicket(client, issued)
           .catch((error) => Client.peerOf(client).leases.settings.report(error))
           .finally(() => client.close())
       } else {
@@ -112,6 +111,14 @@ function issue(client: Client, lifetime: number): Promise<Ticket> {
     device_id: toHex(crypto.getRandomValues(new Uint8Array(16))),
   }
   return client.call('starling.ticket.issue', [], { kwargs, idempotent: true })
+}
+
+function endTicket(client: Client, { id }: Ticket): Promise<void> {
+  const revoke = (kwargs = {}) => client.call('starling.ticket.revoke', [id], { kwargs, idempotent: true })
+  // An older node refuses the keyword.
+  return revoke({ logout: true }).catch((error) =>
+    error.uri === 'wamp.error.invalid_argument' ? revoke() : Promise.reject(error),
+  )
 }
 
 function load(key: string): Ticket | undefined {

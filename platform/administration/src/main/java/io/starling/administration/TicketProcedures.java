@@ -72,8 +72,9 @@ final class TicketProcedures {
             .tells("ticket.issued"),
         ofUser("ticket.verify", call -> view(verified(call, call.text(0))), text("ticket")),
         ofUser("ticket.revoke", this::revoke, text("ticket"))
+            .keywords(flag("logout"))
             .tells("ticket.revoked")
-            .at("DELETE /realms/{realm}/tickets/{id}"),
+            .at("DELETE /realms/{realm}/tickets/{id}?logout"),
         ofUser("ticket.revoke_all", this::revokeAll, text("username").optional())
             .tells("ticket.all_revoked")
             .at("DELETE /realms/{realm}/users/{name}/tickets"),
@@ -269,7 +270,11 @@ final class TicketProcedures {
           AdminException.NOT_AUTHORIZED, "this ticket has more roles than your session");
     }
     call.about(ticket.authid());
-    tickets.revoke(ticket);
+    if (call.flagKeyword("logout", false)) {
+      tickets.logOut(ticket);
+    } else {
+      tickets.revoke(ticket);
+    }
     return null;
   }
 

@@ -459,7 +459,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
     String id = principal.credential();
     if (id != null && principal.authmethod().equals(AuthMethod.TICKET.wireName())) {
       // It waits until that is kept, which an event loop must not.
-      Thread.startVirtualThread(() -> tickets.revoke(realm, principal.authid(), id));
+      Thread.startVirtualThread(() -> tickets.logOut(realm, principal.authid(), id));
     }
   }
 }

@@ -30,6 +30,10 @@ import org.slf4j.LoggerFactory;
  * Without them, a revoked ticket looks like a replaced one, and a revoked token soon looks like an
  * expired one.
  *
+ * <p>A ticket that leaves the store without a record counts as revoked, because older nodes write
+ * none. A logout therefore has a record too. That record can arrive after the ticket's removal, and
+ * never overrides the record of a revocation.
+ *
  * <p>No quota refuses a record. Records count like tickets, so the quota refuses new tickets
  * instead.
  *
@@ -45,8 +49,10 @@ public final class RevokedCredentials {
 
   // The starts of the records' names.
   static final String TICKET = "ticket ";
+  static final String LOGOUT = "logout ";
   static final String USER = "user ";
   static final String KEY = "key ";
+  private static final String REMOVED = "removed ";
   private static final String TOKEN = "token ";
   private static final String LOGIN = "login ";
   private static final String GROUP = "group ";
@@ -93,8 +99,7 @@ public final class RevokedCredentials {
 
   /**
    * Returns whether a session's credential was revoked. This is the rule for all work that outlives
-   * its session. Expiry and replacement are no revocation, and neither is the logout of a cookie's
-   * session.
+   * its session. Expiry, replacement and logout are not revocations.
    */
   public boolean contains(Uri realm, Principal who) {
     return revocationsOf(realm, who).findAny().isPresent();
@@ -108,9 +113,10 @@ public final class RevokedCredentials {
         .collect(Collectors.toSet());
   }
 
-  /** Records that a browser login is revoked, in the change that removes it. */
+  /** Records that a browser login and its tickets are revoked, in the change that removes it. */
   public void addLogin(SecretStore.Writing writing, Uri realm, String login) {
     add(writing, realm, LOGIN + login, 0);
+    add(writing, realm, TICKET + TicketParent.idOfLogin(login), 0);
   }
 
   /** Records the groups that a browser login loses, so that its end does not bring them back. */
@@ -141,6 +147,11 @@ public final class RevokedCredentials {
             .filter(of(realm)::containsKey);
   }
 
+  private static Stream<String> logoutsOf(Principal who) {
+    String ticket = Ticket.idOf(who);
+    return ticket == null ? Stream.empty() : TicketParent.lineOf(ticket).map(id -> LOGOUT + id);
+  }
+
   private Stream<String> revocationsOf(Uri realm, Principal who) {
     Map<String, Long> present = of(realm);
     Stream<String> names = Stream.empty();
@@ -153,7 +164,13 @@ public final class RevokedCredentials {
       names = Stream.of(TOKEN + token.id(), TOKEN + token.login(), KEY + token.keyId());
     } else if (ticket != null) {
       String user = USER + who.authid();
-      names = TicketParent.lineOf(ticket).map(id -> TICKET + id);
+      names =
+          TicketParent.lineOf(ticket)
+              .flatMap(
+                  id ->
+                      present.containsKey(LOGOUT + id)
+                          ? Stream.of(TICKET + id)
+                          : Stream.of(TICKET + id, REMOVED + id));
       if (TicketRevocations.isEndedBy(
           present.getOrDefault(user, 0L), ticket, () -> valid.of(realm, who.authid()))) {
         names = Stream.concat(names, Stream.of(user));
@@ -172,7 +189,10 @@ public final class RevokedCredentials {
     return needed -> {
       if (!noted.isEmpty()) {
         needed
-            .flatMap(who -> Stream.concat(revocationsOf(realm, who), lostGroupsOf(realm, who)))
+            .flatMap(
+                who ->
+                    Stream.of(revocationsOf(realm, who), lostGroupsOf(realm, who), logoutsOf(who)))
+            .flatMap(names -> names)
             .forEach(noted::remove);
         changeLater(
             List.copyOf(noted.entrySet()),
@@ -204,6 +224,16 @@ public final class RevokedCredentials {
     changeLater(
         names.filter(name -> lacks(realm, name, generation)).toList(),
         (writing, name) -> add(writing, realm, name, generation));
+  }
+
+  /** Records the removal of tickets, unless a record explains it. */
+  void addRemovalsLater(Uri realm, Set<String> tickets) {
+    addLater(
+        realm,
+        tickets.stream()
+            .filter(id -> lacks(realm, TICKET + id, 0) && lacks(realm, LOGOUT + id, 0))
+            .map(id -> REMOVED + id),
+        0);
   }
 
   private boolean lacks(Uri realm, String name, long generation) {

@@ -30,6 +30,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,6 +107,10 @@ final class TicketRevocations {
         });
   }
 
+  void logOut(Ticket ticket) {
+    end(List.of(ticket), _ -> true);
+  }
+
   int revokeAll(Uri realm, String authid) {
     return secrets.change(
         writing -> {
@@ -173,10 +178,10 @@ final class TicketRevocations {
         ticket ->
             !ticket.expires().isAfter(now)
                 || come.stream().anyMatch(other -> TicketTable.haveOneOwner(ticket, other)));
-    tellRevoked(lost);
+    tellRevoked(lost, records::addRemovalsLater);
   }
 
-  private void tellRevoked(List<Ticket> tickets) {
+  private void tellRevoked(List<Ticket> tickets, BiConsumer<Uri, Set<String>> recorder) {
     if (!tickets.isEmpty()) {
       listeners.forEach(listener -> listener.accept(tickets));
       Map<Uri, Set<String>> ended = new HashMap<>();
@@ -185,9 +190,11 @@ final class TicketRevocations {
           ended.computeIfAbsent(realm, _ -> new HashSet<>()).add(ticket.id());
         }
       }
-      ended.forEach(this::closeLines);
+      ended.forEach(recorder.andThen(this::closeLines));
       // Who revokes them takes along those that are known there; others may be issued meanwhile.
-      endLater(() -> tickets.stream().flatMap(this::issuedBy));
+      endLater(
+          () -> tickets.stream().flatMap(this::issuedBy),
+          descendsFrom(tickets.stream().map(Ticket::id).collect(Collectors.toSet())));
     }
   }
 
@@ -205,8 +212,12 @@ final class TicketRevocations {
         .toList();
   }
 
+  /** A descendant is only logged out, because its ancestor's record decides about its work. */
+  private static Predicate<Ticket> descendsFrom(Set<String> ids) {
+    return ticket -> TicketParent.isInLineOf(ticket.id(), ids);
+  }
+
   private void closeLines(Uri realm, Set<String> ids) {
-    records.addLater(realm, ids.stream().map(id -> RevokedCredentials.TICKET + id), 0);
     closeSessions(realm, (_, ticket) -> TicketParent.isInLineOf(ticket, ids));
   }
 
@@ -234,7 +245,7 @@ final class TicketRevocations {
     }
   }
 
-  /** A browser login that ends revokes the tickets that were issued with its cookie. */
+  /** The tickets that were issued with a cookie end with its browser login. */
   private void takeLogins(List<SecretStore.Kept> together) {
     Map<Uri, Set<String>> ended = new HashMap<>();
     for (SecretStore.Kept change : together) {
@@ -251,7 +262,9 @@ final class TicketRevocations {
     ended.forEach(
         (realm, ids) -> {
           closeLines(realm, ids);
-          endLater(() -> table.all().filter(ticket -> TicketParent.isFromLogin(ticket, ids)));
+          endLater(
+              () -> table.all().filter(ticket -> TicketParent.isFromLogin(ticket, ids)),
+              descendsFrom(ids));
         });
   }
 
@@ -259,19 +272,33 @@ final class TicketRevocations {
   private void keyRevoked(Uri issuer, String keyId) {
     records.addLater(issuer, Stream.of(RevokedCredentials.KEY + keyId), 0);
     tellRevoked(
-        table.removeIf(ticket -> ticket.issuer().equals(issuer) && ticket.keyId().equals(keyId)));
+        table.removeIf(ticket -> ticket.issuer().equals(issuer) && ticket.keyId().equals(keyId)),
+        (realm, ids) ->
+            records.addLater(realm, ids.stream().map(id -> RevokedCredentials.TICKET + id), 0));
   }
 
-  /** Removes a ticket with those that were issued in its sessions. */
+  /** Revokes a ticket with those that were issued in its sessions. */
   private void end(SecretStore.Writing writing, Ticket ticket) {
-    removeAndRecord(writing, ticket);
-    issuedBy(ticket).forEach(issued -> end(writing, issued));
+    end(writing, ticket, _ -> false);
   }
 
-  private void removeAndRecord(SecretStore.Writing writing, Ticket ticket) {
+  /**
+   * Removes a ticket with those that were issued in its sessions.
+   *
+   * @param loggedOut selects the tickets that are recorded as logged out instead of revoked
+   */
+  private void end(SecretStore.Writing writing, Ticket ticket, Predicate<Ticket> loggedOut) {
+    removeAndRecord(
+        writing,
+        ticket,
+        loggedOut.test(ticket) ? RevokedCredentials.LOGOUT : RevokedCredentials.TICKET);
+    issuedBy(ticket).forEach(issued -> end(writing, issued, loggedOut));
+  }
+
+  private void removeAndRecord(SecretStore.Writing writing, Ticket ticket, String prefix) {
     TicketForm.remove(writing, ticket);
     for (Uri realm : realmsOfUser(ticket.issuer(), ticket.authid())) {
-      records.add(writing, realm, RevokedCredentials.TICKET + ticket.id(), 0);
+      records.add(writing, realm, prefix + ticket.id(), 0);
     }
   }
 
@@ -289,13 +316,13 @@ final class TicketRevocations {
   }
 
   /** Ends tickets without having whoever tells of a revocation wait for that. */
-  private void endLater(Supplier<Stream<Ticket>> which) {
+  private void endLater(Supplier<Stream<Ticket>> which, Predicate<Ticket> loggedOut) {
     Thread.startVirtualThread(
         () -> {
           List<Ticket> ended = which.get().toList();
           try {
             if (!ended.isEmpty()) {
-              Insistence.run(() -> end(ended), full -> stillGood(ended, full));
+              Insistence.run(() -> end(ended, loggedOut), full -> stillGood(ended, full));
             }
           } catch (RuntimeException notKept) {
             stillGood(ended, notKept);
@@ -303,10 +330,10 @@ final class TicketRevocations {
         });
   }
 
-  private void end(List<Ticket> ended) {
+  private void end(List<Ticket> ended, Predicate<Ticket> loggedOut) {
     secrets.change(
         writing -> {
-          ended.forEach(ticket -> end(writing, ticket));
+          ended.forEach(ticket -> end(writing, ticket, loggedOut));
           return true;
         });
   }
@@ -319,7 +346,7 @@ final class TicketRevocations {
   }
 
   void follow(RevokedTokens tokens) {
-    tokens.onEnded((realm, which) -> endLater(() -> openedBy(realm, which)));
+    tokens.onEnded((realm, which) -> endLater(() -> openedBy(realm, which), _ -> false));
   }
 
   private Stream<Ticket> openedBy(Uri realm, Predicate<OwnToken> which) {
@@ -344,7 +371,7 @@ final class TicketRevocations {
       Consumer<Ticket> remove =
           isOut
               ? ticket -> TicketForm.remove(writing, ticket)
-              : ticket -> removeAndRecord(writing, ticket);
+              : ticket -> removeAndRecord(writing, ticket, RevokedCredentials.TICKET);
       table.of(user.realm(), user.username()).forEach(remove);
       if (isOut) {
         table.ofClient(user.username()).stream()

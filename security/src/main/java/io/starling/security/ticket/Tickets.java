@@ -205,9 +205,16 @@ public final class Tickets {
     return revocations.revoke(ticket);
   }
 
-  /** Revokes a ticket of a user that is good in a realm, by its id; returns whether it was. */
-  public boolean revoke(Uri realm, String authid, String id) {
-    return of(realm, authid).stream().anyMatch(ticket -> ticket.id().equals(id) && revoke(ticket));
+  /**
+   * Ends a ticket, its descendants and their sessions, but not the tasks that they have started.
+   */
+  public void logOut(Ticket ticket) {
+    revocations.logOut(ticket);
+  }
+
+  /** Logs a user's ticket out, if it is valid in the realm. */
+  public void logOut(Uri realm, String authid, String id) {
+    of(realm, authid).stream().filter(ticket -> ticket.id().equals(id)).forEach(this::logOut);
   }
 
   /** Revokes the tickets of a user that are good in a realm; returns how many. */

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TicketsTest {
 
@@ -530,8 +531,11 @@ class TicketsTest {
     assertThat(ofAnn).isFalse();
   }
 
-  @Test
-  void aTicketFromACookieEndsWithItsLoginButOneFromAPasswordDoesNot() throws InterruptedException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTicketFromACookieEndsWithItsLoginButOneFromAPasswordDoesNot(boolean isRevoked)
+      throws InterruptedException {
+    tickets.revoked().recordIn(SHOP::equals);
     Instant end = clock.instant().plusSeconds(60);
     secrets.change(
         writing -> {
@@ -553,11 +557,54 @@ class TicketsTest {
     secrets.change(
         writing -> {
           writing.remove(SHOP, CookieCredential.KIND, "one");
+          if (isRevoked) {
+            tickets.revoked().addLogin(writing, SHOP, "one");
+          }
           return true;
         });
 
     assertThat(ended.await(60, TimeUnit.SECONDS)).isTrue();
     assertThat(tickets.of(SHOP, "bob")).containsExactly(lasting);
+    assertThat(tickets.revoked().contains(SHOP, session("bob", "ticket", derived.id())))
+        .isEqualTo(isRevoked);
+  }
+
+  @Test
+  void aLogoutEndsTicketsAndSessionsAndLeavesTheirWorkRevocable() {
+    RevokedCredentials records = tickets.revoked();
+    records.recordIn(SHOP::equals);
+    Tickets.Issued parent = issue("bob", TicketScope.LOCAL);
+    Tickets.Issued child = issueWith("ticket", parent.ticket().id(), Set.of());
+    List<AtomicBoolean> areClosed = List.of(watchSession(parent), watchSession(child));
+
+    tickets.logOut(parent.ticket());
+
+    assertThat(areClosed).allMatch(AtomicBoolean::get);
+    assertThat(tickets.of(SHOP, "bob")).isEmpty();
+    assertThat(List.of(parent, child)).noneMatch(each -> records.contains(SHOP, session(each)));
+    tickets.revokeAll(SHOP, "bob");
+    assertThat(List.of(parent, child)).allMatch(each -> records.contains(SHOP, session(each)));
+  }
+
+  @Test
+  void aLateLogoutExplainsARemovalButUndoesNoRevocation() {
+    RevokedCredentials records = tickets.revoked();
+    records.recordIn(SHOP::equals);
+    Tickets.Issued removed = issue("bob", TicketScope.LOCAL);
+    Tickets.Issued stolen = issue("ann", TicketScope.LOCAL);
+    tickets.revoke(stolen.ticket());
+    secrets.change(
+        writing -> {
+          TicketForm.remove(writing, removed.ticket());
+          return true;
+        });
+    await().until(() -> records.contains(SHOP, session(removed)));
+
+    tickets.logOut(removed.ticket());
+    tickets.logOut(stolen.ticket());
+
+    assertThat(records.contains(SHOP, session(removed))).isFalse();
+    assertThat(records.contains(SHOP, session(stolen))).isTrue();
   }
 
   @Test

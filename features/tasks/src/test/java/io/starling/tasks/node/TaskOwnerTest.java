@@ -8,6 +8,7 @@ import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,6 +75,29 @@ class TaskOwnerTest {
       await().until(() -> get(operator, ofRevoked), task -> task.contains("state=failed"));
       await().until(() -> get(operator, ofAllRevoked), task -> task.contains("state=failed"));
       assertThat(get(operator, ofReplaced)).contains("state=waiting");
+    }
+  }
+
+  @Test
+  void aLogoutEndsItsTicketButNoTask(@TempDir Path home) throws Exception {
+    try (TestNode node = TestNode.start(home, Client.REALMS)) {
+      Client operator = new Client(node.administrator());
+      operator.wamp().call("starling.policy.load", "shop", Client.POLICY).join();
+      Client alice = Client.of(node, "alice");
+      String ticket = issue(node, "alice", Map.of());
+      String kept = start(node, "alice", ticket);
+      String stolen = issue(node, "bob", Map.of());
+      String ended = start(node, "bob", stolen);
+
+      node.join("shop", Authentication.ticket("alice", ticket)).leave("wamp.close.logout").join();
+      await()
+          .until(() -> alice.wamp().call("starling.ticket.list").join().value(), List.of()::equals);
+      Client.of(node, "bob").call("ticket.revoke", Map.of(), stolen);
+
+      await().until(() -> get(operator, ended), task -> task.contains("state=failed"));
+      assertThat(get(operator, kept)).contains("state=waiting");
+      Client.of(node, "worker").serve("app.x").take().result().complete("done");
+      alice.awaitState(kept, "completed");
     }
   }
 
