@@ -38,6 +38,8 @@ export interface Alarm {
   nodes: string[]
   raised_at: number
   text: string
+  /** The name of the alarm that explains this one. In a list, consequences follow their cause. */
+  caused_by?: string
 }
 
 export interface PastAlarm extends Omit<Alarm, 'nodes'> {

@@ -1,6 +1,6 @@
 import advice from 'virtual:advice'
 import { useEffect } from 'preact/hooks'
-import { useAlarms } from '../alarms'
+import { affects, type RootAlarm, useAlarms } from '../alarms'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Alarm, Member, PastAlarm } from '../model'
@@ -9,7 +9,7 @@ import { useNodeFilter } from '../parts/nodes'
 import { Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { to } from '../route'
-import { duration, sentence, when } from '../text'
+import { counted, duration, sentence, when } from '../text'
 
 const mood = (severity: string): Mood => (severity === 'critical' ? 'bad' : 'warning')
 
@@ -41,7 +41,7 @@ export function AlarmsPage() {
       <Heading text="Alarms">{nodeChoice}</Heading>
       <Of loaded={active}>
         {(answer) => {
-          const alarms = answer?.value.filter(({ nodes }) => !node || nodes.includes(node)) ?? []
+          const alarms = answer?.value.filter((alarm) => !node || affects(alarm, node)) ?? []
           const isClear = answer && !alarms.length && !answer.warnings.length && !active.failure
           return (
             <>
@@ -69,27 +69,57 @@ export function AlarmsPage() {
   )
 }
 
+const keyOf = ({ name, subject, nodes }: Alarm) => `${name} ${subject} ${nodes}`
+
+function Origin({ alarm: { name, subject, nodes, severity, raised_at } }: { alarm: Alarm }) {
+  return (
+    <p class="quiet">
+      {severity} · <code>{name}</code> · <Subject name={name} subject={subject} /> · on{' '}
+      {nodes.length > 1 ? 'nodes' : 'node'} {nodes.join(', ')} · since {when(raised_at * 1000)}
+    </p>
+  )
+}
+
+function Consequences({ alarms }: { alarms: Alarm[] }) {
+  const names = new Set(alarms.map(({ name }) => name))
+  return (
+    <details>
+      <summary>
+        {counted(alarms.length, 'consequence')}: {[...names].join(', ')}
+      </summary>
+      <ul class="alarms" aria-label="Consequences">
+        {alarms.map((alarm) => (
+          <li key={keyOf(alarm)} class="note">
+            <p>
+              <Advice text={sentence(alarm.text)} />
+            </p>
+            <Origin alarm={alarm} />
+          </li>
+        ))}
+      </ul>
+    </details>
+  )
+}
+
 /** A brief list leaves out the remedies. */
-export function AlarmList({ alarms, isBrief = false }: { alarms: Alarm[]; isBrief?: boolean }) {
+export function AlarmList({ alarms, isBrief = false }: { alarms: RootAlarm[]; isBrief?: boolean }) {
   return (
     alarms.length > 0 && (
       <ul class="alarms" aria-label="Alarms">
-        {alarms.map(({ name, subject, nodes, severity, text, raised_at }) => (
-          <li key={`${name} ${subject} ${nodes}`} class={`note ${mood(severity)}`}>
+        {alarms.map((alarm) => (
+          <li key={keyOf(alarm)} class={`note ${mood(alarm.severity)}`}>
             <p>
               <strong>
-                <Advice text={sentence(text)} />
+                <Advice text={sentence(alarm.text)} />
               </strong>
             </p>
             {!isBrief && (
               <p>
-                <Advice text={advice[name] ?? ''} />
+                <Advice text={advice[alarm.name] ?? ''} />
               </p>
             )}
-            <p class="quiet">
-              {severity} · <code>{name}</code> · <Subject name={name} subject={subject} /> · on{' '}
-              {nodes.length > 1 ? 'nodes' : 'node'} {nodes.join(', ')} · since {when(raised_at * 1000)}
-            </p>
+            <Origin alarm={alarm} />
+            {alarm.consequences.length > 0 && <Consequences alarms={alarm.consequences} />}
           </li>
         ))}
       </ul>

@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks'
-import { useAlarms } from '../alarms'
+import { affects, useAlarms } from '../alarms'
 import { call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Cluster, ClusterNode, Member, NodeOverview, Samples } from '../model'
@@ -26,7 +26,7 @@ export function Overview() {
   const isCurrent = !measured.failure && !cluster.failure
   const rows = rowsOf(measured.value?.value ?? [], cluster.value?.nodes ?? [], isCurrent)
   const [node, nodeChoice] = useNodeFilter(rows.map(({ name }) => name))
-  const shown = alarms.filter(({ nodes, subject }) => !node || nodes.includes(node) || subject === node)
+  const shown = alarms.filter((alarm) => !node || affects(alarm, node) || alarm.subject === node)
   const linked = (isCurrent && members.value) || []
   return (
     <>
