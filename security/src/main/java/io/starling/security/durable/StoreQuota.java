@@ -113,8 +113,16 @@ public final class StoreQuota {
         + whose
         + " would need more than "
         + limit
-        + " bytes of memory; delete users, grants or documents, or raise limits."
-        + key;
+        + " bytes of memory; "
+        + remedy(key);
+  }
+
+  private static String remedy(String key) {
+    return "delete grants or documents, or raise limits."
+        + key
+        + ". A deleted user's name takes space for another "
+        + SecurityDirectory.DELETED_USER_KEPT.toDays()
+        + " days";
   }
 
   private static boolean exceeds(Size used, Size growth, long limit) {
@@ -148,13 +156,7 @@ public final class StoreQuota {
       Map<String, String> messages, String whose, Size used, long limit, String key) {
     if (100 * used.bytes() >= WARNING_PERCENT * limit) {
       messages.put(
-          whose,
-          "stored data uses "
-              + used.bytes()
-              + " of "
-              + limit
-              + " bytes; delete users, grants or documents, or raise limits."
-              + key);
+          whose, "stored data uses " + used.bytes() + " of " + limit + " bytes; " + remedy(key));
     }
   }
 }
