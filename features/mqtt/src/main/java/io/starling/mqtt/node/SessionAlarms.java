@@ -62,10 +62,11 @@ public final class SessionAlarms {
   private @Nullable String missingReplica() {
     if (sessions.store().isIsolated()) {
       return (sessions.settings().minReplicas() > 1
-              ? "no second node is reachable, so persistent MQTT sessions and their messages are"
-                  + " refused"
-              : "no second node is reachable, so MQTT messages are stored on only one disk")
-          + REMEDY;
+              ? "no second node can store replicas, so persistent MQTT sessions and their messages"
+                  + " are refused"
+              : "no second node can store replicas, so MQTT messages are stored on only one disk")
+          + REMEDY
+          + ". If the other nodes are up, check their disks and the network";
     }
     if (sessions.store().hasUnreachableMessages()) {
       return UNREACHABLE;
