@@ -143,6 +143,14 @@ final class BackupScheduler {
     }
   }
 
+  /** Returns the age of the cluster's newest complete backup, if there is one. */
+  Optional<Duration> age() {
+    Instant time = newest;
+    return time.equals(Instant.EPOCH)
+        ? Optional.empty()
+        : Optional.of(Duration.between(time, clock.instant()));
+  }
+
   /** Returns the alarm's text, if the newest complete backup is too old. */
   Optional<String> overdue() {
     Instant limit = clock.instant().minus(schedule.overdueAfter());

@@ -6,6 +6,8 @@ import io.starling.administration.backup.EventArchive;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.Metric;
+import io.starling.kit.Metrics;
 import io.starling.kit.Periodic;
 import io.starling.node.config.Configuration;
 import io.starling.node.host.Drill;
@@ -19,11 +21,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the {@link BackupScheduler} of a node that has a schedule, and declares its alarm. */
+/** Runs the {@link BackupScheduler} of a node that has a schedule, with its alarm and metric. */
 final class ScheduledBackups implements Feature {
 
   private static final String REPORT = "backup.schedule";
   private static final Duration TICK = Duration.ofSeconds(15);
+  private static final Metric AGE =
+      new Metrics("starling.backup")
+          .gauge("age.seconds", "Age of the cluster's newest complete scheduled backup.");
 
   private final Periodic ticks = new Periodic();
   private final NodeReports reports;
@@ -78,6 +83,13 @@ final class ScheduledBackups implements Feature {
         .flatMap(BackupScheduler::overdue)
         .map(text -> Map.of("store.backup-schedule", text))
         .orElse(Map.of());
+  }
+
+  @Override
+  public List<Measure> measures() {
+    return Optional.ofNullable(scheduler).flatMap(BackupScheduler::age).stream()
+        .map(age -> AGE.of(Math.max(0, age.toSeconds()))) // Another node's clock can be ahead.
+        .toList();
   }
 
   @Override

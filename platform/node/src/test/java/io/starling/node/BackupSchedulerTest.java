@@ -124,6 +124,19 @@ class BackupSchedulerTest {
   }
 
   @Test
+  void everyNodeKnowsTheAgeOfTheNewestCompleteBackupEvenAfterARestart() {
+    assertThat(start("a").age()).isEmpty();
+    start("b");
+    run(Duration.ofHours(1));
+    failing.addAll(nodes.keySet());
+    start("a");
+    run(DAY);
+
+    assertThat(nodes.values())
+        .allSatisfy(node -> assertThat(node.age()).contains(DAY.plusHours(1)));
+  }
+
+  @Test
   void incompleteBackupsDisplaceNoCompleteOneAndRaiseTheAlarm() {
     BackupScheduler node = start("a");
     run(DAY);
