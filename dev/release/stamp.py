@@ -2,6 +2,7 @@
 """stamp.py FOLDER VERSION: writes the version of a release into an exported copy of the sources.
 
 REPOSITORY_URL names the project's home in the Maven and npm packages, whose registries require it.
+The alert rules then link to the manual there, which is reachable even if no node is.
 IMAGE is the image that the Helm chart installs by default.
 """
 
@@ -54,11 +55,18 @@ def stamp_home(sources: pathlib.Path, url: str) -> None:
     replace(sources / 'clients/typescript/package.json', r'^()  "license"', f'  "repository": {{ "type": "git", "url": "git+{url}.git" }},\n')
 
 
+def stamp_runbooks(sources: pathlib.Path, page: str) -> None:
+    for file in sources.glob('docker/monitoring/rules/*.yml'):
+        text = file.read_text(encoding='utf-8')
+        file.write_text(re.sub(r'(?<=runbook_url: )[^#\s]+', page, text), encoding='utf-8')
+
+
 def main(folder: str, version: str) -> None:
     sources = pathlib.Path(folder)
     stamp_version(sources, version)
     if url := os.environ.get('REPOSITORY_URL'):
         stamp_home(sources, url)
+        stamp_runbooks(sources, f'{url}/blob/v{version}/docs/alarms.md')
     if image := os.environ.get('IMAGE'):
         replace(sources / 'distribution/helm/starling/values.yaml', r'^  repository: (.+)', image)
 

@@ -2,6 +2,8 @@ package io.starling.distribution.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.distribution.Sources;
+import io.starling.kit.AlarmCause;
 import io.starling.kit.Condition;
 import io.starling.node.Node;
 import io.starling.node.NodeInternals;
@@ -17,25 +19,26 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares what can be wrong with a node with the manual and with the rules for Prometheus. */
+/** Compares a node's alarms with the manual, the alert rules and the tests of their remedies. */
 @QuickTier
 class AlarmsPageTest {
 
   private static final Pattern ROW =
       Pattern.compile("^\\| `([a-z]+_[a-z_]+)` \\| [^|]+ \\| [^|]+ \\|$", Pattern.MULTILINE);
 
-  private static final Pattern RULE =
-      Pattern.compile(
-          "starling_alarm\\{name=\"(\\w+)\"(?:, alias_of=\"\")?}(?:\\n|.)*?severity: (\\w+)");
+  private static final Path PAGE = Path.of("../docs/alarms.md");
+  private static final Pattern RULE = Pattern.compile("- alert: (\\w+)\\n(?: {8}.*\\n)+");
+  private static final Pattern ALARM = Pattern.compile("starling_alarm\\{name=\"(\\w+)\"");
 
-  /** The severity of each. */
-  private static final Map<String, String> conditions = new TreeMap<>();
+  private static final Map<String, Condition> conditions = new TreeMap<>();
 
   @BeforeAll
   static void askNode(@TempDir Path data) throws IOException {
@@ -57,7 +60,7 @@ class AlarmsPageTest {
                               "kafka.clients.default.brokers=127.0.0.1:" + broker.getLocalPort()))),
               "test");
       for (Condition condition : NodeInternals.conditions(node)) {
-        conditions.put(condition.name(), condition.severity().name().toLowerCase(Locale.ROOT));
+        conditions.put(condition.name(), condition);
       }
       node.drain();
     }
@@ -65,18 +68,74 @@ class AlarmsPageTest {
 
   @Test
   void eachConditionHasARowInTheManual() throws IOException {
-    String page = Files.readString(Path.of("../docs/alarms.md"));
+    String page = Files.readString(PAGE);
 
     assertThat(ROW.matcher(page).results().map(row -> row.group(1)))
         .containsExactlyInAnyOrderElementsOf(conditions.keySet());
   }
 
   @Test
-  void eachConditionHasAnAlertRuleOfItsSeverity() throws IOException {
-    assertThat(
-            RULE.matcher(Files.readString(Path.of("../docker/monitoring/rules/starling.yml")))
-                .results()
-                .collect(Collectors.toMap(rule -> rule.group(1), rule -> rule.group(2))))
-        .isEqualTo(conditions);
+  void eachConditionHasAnAlertRuleWithItsSeverityAndCauses() {
+    Map<String, String> rules = rules();
+    assertThat(rules.keySet())
+        .filteredOn(name -> !name.startsWith("Starling"))
+        .containsExactlyInAnyOrderElementsOf(conditions.keySet());
+    for (Condition condition : conditions.values()) {
+      String rule = rules.get(condition.name());
+      assertThat(rule)
+          .contains("severity: " + condition.severity().name().toLowerCase(Locale.ROOT));
+      assertThat(rule.lines().map(String::strip).filter(line -> line.startsWith("unless ")))
+          .as(condition.name())
+          .isEqualTo(condition.causes().stream().map(AlarmsPageTest::unless).toList());
+    }
+  }
+
+  private static String unless(AlarmCause cause) {
+    return "unless on (cluster, namespace, job%s) last_over_time(starling_alarm{name=~\"%s\"}[2m])"
+        .formatted(
+            cause.scope() == AlarmCause.Scope.SAME_NODE ? ", instance" : "",
+            String.join("|", cause.alarms()));
+  }
+
+  @Test
+  void eachAlertRuleLinksToTheSectionWithItsRemedy() {
+    String page = Sources.read(PAGE);
+    rules()
+        .forEach(
+            (name, rule) -> {
+              int row = page.indexOf("\n| `" + name + "` |");
+              assertThat(row).as("the row of " + name).isPositive();
+              int start = page.lastIndexOf("## ", row) + "## ".length();
+              String heading = page.substring(start, page.indexOf('\n', start));
+              String anchor = heading.toLowerCase(Locale.ROOT).replace(' ', '-');
+              assertThat(rule)
+                  .containsPattern("runbook_url: http\\S+/alarms\\.\\w+#" + anchor + "\n");
+            });
+  }
+
+  /** Otherwise an alarm could silence a more urgent one, or itself. */
+  @Test
+  void causesAreCriticalAndHaveNoCycles() {
+    conditions.keySet().forEach(name -> checkCauses(List.of(name)));
+  }
+
+  private static void checkCauses(List<String> chain) {
+    for (AlarmCause cause : conditions.get(chain.getLast()).causes()) {
+      for (String name : cause.alarms()) {
+        assertThat(name).isIn(conditions.keySet()).isNotIn(chain);
+        assertThat(conditions.get(name).severity()).as(name).isEqualTo(Condition.Severity.CRITICAL);
+        checkCauses(Stream.concat(chain.stream(), Stream.of(name)).toList());
+      }
+    }
+  }
+
+  /** Returns each rule's text by the name of its alarm, or by its own name if it has no alarm. */
+  private static Map<String, String> rules() {
+    return RULE.matcher(Sources.read(Path.of("../docker/monitoring/rules/starling.yml")))
+        .results()
+        .collect(
+            Collectors.toMap(
+                rule -> ALARM.matcher(rule.group()).results().findFirst().orElse(rule).group(1),
+                MatchResult::group));
   }
 }

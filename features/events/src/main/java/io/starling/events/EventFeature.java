@@ -7,6 +7,7 @@ import io.starling.events.backup.EventBackup;
 import io.starling.events.erasure.EraseProcedure;
 import io.starling.events.erasure.Eraser;
 import io.starling.events.reading.ReadProcedure;
+import io.starling.kit.AlarmCause;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.kit.Extensions;
@@ -220,20 +221,25 @@ public final class EventFeature implements Feature, StoredData {
 
   private List<Condition> storageConditions() {
     return List.of(
-        new Condition("events_unwritten", Severity.CRITICAL, storage::troubles),
-        new Condition("event_copies_missing", Severity.WARNING, storage::copiesMissing),
-        new Condition("erasure_pending", Severity.WARNING, eraser::failures),
+        new Condition("events_unwritten", Severity.CRITICAL, storage::troubles)
+            .causedBy(AlarmCause.OWN_DISK),
+        new Condition("event_copies_missing", Severity.WARNING, storage::copiesMissing)
+            .causedBy(AlarmCause.UNAVAILABLE_NODE),
+        new Condition("erasure_pending", Severity.WARNING, eraser::failures)
+            .causedBy(AlarmCause.OWN_DISK),
         new Condition("history_full", Severity.CRITICAL, storage::full),
         new Condition(
-            "events_without_room",
-            Severity.CRITICAL,
-            () ->
-                storage.hasSpace()
-                    ? Map.of()
-                    : Map.of(
-                        folder,
-                        "the disk has less free space than events.space-left: publications to"
-                            + " durable topics are refused")));
+                "events_without_room",
+                Severity.CRITICAL,
+                () ->
+                    storage.hasSpace()
+                        ? Map.of()
+                        : Map.of(
+                            folder,
+                            "the disk has less free space than events.space-left: publications to"
+                                + " durable topics are refused; free some space, or lower that"
+                                + " setting"))
+            .causedBy(AlarmCause.OWN_DISK));
   }
 
   @Override

@@ -27,7 +27,7 @@ record HistoryChecks(
     return List.of(
         new Condition("history_matches_nothing", Severity.WARNING, this::mistakenPatterns),
         new Condition("histories_exceed_disk", Severity.WARNING, this::exceedDisk)
-            .causedBy(AlarmCause.onSameNode("disk_full", "events_without_room")));
+            .causedBy(AlarmCause.LOW_SPACE));
   }
 
   /** Finds the patterns that a configuration file or an earlier version has let in. */

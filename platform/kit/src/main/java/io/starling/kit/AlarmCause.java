@@ -12,6 +12,9 @@ public record AlarmCause(Scope scope, List<String> alarms) {
   /** The node cannot write to its disk. */
   public static final AlarmCause OWN_DISK = onSameNode("store_failed", "disk_full");
 
+  /** The node's disk has less free space than stored messages must leave. */
+  public static final AlarmCause LOW_SPACE = onSameNode("disk_full", "events_without_room");
+
   /** Some node cannot take replicas. */
   public static final AlarmCause UNAVAILABLE_NODE =
       onAnyNode("node_down", "link_down", "store_failed", "disk_full");

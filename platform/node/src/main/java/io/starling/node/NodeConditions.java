@@ -1,5 +1,6 @@
 package io.starling.node;
 
+import io.starling.kit.AlarmCause;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.node.monitoring.ResourceMonitor;
@@ -34,15 +35,17 @@ record NodeConditions(
             data.toString(),
             () -> DiskWatch.isFull(data, administration) && !hasFailed(),
             () -> "the disk is full: changes are refused until space is freed"),
-        new Condition("disk_nearly_full", Severity.WARNING, this::nearlyFull),
+        new Condition("disk_nearly_full", Severity.WARNING, this::nearlyFull)
+            .causedBy(AlarmCause.LOW_SPACE),
         critical(
-            "changes_unwritten",
-            data.toString(),
-            () -> administration.unwritten() > 0,
-            () ->
-                "changes from other nodes are applied, but not saved to disk (unsaved changes: "
-                    + administration.unwritten()
-                    + "); check the disk"),
+                "changes_unwritten",
+                data.toString(),
+                () -> administration.unwritten() > 0,
+                () ->
+                    "changes from other nodes are applied, but not saved to disk (unsaved changes: "
+                        + administration.unwritten()
+                        + "); check the disk")
+            .causedBy(AlarmCause.OWN_DISK),
         critical(
             "memory_short",
             node,
