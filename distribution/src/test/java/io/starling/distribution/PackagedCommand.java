@@ -33,16 +33,28 @@ final class PackagedCommand implements AutoCloseable {
   /** Starts the command by another path to its launcher. */
   static PackagedCommand start(Path launcher, Path directory, String... arguments)
       throws IOException {
+    return start(launcher, directory, "", List.of(arguments));
+  }
+
+  /** Starts a node with a maximum heap size, such as {@code 64m}. */
+  static PackagedCommand startWithHeap(String size, Path directory, String... arguments)
+      throws IOException {
+    return start(LAUNCHER, directory, " -Xmx" + size, List.of(arguments));
+  }
+
+  private static PackagedCommand start(
+      Path launcher, Path directory, String nodeOptions, List<String> arguments)
+      throws IOException {
     TierGuard.requireTier("the packaged command");
     Path out = Files.createTempFile(directory, "out", ".txt");
     Path err = Files.createTempFile(directory, "err", ".txt");
     List<String> line = new ArrayList<>();
     line.add(launcher.toAbsolutePath().toString());
-    line.addAll(List.of(arguments));
+    line.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(line);
     builder.environment().keySet().removeIf(name -> name.startsWith("STARLING"));
     if (line.contains("start")) { // These nodes exit before the optimizing JIT pays off.
-      builder.environment().put("STARLING_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+      builder.environment().put("STARLING_JAVA_OPTS", "-XX:TieredStopAtLevel=1" + nodeOptions);
     }
     builder.environment().put("HOME", directory.toString());
     builder.environment().put("LC_ALL", "C"); // As cron, systemd and containers have it.

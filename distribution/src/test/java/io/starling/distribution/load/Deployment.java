@@ -136,6 +136,10 @@ final class Deployment {
     Map<String, Object> topics =
         Map.of(
             "uri", isWide ? PREFIX : ORDERS, "match", isWide ? "prefix" : "exact", "durable", true);
+    site.change("bridge.load", bridgeTo(centre.anyHost(), topics));
+  }
+
+  static Map<String, Object> bridgeTo(Host remote, Map<String, Object> topics) {
     Map<String, Object> realm =
         Map.of(
             "uri",
@@ -146,9 +150,7 @@ final class Deployment {
             Map.of("privkey", PRIVATE_KEY),
             "topics",
             List.of(topics));
-    site.change(
-        "bridge.load",
-        Map.of("name", BRIDGE, "urls", List.of(centre.anyHost().url()), "realms", List.of(realm)));
+    return Map.of("name", BRIDGE, "urls", List.of(remote.url()), "realms", List.of(realm));
   }
 
   static Map<String, Object> grant(String user, String... permissions) {
