@@ -18,6 +18,7 @@ import io.starling.node.monitoring.MetricNames;
 import io.starling.node.monitoring.ResourceMonitor;
 import io.starling.node.monitoring.Samples;
 import io.starling.router.Router;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Counters;
@@ -286,6 +287,15 @@ final class NodeMetrics {
   static void addResources(Samples all, ResourceMonitor resources, ValueMemory values) {
     all.gauge("memory.shortage", "Memory pressure.", resources.shortage());
     all.counter("clock.jumps", "Jumps of the system clock.", resources.clockJumps());
+    GuardedWork.failures()
+        .forEach(
+            (work, count) ->
+                all.counter(
+                    "periodic.failures",
+                    "Rounds of periodic work that failed with an exception.",
+                    count,
+                    "work",
+                    work));
     all.gauge(
         "values.bytes", "Memory used by parsed requests (limits.values-size).", values.taken());
     all.counter(
