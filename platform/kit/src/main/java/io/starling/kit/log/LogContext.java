@@ -1,7 +1,10 @@
 package io.starling.kit.log;
 
 import io.starling.router.port.RemoteNode;
+import io.starling.wamp.text.FailureText;
 import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** What the parts of one {@link ReplicatedLog} share. */
@@ -33,6 +36,18 @@ record LogContext(ReplicatedLog.Name name, LogHost host, LocalLogs local, LogNet
     } else {
       answer.accept(LogNetwork.REFUSED);
     }
+  }
+
+  /** Logs a failure that a disk or a node can cause in all logs at once. */
+  void report(Logger logger, Level level, Throwable cause, String message) {
+    named(logger.atLevel(host.lines().levelFor(message, level)))
+        .addKeyValue("error", FailureText.of(cause))
+        .log(message);
+  }
+
+  /** Logs the end of such a failure. */
+  void reportRecovery(Logger logger, String message) {
+    named(logger.atLevel(host.lines().levelFor(message, Level.INFO))).log(message);
   }
 
   /** Adds the name of the log to a message for operators. */

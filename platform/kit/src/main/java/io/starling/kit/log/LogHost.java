@@ -1,5 +1,6 @@
 package io.starling.kit.log;
 
+import io.starling.router.loop.SimilarLines;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class LogHost {
   /** Counted apart, or two busy nodes would refuse each other's entries. */
   private final AtomicLong receivedBytes = new AtomicLong();
 
+  private final SimilarLines lines = new SimilarLines();
   private final AtomicBoolean isScrubbing = new AtomicBoolean();
   private CompletableFuture<?> lastTurn = CompletableFuture.completedFuture(null);
   private volatile boolean hasSpace = true;
@@ -45,6 +47,7 @@ public final class LogHost {
 
   /** Retries what has failed, and continues repairs and scrubs. Call it once a second. */
   public void tick(List<? extends ReplicatedLog<?>> logs) {
+    lines.tick();
     logs.forEach(ReplicatedLog::tick);
     if (isScrubbing.compareAndSet(false, true)) {
       inTurn(() -> CompletableFuture.runAsync(() -> scrub(logs), scheduler::maintain));
@@ -127,6 +130,10 @@ public final class LogHost {
 
   LogScheduler scheduler() {
     return scheduler;
+  }
+
+  SimilarLines lines() {
+    return lines;
   }
 
   boolean hasRoom() {

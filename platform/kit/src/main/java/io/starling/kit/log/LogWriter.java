@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Writes this node's messages to its own sequence in batches, and passes them to the {@link
@@ -172,7 +173,7 @@ final class LogWriter<T> implements Replicator.Listener {
       measureRoom(log, batch.size());
       if (failure != null) {
         failure = null;
-        context.named(LOG.atInfo()).log("durable events can be written to disk again");
+        context.reportRecovery(LOG, "durable events can be written to disk again");
       }
       dequeue(batch.size(), log);
       continueWriting();
@@ -259,10 +260,11 @@ final class LogWriter<T> implements Replicator.Listener {
         room = left - Math.max(0, queue.size() - justWritten);
       }
     } catch (IOException unreadable) { // The held entries stay anyway.
-      context
-          .named(LOG.atWarn())
-          .addKeyValue("error", FailureText.of(unreadable))
-          .log("cannot measure the size of a durable history's unread events");
+      context.report(
+          LOG,
+          Level.WARN,
+          unreadable,
+          "cannot measure the size of a durable history's unread events");
     }
   }
 
@@ -296,12 +298,12 @@ final class LogWriter<T> implements Replicator.Listener {
   private void failed(Throwable cause) {
     String reason = FailureText.of(cause);
     if (failure == null && !isClosed) {
-      context
-          .named(LOG.atError())
-          .addKeyValue("error", reason)
-          .log(
-              "durable events cannot be written to disk; new events are refused until writing works"
-                  + " again");
+      context.report(
+          LOG,
+          Level.ERROR,
+          cause,
+          "durable events cannot be written to disk; new events are refused until writing works"
+              + " again");
     }
     failure = reason;
     written.delayAll(reason);
@@ -389,10 +391,8 @@ final class LogWriter<T> implements Replicator.Listener {
     try {
       local.tidy();
     } catch (IOException cause) {
-      context
-          .named(LOG.atWarn())
-          .addKeyValue("error", FailureText.of(cause))
-          .log("cannot delete expired events from a durable history's replicas");
+      context.report(
+          LOG, Level.WARN, cause, "cannot delete expired events from a durable history's replicas");
     }
     replicator.refresh();
   }

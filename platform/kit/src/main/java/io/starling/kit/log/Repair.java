@@ -1,7 +1,6 @@
 package io.starling.kit.log;
 
 import io.starling.router.port.RemoteNode;
-import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,10 +10,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Rebuilds replicas that were lost with a disk, or that have left the cluster with their node. The
@@ -34,6 +35,9 @@ final class Repair {
 
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** A node that joins or leaves refuses replicas for a few seconds. */
+  private static final int FAILURES_UNTIL_WARNING = 10;
+
   /**
    * A repair stays valid while these are unchanged.
    *
@@ -44,6 +48,7 @@ final class Repair {
   private final LogContext context;
   private final Replicator replicator;
   private final KnownHolders holders;
+  private final AtomicInteger failures = new AtomicInteger();
   private final AtomicBoolean isWorking = new AtomicBoolean();
   private final AtomicBoolean isRepairingEnded = new AtomicBoolean();
 
@@ -232,19 +237,26 @@ final class Repair {
       nextAttempt = context.scheduler().nanoTime() + RETRY_NANOS;
     }
     if (lacksReplicas) {
-      context.named(LOG.atInfo()).log("rebuilt lost replicas of a durable history");
+      context.reportRecovery(LOG, "rebuilt lost replicas of a durable history");
     }
     lacksReplicas = false;
   }
 
   private void failed(Cluster cluster, Throwable failure) {
     nextAttempt = context.scheduler().nanoTime() + RETRY_NANOS;
-    if (!cluster.equals(failed) && context.network().isWhole()) {
+    if (!context.network().isWhole()) {
+      return;
+    }
+    if (!cluster.equals(failed)) {
       failed = cluster;
-      context
-          .named(LOG.atWarn())
-          .addKeyValue("error", FailureText.of(failure))
-          .log("cannot rebuild lost replicas of a durable history yet; retrying until it succeeds");
+      failures.set(0);
+    }
+    if (failures.incrementAndGet() == FAILURES_UNTIL_WARNING) {
+      context.report(
+          LOG,
+          Level.WARN,
+          failure,
+          "cannot rebuild lost replicas of a durable history yet; retrying until it succeeds");
     }
   }
 

@@ -1,7 +1,6 @@
 package io.starling.kit.log;
 
 import io.starling.store.log.JournalEntry;
-import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -15,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Stores the batches that other nodes send, in the order of their arrival for each sequence.
@@ -181,10 +181,8 @@ final class ReplicaInbox {
   }
 
   private long refusal(Throwable cause) {
-    context
-        .named(LOG.atWarn())
-        .addKeyValue("error", FailureText.of(cause))
-        .log("cannot write replicas of another node's durable events");
+    context.report(
+        LOG, Level.WARN, cause, "cannot write replicas of another node's durable events");
     return LogNetwork.REFUSED;
   }
 }
