@@ -209,6 +209,11 @@ public final class ClusterNode implements AutoCloseable {
     return started().members();
   }
 
+  /** Returns the members whose latest process has announced its shutdown to this node. */
+  public Set<UUID> shutDownMembers() {
+    return started().shutDownMembers();
+  }
+
   /** See {@link SavedMembers#peersOf}. It is for a node that runs without its cluster. */
   public static List<ClusterMember> savedPeers(byte[] saved, UUID self) {
     return SavedMembers.read(saved).peersOf(self);

@@ -126,7 +126,6 @@ class ArchitectureTest {
           entry("telemetry.library.Outbox", "its loop only hands batches to other threads"),
           entry("kafka.link.ConsumerThread", "reports every failure, and restarts its consumer"),
           entry("node.Shutdown", "runs once"),
-          entry("node.DataMonitor", "logs a failed check, and retries"),
           entry("node.LossReports", "waits once"),
           entry("node.host.ReloadSocket", "waits for connections"));
 

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,9 @@ final class MemberLinks implements Effects<MemberMessage> {
    * Processes that have ended their sessions: they have nothing to offer, though others see them.
    */
   private final Set<UUID> stopped = new HashSet<>();
+
+  private volatile Set<UUID> shutDown = Set.of();
+  private boolean isLeavingOnRequest;
 
   private final long startedNanos = System.nanoTime();
   private volatile List<String> outOfReach = List.of();
@@ -114,6 +118,10 @@ final class MemberLinks implements Effects<MemberMessage> {
    */
   List<String> outOfReach() {
     return outOfReach;
+  }
+
+  Set<UUID> shutDown() {
+    return shutDown;
   }
 
   /**
@@ -181,6 +189,7 @@ final class MemberLinks implements Effects<MemberMessage> {
 
   /** Removes a member for ever. */
   void forget(UUID node) {
+    isLeavingOnRequest |= node.equals(self);
     act(() -> membership.forget(node, this));
   }
 
@@ -215,6 +224,11 @@ final class MemberLinks implements Effects<MemberMessage> {
   /** Looks for members whose callees this node does not know, or not yet. */
   void lookForUnknown() {
     stopped.retainAll(table.members().stream().map(member -> member.life().process()).toList());
+    shutDown =
+        table.members().stream()
+            .filter(member -> stopped.contains(member.life().process()))
+            .map(Member::id)
+            .collect(Collectors.toUnmodifiableSet());
     List<Member> unknown =
         table.members().stream()
             .filter(member -> !member.id().equals(self) && !isKnown(links.get(member.id())))
@@ -272,7 +286,7 @@ final class MemberLinks implements Effects<MemberMessage> {
     String reason = exclusion();
     if (reason != null && !excluded) {
       excluded = true;
-      listener.excluded(reason);
+      listener.excluded(reason, isLeavingOnRequest);
     }
   }
 

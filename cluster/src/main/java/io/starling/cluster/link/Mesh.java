@@ -284,6 +284,11 @@ public final class Mesh implements AutoCloseable {
     return members.outOfReach();
   }
 
+  /** Returns the members whose latest process has announced its shutdown to this node. */
+  public Set<UUID> shutDownMembers() {
+    return members.shutDown();
+  }
+
   /** Returns whether there are links to all members. */
   public boolean isWhole() {
     return members.isWhole();

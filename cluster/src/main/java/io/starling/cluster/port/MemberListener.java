@@ -38,6 +38,7 @@ public interface MemberListener {
    * Called when this node cannot stay in the cluster, and has to stop.
    *
    * @param reason for people
+   * @param isRequested whether an operator has asked this node to leave
    */
-  void excluded(String reason);
+  void excluded(String reason, boolean isRequested);
 }

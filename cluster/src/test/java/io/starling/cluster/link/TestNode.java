@@ -297,7 +297,7 @@ final class TestNode implements AutoCloseable {
     }
 
     @Override
-    public void excluded(String reason) {
+    public void excluded(String reason, boolean isRequested) {
       exclusion = reason;
     }
   }

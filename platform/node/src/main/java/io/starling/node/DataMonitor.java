@@ -5,6 +5,7 @@ import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.DataReport;
 import io.starling.node.data.ReplicaWait;
+import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.wamp.text.FailureText;
 import java.time.Duration;
@@ -49,6 +50,7 @@ final class DataMonitor {
   private final DataAlarms alarms;
   private final ReplicaWait wait;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final GuardedWork ticks = new GuardedWork("starling-data-monitor");
 
   private volatile boolean isReady;
   private volatile boolean hasJoined;
@@ -89,11 +91,13 @@ final class DataMonitor {
       }
     } else if (disk.isNew() && cluster.isStranded()) {
       wasStranded = true;
-      LOG.atWarn()
-          .log(
-              "this node has an empty data directory, and is not ready until it reaches a node in"
-                  + " cluster.join; to start a new cluster, add this node's own address to that"
-                  + " list");
+      if (cluster.members().size() == 1) { // The members are more current.
+        LOG.atWarn()
+            .log(
+                "this node has an empty data directory, and is not ready until it reaches a node in"
+                    + " cluster.join; to start a new cluster, add this node's own address to that"
+                    + " list");
+      }
     }
     tick();
     Thread.ofVirtual().name("starling-data-monitor").start(this::run);
@@ -123,7 +127,7 @@ final class DataMonitor {
   private void run() {
     try {
       while (!closed.await(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
-        tick();
+        ticks.attempt(this::tick);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Tells what becomes of the members of the cluster: in the log of each node, and to subscribers in
@@ -117,8 +118,8 @@ final class MemberNews implements MemberListener {
   }
 
   @Override
-  public void excluded(String reason) {
-    LOG.atWarn()
+  public void excluded(String reason, boolean isRequested) {
+    LOG.atLevel(isRequested ? Level.INFO : Level.WARN)
         .addKeyValue("reason", reason)
         .log("this node is excluded from the cluster and must stop");
     excluded.complete(reason);

@@ -3,6 +3,7 @@ package io.starling.node;
 import io.starling.cluster.ClusterNode;
 import io.starling.kit.Condition;
 import io.starling.kit.work.RealmWorkers;
+import io.starling.node.monitoring.AlarmLog;
 import io.starling.node.monitoring.AlarmNews;
 import io.starling.node.monitoring.Alarms;
 import io.starling.node.monitoring.BudgetReport;
@@ -10,6 +11,7 @@ import io.starling.node.monitoring.CallQuantiles;
 import io.starling.node.monitoring.CertificateConditions;
 import io.starling.node.monitoring.ClusterConditions;
 import io.starling.node.monitoring.LastHour;
+import io.starling.node.monitoring.PlannedChanges;
 import io.starling.node.monitoring.ResourceMonitor;
 import io.starling.node.monitoring.Samples;
 import io.starling.node.monitoring.StallWatch;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeMonitoring implements AutoCloseable {
   private final NodeParts node;
   private final StallWatch stalls = new StallWatch();
+  private final PlannedChanges changes = new PlannedChanges();
   private final Runnable stopWatchingWorkers;
   private final ResourceMonitor resources;
   private final Alarms alarms;
@@ -61,11 +64,18 @@ final class NodeMonitoring implements AutoCloseable {
         new Alarms(
             conditions(ofConfiguration),
             InstantSource.system(),
-            new AlarmNews(router, master, node.name()));
+            new AlarmNews(router, master, node.name(), new AlarmLog(this::isChangePlanned)));
     this.status =
         new NodeStatus(
             node.configuration(), node.version(), router, node.administration(), node.readiness());
     this.lastHour = new LastHour(this::status, new CallQuantiles(this::visitCallTimes));
+  }
+
+  private boolean isChangePlanned() {
+    ClusterNode cluster = node.cluster();
+    return cluster != null
+        && (!cluster.isReady()
+            || changes.isUnderWay(cluster.members(), cluster.shutDownMembers(), System.nanoTime()));
   }
 
   private List<Condition> conditions(List<Condition> ofConfiguration) {

@@ -35,6 +35,8 @@ public final class Alarms implements AutoCloseable {
 
   /** Hears of alarms. */
   interface Listener {
+    /** Called after each check, before the other methods. */
+    default void checked(List<Alarm> holding) {}
 
     /** Called when something begins to be wrong. */
     void raised(Alarm alarm);
@@ -126,6 +128,7 @@ public final class Alarms implements AutoCloseable {
     Stream<Raised> calming = raised.values().stream().filter(each -> each.calm > 0);
     past = Stream.concat(calming.map(Raised::pastView), cleared.stream()).limit(PAST_MAX).toList();
     // Who is told may ask at once.
+    listener.checked(now);
     tellNew();
     over.forEach(listener::cleared);
   }
