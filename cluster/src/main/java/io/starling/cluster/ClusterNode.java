@@ -243,6 +243,11 @@ public final class ClusterNode implements AutoCloseable {
     return others().stream().anyMatch(replicator::hasCaughtUpWith);
   }
 
+  /** Returns whether a linked node may have retained events that this node has yet to fetch. */
+  public boolean lacksRetainedEvents() {
+    return !started().nodes().stream().allMatch(RemoteNode::isCaughtUpWith);
+  }
+
   /** Like {@link #hasCaughtUp}, for one node. */
   public boolean hasCaughtUpWith(UUID node) {
     return replicator.hasCaughtUpWith(node);

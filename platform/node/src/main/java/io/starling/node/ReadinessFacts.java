@@ -32,7 +32,8 @@ record ReadinessFacts(
   @Override
   public boolean lacksChanges() {
     return cluster != null
-        && cluster.members().stream().anyMatch(it -> !it.self() && lacksStoreOf(it.id()));
+        && (cluster.lacksRetainedEvents()
+            || cluster.members().stream().anyMatch(it -> !it.self() && lacksStoreOf(it.id())));
   }
 
   /** A returning member counts as present before its part of the store has arrived. */
