@@ -402,6 +402,10 @@ final class Administration implements AutoCloseable {
     return store.failure() == null ? 1 : 0;
   }
 
+  void alongWithNewHistories(DurableDirectory.HistoryCreation creation) {
+    durable.alongWithNewHistories(creation);
+  }
+
   /** Returns whether the disk does not take what is written now: 1 or 0. */
   int isDiskFull() {
     return store.shortage() == null ? 0 : 1;

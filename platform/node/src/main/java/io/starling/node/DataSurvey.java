@@ -6,6 +6,7 @@ import io.starling.kit.data.DataReport;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.Inventory;
 import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.Subject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -101,21 +103,12 @@ final class DataSurvey {
     List<ClusterMember> down =
         round.members.stream().filter(it -> !it.up() && !members.hasHandedOver(it)).toList();
     List<ClusterMember> missing = down.stream().filter(it -> !members.isRebuilt(it)).toList();
-    int together =
-        (int)
-            missing.stream()
-                .filter(it -> !accountedFor.contains(it.id()) && !members.isCovered(it))
-                .count();
-    if (missing.stream().anyMatch(members::isLastHolder)) {
-      together = Short.MAX_VALUE; // More than any number of copies.
-    }
-    int unknown = round.unknown.size();
-    Absence absence =
-        new Absence(
-            together + unknown,
-            missing.size() + unknown,
-            down.size() + unknown,
-            mayBeAhead(missing));
+    Map<List<ClusterMember>, Absence> byHolders = new HashMap<>();
+    Function<Subject, Absence> absence =
+        subject ->
+            byHolders.computeIfAbsent(
+                down.stream().filter(it -> members.mayHold(it, subject)).toList(),
+                holders -> absenceOf(holders, round.unknown.size()));
     DataReport report =
         new DataReport(
             inventoryOf(round).rows(inventoryOf(earlier), absence),
@@ -127,6 +120,20 @@ final class DataSurvey {
       missing.forEach(member -> accountedFor.add(member.id()));
     }
     return report;
+  }
+
+  private Absence absenceOf(List<ClusterMember> down, int unknown) {
+    List<ClusterMember> missing = down.stream().filter(it -> !members.isRebuilt(it)).toList();
+    int together =
+        (int)
+            missing.stream()
+                .filter(it -> !accountedFor.contains(it.id()) && !members.isCovered(it))
+                .count();
+    if (missing.stream().anyMatch(members::isLastHolder)) {
+      together = Short.MAX_VALUE; // More than any number of copies.
+    }
+    return new Absence(
+        together + unknown, missing.size() + unknown, down.size() + unknown, mayBeAhead(missing));
   }
 
   /** One replaced disk is an ordinary failure, and no refusal can bring its data back. */

@@ -3,6 +3,9 @@ package io.starling.node;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.data.DataReport;
 import io.starling.kit.member.ConfirmedMembers;
+import io.starling.kit.report.Subject;
+import io.starling.node.data.UnseenHistories;
+import io.starling.router.port.TopicPattern;
 import io.starling.security.token.SecretStore;
 import io.starling.store.StoreException;
 import io.starling.wamp.uri.Uri;
@@ -58,6 +61,7 @@ final class DownMembers {
   private final ConfirmedMembers handedOver;
   private final ConfirmedMembers lastHolders;
   private final ConfirmedMembers outlived;
+  private final UnseenHistories unseen;
   private final Map<UUID, Long> downSince = new ConcurrentHashMap<>();
   private volatile boolean isStopping;
   private volatile Set<String> excusedNames = Set.of();
@@ -86,6 +90,7 @@ final class DownMembers {
     lastHolders.open(() -> {});
     this.outlived = new ConfirmedMembers(store, masterRealm, "outlived_member");
     outlived.open(() -> {});
+    this.unseen = new UnseenHistories(store);
   }
 
   /**
@@ -139,6 +144,17 @@ final class DownMembers {
         || isOutlived(member)
         || isCovered(member)
         || isRebuilt(member));
+  }
+
+  /** Notes the members that miss a new history. One that may be ahead could have it already. */
+  void recordCreation(Uri realm, TopicPattern history, SecretStore.Writing writing) {
+    List<ClusterMember> down = all().stream().filter(it -> !it.up() && !mayBeAhead(it)).toList();
+    unseen.record(Subject.ofHistory(realm, history), down, writing);
+  }
+
+  /** Returns whether a member that is down can hold items of a subject. */
+  boolean mayHold(ClusterMember member, Subject subject) {
+    return !unseen.isUnseenBy(subject, member) || mayBeAhead(member);
   }
 
   /** Returns whether a member has copied all its data to other nodes, and not started since. */
@@ -209,6 +225,7 @@ final class DownMembers {
         all().stream().filter(it -> it.up() && lastHolders.contains(it.id().toString())).toList(),
         lastHolders::remove);
     recordOutlived(all());
+    unseen.retain(all().stream().filter(it -> !it.up()).toList());
     excusedNames = namesToExcuse(all());
   }
 

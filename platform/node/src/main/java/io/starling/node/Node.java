@@ -137,6 +137,7 @@ public final class Node {
             administration.secrets(),
             administration.masterRealm(),
             System::nanoTime);
+    administration.alongWithNewHistories(down::recordCreation);
     DataAlarms dataAlarms = new DataAlarms(down, name, abandoned);
     losses.losses().setOnLostDisks(dataAlarms::onLostDisks);
     BooleanSupplier hasRoom = () -> DiskWatch.hasRoom(data.path(), administration);

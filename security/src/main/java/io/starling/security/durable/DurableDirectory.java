@@ -3,6 +3,7 @@ package io.starling.security.durable;
 import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.HistoryList;
 import io.starling.router.port.RealmSettings;
+import io.starling.router.port.TopicPattern;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.Changes;
@@ -25,6 +26,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,12 +73,20 @@ public final class DurableDirectory implements Changes {
   private final List<BiConsumer<Change, SecretStore.Writing>> consequences =
       new CopyOnWriteArrayList<>();
 
+  private volatile HistoryCreation onNewHistory = (_, _, _) -> {};
   private volatile @Nullable StoreQuota quota;
   private volatile BuiltMemory builtMemory = BuiltMemory.UNLIMITED;
   private volatile LongSupplier clockLeadMillis = () -> 0;
 
   /** The present change; null outside of changes. Guarded by the lock. */
   private @Nullable Present present;
+
+  /** Takes part in the change that makes a history durable for the first time. */
+  @FunctionalInterface
+  public interface HistoryCreation {
+    /** Adds entries to that change. It must not block. */
+    void record(Uri realm, TopicPattern history, SecretStore.Writing writing);
+  }
 
   private record Present(SecurityDirectory draft, Proposal proposal) {}
 
@@ -246,6 +256,7 @@ public final class DurableDirectory implements Changes {
     SecurityDirectory draft = following.draft(proposal);
     draft.onChange(made -> follows(made, proposal));
     draft.onChange(made -> recordRemovedHistories(made, draft, proposal));
+    draft.onChange(made -> recordNewHistories(made, draft, proposal));
     present = new Present(draft, proposal);
     try {
       T result = change.apply(draft, proposal);
@@ -338,6 +349,23 @@ public final class DurableDirectory implements Changes {
               clockLeadMillis.getAsLong())
           .forEach(writing::put);
     }
+  }
+
+  /** A history that was removed earlier is not new, because its files may still exist. */
+  private void recordNewHistories(Change change, SecurityDirectory draft, Proposal proposal) {
+    if (change instanceof Change.DefinitionChanged || change instanceof Change.RealmAdded) {
+      Uri realm = change.realm();
+      histories(draft, realm).changesSince(histories(directory, realm)).stream()
+          .filter(HistoryList.Change::beginsDurable)
+          .map(it -> Objects.requireNonNull(it.after()))
+          .filter(it -> !HistoryRemovals.isIn(proposal.seen(), realm, it))
+          .forEach(it -> onNewHistory.record(realm, it, proposal));
+    }
+  }
+
+  /** Sets what is stored together with each history that this node creates. */
+  public void alongWithNewHistories(HistoryCreation creation) {
+    onNewHistory = creation;
   }
 
   private static HistoryList histories(SecurityDirectory in, Uri uri) {

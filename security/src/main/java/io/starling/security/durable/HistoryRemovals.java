@@ -3,6 +3,8 @@ package io.starling.security.durable;
 import io.starling.router.port.HistoryList;
 import io.starling.router.port.TopicPattern;
 import io.starling.security.token.SecretStore;
+import io.starling.store.Key;
+import io.starling.store.View;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,10 @@ public final class HistoryRemovals {
         .map(change -> Objects.requireNonNull(change.before()))
         .map(history -> new SecretStore.Entry(realm, KIND, id(history), time, null))
         .toList();
+  }
+
+  static boolean isIn(View store, Uri realm, TopicPattern history) {
+    return store.get(new Key(realm.text(), KIND, id(history))) != null;
   }
 
   private static String id(TopicPattern history) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** The holdings of several nodes, from which it counts the replicas of each item. */
 public final class Inventory {
@@ -89,7 +90,7 @@ public final class Inventory {
    * @param earlier an inventory from a moment ago, or this one. Nodes do not answer at the same
    *     instant, so items that are newer than it count as being on their way to their replicas
    */
-  public List<DataReport.Row> rows(Inventory earlier, Absence absent) {
+  public List<DataReport.Row> rows(Inventory earlier, Function<Subject, Absence> absent) {
     return subjects.entrySet().stream()
         .map(
             it ->
@@ -97,7 +98,7 @@ public final class Inventory {
                     it.getKey(),
                     it.getValue(),
                     earlier.subjects.getOrDefault(it.getKey(), new Combined()),
-                    absent))
+                    absent.apply(it.getKey())))
         .sorted(Comparator.comparing(row -> row.subject().toString()))
         .toList();
   }

@@ -102,7 +102,7 @@ class InventoryTest {
     Inventory earlier = new Inventory(Map.of("a", holds(stored(1, 10)), "b", holds(stored(1, 8))));
     Inventory later = new Inventory(Map.of("a", holds(stored(1, 20)), "b", holds(stored(1, 9))));
 
-    assertThat(later.rows(earlier, new Absence(0, 0, 0, false)).getFirst().onlyOn())
+    assertThat(later.rows(earlier, _ -> new Absence(0, 0, 0, false)).getFirst().onlyOn())
         .isEqualTo(Map.of("a", 1L));
   }
 
@@ -121,10 +121,10 @@ class InventoryTest {
     Absence inTurn = new Absence(1, 2, 2, false);
 
     all.addLastSeen(holds(stored(1, 5)).getFirst());
-    assertThat(all.rows(all, inTurn).getFirst().isUncertain()).isFalse();
+    assertThat(all.rows(all, _ -> inTurn).getFirst().isUncertain()).isFalse();
 
     all.addLastSeen(holds(stored(1, 8)).getFirst());
-    assertThat(all.rows(all, inTurn).getFirst().unreachable()).isEqualTo(3);
+    assertThat(all.rows(all, _ -> inTurn).getFirst().unreachable()).isEqualTo(3);
   }
 
   @Test
@@ -174,7 +174,7 @@ class InventoryTest {
   }
 
   private static DataReport.Row row(Inventory all, int absent) {
-    return all.rows(all, new Absence(absent, absent, absent, false)).getFirst();
+    return all.rows(all, _ -> new Absence(absent, absent, absent, false)).getFirst();
   }
 
   private static Span stored(long first, long last) {

@@ -56,7 +56,7 @@ class ReplicaWaitTest {
     Inventory all = new Inventory(byNode);
     DataReport report =
         new DataReport(
-            all.rows(all, new Absence(0, 0, 0, false)),
+            all.rows(all, _ -> new Absence(0, 0, 0, false)),
             byNode.keySet(),
             Map.of(),
             Set.of(),
@@ -71,7 +71,7 @@ class ReplicaWaitTest {
   @Test
   void aRestartedNodeWaitsForASilentMemberButNotForADeadOrOlderOne() {
     Inventory own = new Inventory(Map.of("a", List.of(Holding.replicated(ORDERS, 2, List.of()))));
-    List<DataReport.Row> rows = own.rows(own, new Absence(1, 1, 1, false));
+    List<DataReport.Row> rows = own.rows(own, _ -> new Absence(1, 1, 1, false));
     Map<String, String> unknown = Map.of("b", "it did not answer");
     DataReport silent = new DataReport(rows, Set.of("a"), unknown, Set.of(), List.of());
     DataReport older = new DataReport(rows, Set.of("a"), unknown, Set.of("b"), List.of());
