@@ -54,7 +54,7 @@ class ConfigurationsTest {
     assertThat(effective.configuration().realms()).isEmpty();
     assertThat(effective.warnings())
         .extracting(ConfigProblem::toString)
-        .containsExactly("realms: no realm is defined, so no client can join");
+        .containsExactly("realms: no realm is defined, so no client can join unless one is stored");
   }
 
   @Test

@@ -40,7 +40,6 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.transport.LocalClient;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.http.HttpRoutes;
-import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +47,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -493,10 +493,17 @@ public final class Node {
     return cluster == null ? List.of() : cluster.members();
   }
 
-  /** Returns whether any client may join a realm without restrictions. */
-  public boolean isOpen(String realm) {
-    Realm found = administration.directory().realm(Uri.of(realm));
-    return found != null && !found.isSecurityEnabled();
+  /**
+   * Returns the realms that accept clients, each with whether it does so without restrictions. A
+   * secured master realm is omitted.
+   */
+  public Map<String, Boolean> clientRealms() {
+    Map<String, Boolean> realms = new TreeMap<>();
+    administration.directory().realms().stream()
+        .filter(Realm::allowsConnections)
+        .forEach(realm -> realms.put(realm.uri().text(), !realm.isSecurityEnabled()));
+    realms.remove(administration.masterRealm().text(), false);
+    return realms;
   }
 
   /** Returns the folder for what the node keeps on disk. */

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,16 @@ class NodeTest {
             ready -> assertThat(ready.body()).isEqualTo("ready\n"));
     assertThat(get(node, "/serving").statusCode()).isEqualTo(200);
     assertThat(get(node, "/other").statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void clientRealmsIncludeThoseCreatedAtRunTime() throws Exception {
+    Node node = start();
+    try (WampClient administrator = administrator(node)) {
+      administrator.call("starling.realm.create", Map.of("uri", "shop")).join();
+    }
+
+    assertThat(node.clientRealms()).isEqualTo(Map.of("realm1", true, "shop", false));
   }
 
   @Test

@@ -123,7 +123,7 @@ final class StartCommand implements Callable<Integer> {
     try (NodeOptions options = node) {
       EffectiveConfiguration effective = options.load();
       Logging.apply(effective.configuration().log());
-      effective.warnings().forEach(warning -> terminal.complain("warning: " + warning));
+      effective.warningsAtStart().forEach(warning -> terminal.complain("warning: " + warning));
       Node started = Node.start(effective, Version.number(), serviceNotifier::needsTime);
       if (options.isDevelopmentNode()) {
         UrlFile.write(started.dataDirectory(), effective, started.listeners());
@@ -145,7 +145,7 @@ final class StartCommand implements Callable<Integer> {
             effective,
             started.listeners(),
             started.dataDirectory(),
-            realm -> started.isOpen(realm.uri()),
+            started.clientRealms(),
             started.bootstrapToken(),
             Version.number())
         .forEach(terminal::print);

@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A loaded configuration, which knows where each of its values was written. */
 public final class EffectiveConfiguration {
+
+  private static final ConfigProblem NO_REALM =
+      new ConfigProblem(
+          null, "realms", "no realm is defined, so no client can join unless one is stored");
   private final Bound<Configuration> bound;
   private final HostEnvironment hostEnvironment;
   private final @Nullable FirstUser firstUser;
@@ -53,7 +57,7 @@ public final class EffectiveConfiguration {
     if (developmentMode()) {
       warnOfOpenListeners(all);
     } else if (bound.value().realms().isEmpty()) {
-      all.add(new ConfigProblem(null, "realms", "no realm is defined, so no client can join"));
+      all.add(NO_REALM);
     }
     this.warnings = List.copyOf(all);
   }
@@ -144,6 +148,11 @@ public final class EffectiveConfiguration {
   /** Returns what should be told to the operator, but keeps nothing from working. */
   public List<ConfigProblem> warnings() {
     return warnings;
+  }
+
+  /** Omits the warning about missing realms, because a starting node reports its stored ones. */
+  public List<ConfigProblem> warningsAtStart() {
+    return warnings.stream().filter(warning -> !warning.equals(NO_REALM)).toList();
   }
 
   /**

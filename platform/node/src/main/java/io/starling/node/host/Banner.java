@@ -6,13 +6,11 @@ import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.FirstUser;
 import io.starling.node.config.ListenerSettings;
-import io.starling.node.config.RealmEntry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,14 +31,14 @@ public final class Banner {
    * Returns the lines.
    *
    * @param listeners the open listeners with their addresses
-   * @param isOpen whether a realm is open now; an administrator may have secured a configured realm
+   * @param realms the realms in the store, each with whether it is open to any client
    * @param bootstrapToken with what the first administrator logs in; null when there is one
    */
   public static List<String> lines(
       EffectiveConfiguration effective,
       Map<String, List<String>> listeners,
       Path dataDirectory,
-      Predicate<RealmEntry> isOpen,
+      Map<String, Boolean> realms,
       @Nullable String bootstrapToken,
       String version) {
     Configuration configuration = effective.configuration();
@@ -71,7 +69,7 @@ public final class Banner {
     FirstUser firstUser = effective.firstUser();
     lines.addAll(
         firstUser == null
-            ? realms(configuration.realms(), isOpen)
+            ? realms(realms)
             : firstUser(firstUser, dataDirectory.resolve(FirstPassword.FILE)));
     if (bootstrapToken != null) {
       lines.addAll(bootstrap(effective, dataDirectory, bootstrapToken));
@@ -140,28 +138,29 @@ public final class Banner {
         "The password is also in " + file + ".");
   }
 
-  private static List<String> realms(List<RealmEntry> realms, Predicate<RealmEntry> isOpen) {
+  private static List<String> realms(Map<String, Boolean> realms) {
     List<String> lines = new ArrayList<>();
     if (realms.isEmpty()) {
       lines.add("No realm is configured, so no client can join.");
     }
-    String open = names(realms.stream().filter(isOpen).toList());
+    String open =
+        names(realms.keySet().stream().filter(it -> realms.getOrDefault(it, false)).toList());
     if (!open.isEmpty()) {
       lines.add("Any client that can connect may join the " + open + " without restrictions.");
     }
-    String closed = names(realms.stream().filter(isOpen.negate()).toList());
+    String closed =
+        names(realms.keySet().stream().filter(it -> !realms.getOrDefault(it, false)).toList());
     if (!closed.isEmpty()) {
       lines.add("Clients must authenticate in the " + closed + ".");
     }
     return lines;
   }
 
-  private static String names(List<RealmEntry> realms) {
+  private static String names(List<String> realms) {
     if (realms.isEmpty()) {
       return "";
     }
-    String names =
-        realms.stream().limit(REALMS_NAMED).map(RealmEntry::uri).collect(Collectors.joining(", "));
+    String names = realms.stream().limit(REALMS_NAMED).collect(Collectors.joining(", "));
     int more = realms.size() - REALMS_NAMED;
     return (realms.size() == 1 ? "realm " : "realms ")
         + names

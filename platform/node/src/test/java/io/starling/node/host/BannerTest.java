@@ -1,6 +1,5 @@
 package io.starling.node.host;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.gateway.files.ConsoleFiles;
@@ -8,11 +7,11 @@ import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.FirstUser;
-import io.starling.node.config.RealmEntry;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +28,7 @@ class BannerTest {
                 Configurations.load(ConfigurationSources.none()),
                 listeners,
                 Path.of("/srv/data"),
-                RealmEntry::isOpen,
+                Map.of("realm1", true),
                 null,
                 "1.0"))
         .filteredOn(line -> !line.startsWith("The console"))
@@ -56,7 +55,12 @@ class BannerTest {
 
     assertThat(
             Banner.lines(
-                configuration, Map.of(), Path.of("/srv/data"), RealmEntry::isOpen, null, "1.0"))
+                configuration,
+                Map.of(),
+                Path.of("/srv/data"),
+                new TreeMap<>(Map.of("one", false, "two", true, "three", false)),
+                null,
+                "1.0"))
         .contains(
             "Starling 1.0, node n1",
             "Any client that can connect may join the realm two without restrictions.",
@@ -76,7 +80,7 @@ class BannerTest {
                 container,
                 Map.of("http", List.of("[0:0:0:0:0:0:0:0]:18080")),
                 Path.of("/data"),
-                RealmEntry::isOpen,
+                Map.of(),
                 null,
                 "1.0"))
         .contains(
@@ -91,7 +95,9 @@ class BannerTest {
   void aRealmThatWasSecuredLaterIsNotCalledOpen() {
     EffectiveConfiguration development = Configurations.load(ConfigurationSources.none());
 
-    assertThat(Banner.lines(development, Map.of(), Path.of("/d"), _ -> false, null, "1.0"))
+    assertThat(
+            Banner.lines(
+                development, Map.of(), Path.of("/d"), Map.of("realm1", false), null, "1.0"))
         .contains("Clients must authenticate in the realm realm1.")
         .noneMatch(line -> line.contains("without restrictions"));
   }
@@ -103,7 +109,7 @@ class BannerTest {
             Configurations.load(ConfigurationSources.none()),
             Map.of("admin-http", List.of("127.0.0.1:18081")),
             Path.of("/d"),
-            RealmEntry::isOpen,
+            Map.of(),
             null,
             "1.0");
 
@@ -113,18 +119,24 @@ class BannerTest {
 
   @Test
   void manyRealmsAreCounted() {
-    String realms =
-        IntStream.range(0, 1_000).mapToObj(i -> "{uri: r" + i + "}").collect(joining(", "));
+    Map<String, Boolean> realms = new LinkedHashMap<>();
+    IntStream.range(0, 1000).forEach(i -> realms.put("r" + i, false));
+    EffectiveConfiguration configuration = Configurations.parse("a.yaml", "{}");
 
-    EffectiveConfiguration configuration =
-        Configurations.parse("a.yaml", "realms: [" + realms + "]");
-
-    assertThat(
-            Banner.lines(
-                configuration, Map.of(), Path.of("/srv/data"), RealmEntry::isOpen, null, "1.0"))
+    assertThat(Banner.lines(configuration, Map.of(), Path.of("/srv/data"), realms, null, "1.0"))
         .contains(
             "Clients must authenticate in the realms r0, r1, r2, r3, r4, r5, r6, r7,"
                 + " r8, r9 and 990 more.");
+  }
+
+  @Test
+  void storedRealmsAreNamedAlthoughNoneIsConfigured() {
+    EffectiveConfiguration empty = Configurations.parse("a.yaml", "{}");
+
+    assertThat(empty.warningsAtStart()).isEmpty();
+    assertThat(Banner.lines(empty, Map.of(), Path.of("/d"), Map.of("shop", false), null, "1.0"))
+        .contains("Clients must authenticate in the realm shop.")
+        .noneMatch(line -> line.contains("No realm"));
   }
 
   @Test
@@ -134,7 +146,7 @@ class BannerTest {
                 Configurations.parse("a.yaml", "{}"),
                 Map.of(),
                 Path.of("/d"),
-                RealmEntry::isOpen,
+                Map.of(),
                 null,
                 "1.0"))
         .contains("No realm is configured, so no client can join.");
@@ -147,7 +159,7 @@ class BannerTest {
                 Configurations.parse("a.yaml", "{}"),
                 Map.of(),
                 Path.of("/d"),
-                RealmEntry::isOpen,
+                Map.of(),
                 "t0ken",
                 "1.0"))
         .contains("  t0ken", "The password is also in /d/bootstrap-token.");
@@ -156,7 +168,7 @@ class BannerTest {
                 Configurations.load(ConfigurationSources.none()),
                 Map.of(),
                 Path.of("/d"),
-                RealmEntry::isOpen,
+                Map.of(),
                 "t0ken",
                 "1.0"))
         .contains("  /d/bootstrap-token")
