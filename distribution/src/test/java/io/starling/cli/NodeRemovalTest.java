@@ -55,6 +55,7 @@ class NodeRemovalTest {
       assertThat(a.done("cluster members --json")).doesNotContain("\"b\"");
       b.stop();
       assertThat(a.read(SINGLE)).containsExactly("only on b");
+      assertThat(a.run("cluster safe-to-stop").out()).contains("no other node is up");
     }
   }
 

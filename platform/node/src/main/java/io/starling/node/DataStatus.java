@@ -30,6 +30,12 @@ record DataStatus(String node, Supplier<Set<String>> members, ClusterData data) 
 
   private Object view(DataReport report, String name) {
     List<String> risks = new ArrayList<>(DataRisks.without(report, name));
+    if (!risks.isEmpty() && report.unknown().isEmpty() && report.answered().equals(Set.of(name))) {
+      risks.add(
+          "no other node is up, so waiting does not help; start another node, or stop "
+              + name
+              + " and keep its data directory");
+    }
     if (data.members().mayHaveRunAlone(name)) {
       risks.add(name + " is down, and may have accepted data while it was unreachable");
     }
