@@ -2,7 +2,6 @@ package io.starling.tasks.run;
 
 import io.starling.router.policy.TaskPolicy;
 import io.starling.router.port.TaskUris;
-import io.starling.tasks.state.Address;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Fields;
 import io.starling.tasks.state.Input;
@@ -39,6 +38,7 @@ final class Runner implements TaskTable.Listener {
   private final RealmContext context;
   private final CatchUp catchUp;
   private final Dispatcher dispatcher;
+  private final Replies replies;
   private final Followers followers;
   private final Compactor compactor;
   private final RevocationCleanup revocations;
@@ -53,6 +53,7 @@ final class Runner implements TaskTable.Listener {
     this.context = context;
     this.catchUp = catchUp;
     this.dispatcher = new Dispatcher(context, this::isServing);
+    this.replies = new Replies(context, this::isServing);
     this.followers = new Followers(context, new TaskViews(context, dispatcher, false)::isCurrent);
     this.compactor = new Compactor(context, () -> !isClosed && catchUp.isComplete());
     this.revocations = new RevocationCleanup(context, catchUp);
@@ -100,57 +101,14 @@ final class Runner implements TaskTable.Listener {
     try {
       if (!(request instanceof Request.Follow follow && waits(follow, then))) {
         Reply reply = Reply.of(execute(request, views));
-        show(views.unseen(), reply, then);
+        replies.show(views.unseen(), reply, then);
       }
     } catch (TaskRefusal refusal) {
-      reply(refusal.reply, then);
+      replies.send(refusal.reply, then);
     } catch (IOException unreadable) {
-      reply(
+      replies.send(
           new Reply(WampUris.UNAVAILABLE, "a part of the task cannot be read at the moment"), then);
     }
-  }
-
-  private void reply(Reply reply, Consumer<Reply> then) {
-    context.log().afterCommit(() -> then.accept(reply));
-  }
-
-  /**
-   * Marks outcomes as seen before a reply shows them. They are replicated first, so that no runner
-   * can crash with a mark whose outcome its successor lacks.
-   */
-  private void show(List<TaskState> outcomes, Reply reply, Consumer<Reply> then) {
-    if (outcomes.isEmpty()) {
-      reply(reply, then);
-      return;
-    }
-    for (TaskState outcome : outcomes) {
-      // An entry on this disk can be from before a crash, and still be missing on the others.
-      Task task = taskWith(outcome);
-      if (task != null && task.address() instanceof Address.Written) {
-        context.log().put(outcome);
-      }
-    }
-    context.log().afterCommit(() -> reply(markSeen(outcomes) ? reply : Reply.NO_RUNNER, then));
-  }
-
-  /** Returns false if the request must be repeated. */
-  private boolean markSeen(List<TaskState> outcomes) {
-    if (!isServing() || outcomes.stream().anyMatch(outcome -> taskWith(outcome) == null)) {
-      return false;
-    }
-    for (TaskState outcome : outcomes) {
-      Task task = taskWith(outcome);
-      if (task != null && !task.state().isSeen()) {
-        context.log().put(outcome.seen());
-      }
-    }
-    return true;
-  }
-
-  /** Returns null if the task has lost this outcome. */
-  private @Nullable Task taskWith(TaskState outcome) {
-    Task task = context.table().find(outcome.id());
-    return task != null && task.state().outcome() == outcome.outcome() ? task : null;
   }
 
   private boolean waits(Request.Follow follow, Consumer<Reply> then) {
@@ -300,7 +258,7 @@ final class Runner implements TaskTable.Listener {
     }
     if (state.hasUnseenOutcome()) {
       // A new round replaces every outcome, so the next runner must not be able to store another.
-      show(List.of(state), Reply.NO_RUNNER, _ -> {});
+      replies.show(List.of(state), Reply.NO_RUNNER, _ -> {});
       throw new TaskRefusal(Reply.NO_RUNNER);
     }
     if (state.phase().isFinal() && !context.room().takesRetry(task)) {
