@@ -134,6 +134,12 @@ final class OperationReader {
   }
 
   private Action publish(ActionKeys keys, Location at) {
+    if (security instanceof Security.Signed(SignatureCheck check) && check.user() == null) {
+      at.report(
+          Severity.WARNING,
+          "publishes anonymously, so repeated deliveries are not recognised; add 'user' and"
+              + " 'password' to the path's security");
+    }
     Endpoint.Arguments arguments = arguments(keys, at);
     String options = pointer(at.child("options"));
     written.checkOptions(

@@ -6,7 +6,6 @@ import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.session.Credential;
 import io.starling.settings.Secret;
-import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
 import io.starling.wamp.uri.Uri;
 import java.security.MessageDigest;
@@ -135,10 +134,6 @@ record SignatureCheck(SignatureScheme scheme, List<Secret> secrets, @Nullable Us
       return new SignatureCheck(scheme, secrets, user);
     }
     at.require(keys.password() == null, "user", "user is missing");
-    at.report(
-        Severity.WARNING,
-        "has no 'user' and 'password', so requests are anonymous, and repeated deliveries are not"
-            + " recognised");
     return new SignatureCheck(scheme, secrets, null);
   }
 

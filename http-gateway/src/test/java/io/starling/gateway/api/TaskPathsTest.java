@@ -38,6 +38,32 @@ class TaskPathsTest {
     assertThatThrownBy(() -> api(path, method, keys)).hasMessageContaining(error);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "wamp_task, procedure, false",
+    "wamp_call, procedure, false",
+    "wamp_publish, topic, true"
+  })
+  void anAnonymousWebhookIsWarnedOfRepeatsOnlyIfAUserWouldPreventThem(
+      String type, String key, boolean warns) {
+    String document =
+        """
+        id: a
+        realm_uri: r
+        versions:
+          "1":
+            base_path: /api
+            paths:
+              /hook:
+                security: {type: signature, scheme: github, secret: {secret: hook}}
+                post: {action: {type: %s, %s: com.a}}
+        """
+            .formatted(type, key);
+    String findings = new ApiKind().check(document).toString();
+
+    assertThat(findings.contains("repeated deliveries")).as(findings).isEqualTo(warns);
+  }
+
   @Test
   void aDryRunShowsTheTaskAndTheResponse() {
     HttpHeaders headers = new DefaultHttpHeaders().add("Idempotency-Key", "k");
