@@ -14,10 +14,12 @@ import io.starling.tasks.state.Phase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The metrics, status rows and alarms of tasks. Only a realm's runner reports its counts. */
@@ -38,6 +40,10 @@ final class TaskReports {
 
   private static final long BLOCKED_MILLIS = 60_000;
   private static final int ROWS_PER_REALM = 100;
+  private static final int ALARMS_PER_REALM = 10;
+
+  /** Under a prefix policy, clients choose the URI, which an operator may paste into a shell. */
+  private static final Pattern SHELL_WORD = Pattern.compile("[\\w.:-]+");
 
   private final TaskStorage storage;
 
@@ -86,8 +92,42 @@ final class TaskReports {
   List<Condition> conditions() {
     return List.of(
         new Condition("tasks_blocked", Severity.WARNING, () -> byRealm(TaskReports::blocked)),
+        new Condition("tasks_failed", Severity.WARNING, this::failed),
         new Condition("tasks_refused", Severity.CRITICAL, () -> byRealm(TaskReports::refused))
             .causedBy(AlarmCause.OWN_DISK));
+  }
+
+  private Map<String, String> failed() {
+    Map<String, String> problems = new TreeMap<>();
+    for (RealmTasks tasks : storage.all()) {
+      String realm = tasks.realm().text();
+      tasks.census().procedures().entrySet().stream()
+          .filter(row -> row.getValue().unread() > 0)
+          .limit(ALARMS_PER_REALM)
+          .forEach(
+              row ->
+                  problems.put(
+                      row.getKey() + " in " + realm, failed(realm, row.getKey(), row.getValue())));
+    }
+    return problems;
+  }
+
+  private static String failed(String realm, String procedure, Census.Row row) {
+    String selection =
+        realm
+            + " --procedure "
+            + (SHELL_WORD.matcher(procedure).matches() ? procedure : "URI")
+            + " --unread";
+    return String.format(
+        Locale.ROOT,
+        "%s. Run 'starling task %s' to find the cause. Then run 'starling task retry %s' to retry,"
+            + " or 'starling task delete %s' to give up",
+        row.unread() == 1
+            ? "a task has failed, and no client has read its error"
+            : row.unread() + " tasks have failed, and no client has read their errors",
+        row.firstUnread().map(id -> "inspect " + realm + " " + id).orElse("list " + selection),
+        selection,
+        selection);
   }
 
   private Map<String, String> byRealm(Function<RealmTasks, Optional<String>> problem) {

@@ -1,6 +1,7 @@
 package io.starling.tasks.run;
 
 import io.starling.kit.report.Status;
+import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Mandate;
 import io.starling.tasks.state.Phase;
 import io.starling.tasks.state.Task;
@@ -9,8 +10,10 @@ import java.util.EnumMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The counts of a realm's tasks at one moment. It is not changed after {@link #take}.
@@ -24,12 +27,17 @@ public record Census(
   /** The census of a node that is not the runner. */
   static final Census NONE = new Census(new TreeMap<>(), 0, 0, false);
 
+  /** How long clients have to read an error before it needs an operator. */
+  private static final long UNREAD_MILLIS = 10_000;
+
   /** The tasks of one procedure. */
   public static final class Row {
 
     private final Map<Phase, Long> counts = new EnumMap<>(Phase.class);
     private String problem = "";
     private long blockedMillis;
+    private long unread;
+    private @Nullable TaskState firstUnread;
 
     public long count(Phase phase) {
       return counts.getOrDefault(phase, 0L);
@@ -43,6 +51,24 @@ public record Census(
     /** Returns how long the oldest blocked task has been due. */
     public long blockedMillis() {
       return blockedMillis;
+    }
+
+    /** Returns the number of failed tasks whose error no client has read in time. */
+    public long unread() {
+      return unread;
+    }
+
+    /** Returns the id of the oldest of these, except anonymous tasks, whose ids are secrets. */
+    public Optional<String> firstUnread() {
+      return Optional.ofNullable(firstUnread).map(task -> TaskIds.text(task.id()));
+    }
+
+    private void addUnread(TaskState task, Application application) {
+      unread++;
+      if ((firstUnread == null || TaskState.BY_AGE.compare(task, firstUnread) < 0)
+          && application.mayList(Caller.OBSERVER, task.mandate())) {
+        firstUnread = task;
+      }
     }
 
     public Status.State state() {
@@ -86,6 +112,9 @@ public record Census(
       Phase phase = dispatcher.phaseOf(task);
       Row row = rows.computeIfAbsent(task.procedure().text(), _ -> new Row());
       row.counts.merge(phase, 1L, Long::sum);
+      if (state.isUnreadFailure() && now - state.updated() >= UNREAD_MILLIS) {
+        row.addUnread(state, context.application());
+      }
       if (phase == Phase.WAITING && state.due() <= now) {
         Obstacle obstacle =
             obstacles.computeIfAbsent(state.mandate(), _ -> dispatcher.obstacleOf(state));
