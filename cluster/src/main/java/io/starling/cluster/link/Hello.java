@@ -84,6 +84,13 @@ record Hello(
     /** The first version in which nodes order retained events by their revisions. */
     private static final int KNOWS_REVISIONS = 8;
 
+    /** The first version in which nodes delete and hold tasks, and repair many at once. */
+    private static final int REPAIRS_TASKS = 9;
+
+    boolean repairTasks() {
+      return max >= REPAIRS_TASKS;
+    }
+
     boolean knowRevisions() {
       return max >= KNOWS_REVISIONS;
     }

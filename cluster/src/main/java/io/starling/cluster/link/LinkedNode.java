@@ -203,6 +203,11 @@ final class LinkedNode implements RemoteNode {
   }
 
   @Override
+  public boolean repairsTasks() {
+    return versions.repairTasks();
+  }
+
+  @Override
   public boolean knowsRevisions() {
     return versions.knowRevisions();
   }

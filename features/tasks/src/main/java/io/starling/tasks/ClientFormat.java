@@ -1,8 +1,10 @@
 package io.starling.tasks;
 
+import io.starling.administration.TimeRange;
 import io.starling.router.port.ServiceCall;
 import io.starling.tasks.run.Reply;
 import io.starling.tasks.run.Request;
+import io.starling.tasks.run.Selection;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Payloads;
 import io.starling.tasks.state.Phase;
@@ -55,13 +57,21 @@ final class ClientFormat {
     };
   }
 
-  static Request.Search search(ServiceCall call, Caller caller) {
+  /** Reads the keywords {@code procedure}, {@code state} and {@code owner}. */
+  static Selection selection(ServiceCall call) {
     String state = text(call, "state");
-    return new Request.Search(
-        caller,
+    return new Selection(
         text(call, "procedure"),
         state.isEmpty() ? "" : Phase.of(state).label(),
         text(call, "owner"),
+        TimeRange.ALL,
+        false);
+  }
+
+  static Request.Search search(ServiceCall call, Caller caller, Selection selection) {
+    return new Request.Search(
+        caller,
+        selection,
         (int) number(call, "limit", LIMIT_DEFAULT, 1, LIMIT_MAX),
         text(call, "after"));
   }

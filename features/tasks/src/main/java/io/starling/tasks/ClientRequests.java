@@ -10,10 +10,13 @@ import io.starling.router.port.RealmRights;
 import io.starling.router.port.ServiceCall;
 import io.starling.tasks.run.Reply;
 import io.starling.tasks.run.Request;
+import io.starling.tasks.run.TaskIds;
 import io.starling.tasks.state.Caller;
+import io.starling.tasks.state.Phase;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -56,6 +59,13 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
   }
 
   void submit(ServiceCall call, Request request, Consumer<Reply> then) {
+    if (!trySubmit(call, request, then)) {
+      call.decline(
+          WampUris.UNAVAILABLE, "the realm has too many open requests about tasks; try again");
+    }
+  }
+
+  private boolean trySubmit(ServiceCall call, Request request, Consumer<Reply> then) {
     // A new task is in memory a second time while it waits for the disk. The call stays in memory
     // until the reply, even if its caller has canceled it or left.
     Object kept =
@@ -66,9 +76,7 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
         Lease.withOverhead(
             kept, REQUEST_OVERHEAD, node.budget().account(call.realm(), holder).of(userOf(call)));
     if (memory == null) {
-      call.decline(
-          WampUris.UNAVAILABLE, "the realm has too many open requests about tasks; try again");
-      return;
+      return false;
     }
     storage.submit(
         call.clusterName(),
@@ -77,6 +85,7 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
           memory.release();
           then.accept(reply);
         });
+    return true;
   }
 
   /**
@@ -97,6 +106,22 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
                 refusal -> then.accept(refusal == null ? reply : refused(refusal)));
           }
         });
+  }
+
+  /**
+   * Answers with a task or a page. An error counts as read only if the call is still open, because
+   * the runner also answers followers that have left.
+   */
+  void deliver(ServiceCall call, Reply reply) {
+    Map<?, ?> task = taskOf(reply.value());
+    if (task.containsKey("error") && Phase.FAILED.label().equals(task.get("state"))) {
+      Request read =
+          new Request.MarkRead(
+              TaskIds.parse(String.valueOf(task.get("id"))),
+              Instant.parse(String.valueOf(task.get("updated"))).toEpochMilli());
+      call.whenWritable(() -> trySubmit(call, read, _ -> {}));
+    }
+    ClientFormat.answer(call, reply);
   }
 
   /** Cancels a task, if the caller can read it. */
@@ -167,12 +192,15 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
   }
 
   private static @Nullable Uri procedureOf(@Nullable Object taskOrPage) {
+    return taskOf(taskOrPage).get("procedure") instanceof String name ? Uri.of(name) : null;
+  }
+
+  /** Returns an empty map for an error's message. */
+  private static Map<?, ?> taskOf(@Nullable Object taskOrPage) {
     if (!(taskOrPage instanceof Map<?, ?> view)) {
-      return null;
+      return Map.of();
     }
-    return view.get("procedure") instanceof String name
-        ? Uri.of(name)
-        : procedureOf(view.get("task"));
+    return view.get("task") instanceof Map<?, ?> task ? task : view;
   }
 
   private boolean needsAuthorizer(ServiceCall call, Uri procedure) {

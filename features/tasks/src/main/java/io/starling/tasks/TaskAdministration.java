@@ -8,13 +8,17 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
+import io.starling.administration.TimeRange;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.ServiceCall;
+import io.starling.tasks.run.Remedy;
 import io.starling.tasks.run.Reply;
 import io.starling.tasks.run.Request;
 import io.starling.tasks.run.Request.Detail;
+import io.starling.tasks.run.Selection;
 import io.starling.tasks.run.TaskIds;
 import io.starling.tasks.state.Caller;
+import io.starling.tasks.state.Phase;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -33,6 +37,8 @@ final class TaskAdministration {
   private static final long WAIT_MILLIS = 5_000;
   private static final Uri PAYLOADS = Uri.of("starling.trace.payload");
 
+  private static final String SELECTION = "?procedure&state&owner&since&until&unread";
+
   private final TaskStorage storage;
 
   TaskAdministration(TaskStorage storage) {
@@ -41,10 +47,9 @@ final class TaskAdministration {
 
   List<AdminProcedure> all() {
     return List.of(
-        procedure("list", call -> ClientFormat.search(call.call(), callerOf(call.call())))
-            .keywords(
-                text("procedure"), text("state"), text("owner"), number("limit"), text("after"))
-            .at("GET /realms/{realm}/tasks?procedure&state&owner&limit&after"),
+        selecting(procedure("list", this::search))
+            .keywords(number("limit"), text("after"))
+            .at("GET /realms/{realm}/tasks?procedure&state&owner&limit&after&since&until&unread"),
         procedure(
                 "get",
                 call -> new Request.Get(idOf(call), Caller.OPERATOR, Detail.ERROR_URI),
@@ -66,8 +71,61 @@ final class TaskAdministration {
         procedure("retry", call -> new Request.Retry(idOf(call)), text("id"))
             .tells("realm.task.retried")
             .at("POST /realms/{realm}/tasks/{id}/retry"),
+        procedure("delete", call -> new Request.Delete(idOf(call)), text("id"))
+            .tells("realm.task.deleted")
+            .at("DELETE /realms/{realm}/tasks/{id}"),
+        repairing("cancel_many", Remedy.CANCEL, "POST /realms/{realm}/services/cancel_tasks"),
+        repairing("retry_many", Remedy.RETRY, "POST /realms/{realm}/services/retry_tasks"),
+        repairing("delete_many", Remedy.DELETE, "POST /realms/{realm}/services/delete_tasks"),
         procedure("status", _ -> new Request.Summary())
             .at("GET /realms/{realm}/services/task_status"));
+  }
+
+  private static AdminProcedure selecting(AdminProcedure procedure) {
+    return procedure.keywords(
+        text("procedure"),
+        text("state"),
+        text("owner"),
+        text("since"),
+        text("until"),
+        flag("unread"));
+  }
+
+  private static Selection selectionOf(AdminCall call) {
+    return ClientFormat.selection(call.call())
+        .within(TimeRange.of(call), call.flagKeyword("unread"));
+  }
+
+  private Request search(AdminCall call) {
+    return ClientFormat.search(call.call(), callerOf(call.call()), selectionOf(call));
+  }
+
+  private AdminProcedure repairing(String verb, Remedy remedy, String path) {
+    return selecting(procedure(verb, call -> repair(call, remedy)))
+        .keywords(flag("all"), text("after"))
+        .tells("realm.task." + remedy.participle() + "_many")
+        .at(path + SELECTION + "&all&after");
+  }
+
+  private static Request repair(AdminCall call, Remedy remedy) {
+    Selection selection = selectionOf(call);
+    for (String condition : List.of("procedure", "state", "owner")) {
+      if ("".equals(call.textKeyword(condition))) { // A script's unset variable selects no task.
+        throw AdminException.invalid(condition + ": must not be empty");
+      }
+    }
+    if (!call.flagKeyword("all") && selection.equals(Selection.ALL)) {
+      throw AdminException.invalid(
+          "select the tasks with 'procedure', 'state', 'owner', 'since', 'until' or 'unread', or"
+              + " use 'all'");
+    }
+    String refusal =
+        selection.state().isEmpty() ? null : remedy.refusal(Phase.of(selection.state()));
+    if (refusal != null) {
+      throw AdminException.invalid(refusal);
+    }
+    call.record("selection", call.call().kwargs());
+    return new Request.Repair(remedy, selection, ClientFormat.text(call.call(), "after"));
   }
 
   private Caller callerOf(ServiceCall call) {

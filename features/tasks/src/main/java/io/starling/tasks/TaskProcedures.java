@@ -65,7 +65,7 @@ final class TaskProcedures implements Services {
     requests.read(
         call,
         new Request.Get(idOf(call), caller, Request.Detail.OUTCOME),
-        reply -> ClientFormat.answer(call, reply));
+        reply -> requests.deliver(call, reply));
   }
 
   private void cancel(ServiceCall call, Caller caller) {
@@ -76,7 +76,7 @@ final class TaskProcedures implements Services {
     if (!call.args().isEmpty()) {
       throw new IllegalArgumentException("this procedure takes only keyword arguments");
     }
-    requests.list(call, ClientFormat.search(call, caller));
+    requests.list(call, ClientFormat.search(call, caller, ClientFormat.selection(call)));
   }
 
   private void follow(ServiceCall call, Caller caller) {
@@ -89,7 +89,7 @@ final class TaskProcedures implements Services {
 
       stream(call, request);
     } else {
-      requests.read(call, request, reply -> ClientFormat.answer(call, reply));
+      requests.read(call, request, reply -> requests.deliver(call, reply));
     }
   }
 
@@ -100,7 +100,7 @@ final class TaskProcedures implements Services {
         request,
         reply -> {
           if (!(reply.value() instanceof Map<?, ?> page) || Boolean.TRUE.equals(page.get("done"))) {
-            ClientFormat.answer(call, reply);
+            requests.deliver(call, reply);
             return;
           }
           String position = String.valueOf(page.get("position"));

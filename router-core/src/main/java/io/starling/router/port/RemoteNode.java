@@ -80,6 +80,11 @@ public interface RemoteNode {
     return knowsRevisions();
   }
 
+  /** Returns whether the node can delete and hold tasks, and repair many at once. */
+  default boolean repairsTasks() {
+    return runsTasks();
+  }
+
   /** Returns how many milliseconds the node's clock is ahead of this one; 0 while unknown. */
   default long clockOffsetMillis() {
     return 0;

@@ -64,6 +64,8 @@ final class Forwarder {
     boolean mayBeLarge = large.contains(pending);
     if (runner != null) {
       runner.handle(pending.request, mayBeLarge, reply -> answered(pending, reply));
+    } else if (leader != null && pending.request.needsRepairs() && !leader.repairsTasks()) {
+      finish(pending, Reply.needsUpgrade(leader));
     } else if (leader != null) {
       context
           .machine()

@@ -1,9 +1,11 @@
 package io.starling.tasks.run;
 
+import io.starling.router.port.RemoteNode;
 import io.starling.router.port.TaskUris;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +38,19 @@ public record Reply(@Nullable Uri error, Object value) {
     return new Reply(null, result);
   }
 
+  /** Refuses a request that a node of an older version would not understand. */
+  public static Reply needsUpgrade(RemoteNode older) {
+    return new Reply(
+        WampUris.INVALID_ARGUMENT,
+        "node " + older.name() + " runs an older version; finish the upgrade first");
+  }
+
   /** Returns the reply of a realm that has no tasks. */
   public static Reply withoutTasks(Request request) {
     return switch (request) {
       case Request.Start _ -> NO_RUNNER;
       case Request.Search _ -> of(TaskViews.listPage(List.of(), null));
+      case Request.Repair repair -> BulkRepair.result(repair.remedy(), 0, Map.of(), null);
       case Request.Summary _ -> of(List.of());
       default -> NO_SUCH_TASK;
     };

@@ -1,5 +1,7 @@
 package io.starling.tasks.run;
 
+import io.starling.administration.TimeRange;
+import io.starling.router.port.RemoteNode;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Fields;
 import io.starling.tasks.state.Input;
@@ -22,6 +24,19 @@ public sealed interface Request {
     return this;
   }
 
+  /**
+   * Returns whether only a runner that {@linkplain RemoteNode#repairsTasks repairs tasks} can
+   * answer.
+   */
+  default boolean needsRepairs() {
+    return switch (this) {
+      case Delete _, Repair _, MarkRead _ -> true;
+      case Search search ->
+          search.selection.isUnread() || !search.selection.period().equals(TimeRange.ALL);
+      default -> false;
+    };
+  }
+
   static Request from(Fields in) {
     return switch (in.text()) {
       case "start" -> Start.from(in);
@@ -29,9 +44,11 @@ public sealed interface Request {
       case "follow" -> new Follow(in.id(), Caller.from(in.nested()), in.text(), in.number());
       case "cancel" -> new Cancel(in.id(), Caller.from(in.nested()));
       case "retry" -> new Retry(in.id());
-      case "list" ->
-          new Search(
-              Caller.from(in.nested()), in.text(), in.text(), in.text(), in.count(), in.text());
+      case "delete" -> new Delete(in.id());
+      case "repair" ->
+          new Repair(Remedy.valueOf(in.text()), Selection.from(in.nested()), in.text());
+      case "read" -> new MarkRead(in.id(), in.number());
+      case "list" -> Search.from(in);
       case "status" -> new Summary();
       default -> throw new IllegalArgumentException("the request needs a later version");
     };
@@ -122,13 +139,52 @@ public sealed interface Request {
     }
   }
 
-  /** Lists tasks, newest first. */
-  record Search(
-      Caller caller, String procedure, String state, String owner, int limit, String after)
-      implements Request {
+  /** Deletes a finished task. */
+  record Delete(UUID id) implements Request {
     @Override
     public List<?> toValues() {
-      return List.of("list", caller.toValues(), procedure, state, owner, limit, after);
+      return List.of("delete", Fields.of(id));
+    }
+  }
+
+  /** Applies a remedy to the next page of the selected tasks. */
+  record Repair(Remedy remedy, Selection selection, String after) implements Request {
+    @Override
+    public List<?> toValues() {
+      return List.of("repair", remedy.name(), selection.toValues(), after);
+    }
+  }
+
+  /** Records that a client has received the error with which a task failed at a time. */
+  record MarkRead(UUID id, long failedAt) implements Request {
+    @Override
+    public List<?> toValues() {
+      return List.of("read", Fields.of(id), failedAt);
+    }
+  }
+
+  /** Lists tasks, newest first. Older nodes know only three conditions of the selection. */
+  record Search(Caller caller, Selection selection, int limit, String after) implements Request {
+
+    private static Search from(Fields in) {
+      Caller caller = Caller.from(in.nested());
+      Selection basic = new Selection(in.text(), in.text(), in.text(), TimeRange.ALL, false);
+      int limit = in.count();
+      String after = in.text();
+      return new Search(caller, in.hasNext() ? Selection.from(in.nested()) : basic, limit, after);
+    }
+
+    @Override
+    public List<?> toValues() {
+      return List.of(
+          "list",
+          caller.toValues(),
+          selection.procedure(),
+          selection.state(),
+          selection.owner(),
+          limit,
+          after,
+          selection.toValues());
     }
   }
 

@@ -1,6 +1,5 @@
 package io.starling.tasks.run;
 
-import io.starling.router.policy.TaskPolicy;
 import io.starling.router.port.TaskUris;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Fields;
@@ -15,7 +14,6 @@ import io.starling.tasks.state.TaskTable;
 import io.starling.wamp.message.WampUris;
 import java.io.IOException;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -39,6 +37,7 @@ final class Runner implements TaskTable.Listener {
   private final CatchUp catchUp;
   private final Dispatcher dispatcher;
   private final Replies replies;
+  private final Repairs repairs;
   private final Followers followers;
   private final Compactor compactor;
   private final RevocationCleanup revocations;
@@ -54,6 +53,7 @@ final class Runner implements TaskTable.Listener {
     this.catchUp = catchUp;
     this.dispatcher = new Dispatcher(context, this::isServing);
     this.replies = new Replies(context, this::isServing);
+    this.repairs = new Repairs(context, dispatcher, replies);
     this.followers = new Followers(context, new TaskViews(context, dispatcher, false)::isCurrent);
     this.compactor = new Compactor(context, () -> !isClosed && catchUp.isComplete());
     this.revocations = new RevocationCleanup(context, catchUp);
@@ -99,7 +99,9 @@ final class Runner implements TaskTable.Listener {
     }
     TaskViews views = new TaskViews(context, dispatcher, mayBeLarge);
     try {
-      if (!(request instanceof Request.Follow follow && waits(follow, then))) {
+      if (request instanceof Request.Repair repair && mayBeLarge) {
+        new BulkRepair(repairs, repair, then).advance();
+      } else if (!(request instanceof Request.Follow follow && waits(follow, then))) {
         Reply reply = Reply.of(execute(request, views));
         replies.show(views.unseen(), reply, then);
       }
@@ -126,7 +128,14 @@ final class Runner implements TaskTable.Listener {
           views.page(findOutput(follow.id(), follow.caller()), follow.after());
       case Request.Cancel cancel ->
           views.summary(cancel(find(cancel.id(), cancel.caller()), cancel.caller()));
-      case Request.Retry retry -> views.summary(retry(find(retry.id(), Caller.OPERATOR)));
+      case Request.Retry retry ->
+          views.summary(repairs.apply(Remedy.RETRY, find(retry.id(), Caller.OPERATOR)));
+      case Request.Delete delete -> {
+        repairs.apply(Remedy.DELETE, find(delete.id(), Caller.OPERATOR));
+        yield Map.of(Remedy.DELETE.participle(), 1L);
+      }
+      case Request.Repair _ -> throw new TaskRefusal(Reply.TOO_LARGE); // A scan takes a turn.
+      case Request.MarkRead read -> markRead(read);
       case Request.Search search -> views.list(search);
       case Request.Summary _ ->
           Census.take(context, dispatcher).procedures().entrySet().stream()
@@ -250,36 +259,14 @@ final class Runner implements TaskTable.Listener {
     return task;
   }
 
-  private Task retry(Task task) throws IOException {
-    TaskState state = task.state();
-    TaskPolicy policy = context.application().policy(task.procedure());
-    if (policy == null) {
-      throw new TaskRefusal(TaskUris.NOT_DURABLE, Obstacle.NO_POLICY.message);
+  private boolean markRead(Request.MarkRead read) {
+    TaskState state = find(read.id(), Caller.OPERATOR).state();
+    boolean isFirst =
+        state.isUnreadFailure() && state.isSeen() && state.updated() == read.failedAt();
+    if (isFirst) {
+      context.log().put(state.read());
     }
-    if (state.hasUnseenOutcome()) {
-      // A new round replaces every outcome, so the next runner must not be able to store another.
-      replies.show(List.of(state), Reply.NO_RUNNER, _ -> {});
-      throw new TaskRefusal(Reply.NO_RUNNER);
-    }
-    if (state.phase().isFinal() && !context.room().takesRetry(task)) {
-      throw new TaskRefusal(
-          WampUris.LIMIT_EXCEEDED,
-          "there is no room to retry the task until other tasks finish; see limits.memory-budget");
-    }
-    switch (dispatcher.phaseOf(task)) {
-      case WAITING -> context.log().put(state.waiting(state.failures(), 0, context.now()));
-      case FAILED, CANCELED ->
-          context
-              .log()
-              .put(
-                  state.restarted(context.after(policy.deadline()), context.now()),
-                  Slot.INPUT,
-                  context.log().read(task.part(Slot.INPUT)));
-      case RUNNING, COMPLETED ->
-          throw new TaskRefusal(
-              WampUris.INVALID_ARGUMENT, "a " + state.phase().label() + " task cannot be retried");
-    }
-    return find(state.id(), Caller.OPERATOR);
+    return isFirst;
   }
 
   // ------------------------------------------------------------------------------------ time

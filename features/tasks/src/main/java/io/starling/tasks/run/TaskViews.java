@@ -9,7 +9,6 @@ import io.starling.tasks.state.Phase;
 import io.starling.tasks.state.Slot;
 import io.starling.tasks.state.Task;
 import io.starling.tasks.state.TaskState;
-import io.starling.wamp.message.WampUris;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,13 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one reply in the form that clients see. */
@@ -32,7 +26,6 @@ final class TaskViews {
 
   private static final int SMALL_BYTES = 8 << 10;
   private static final int PAGE_BYTES = 64 << 10;
-  private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\w+)");
 
   private final RealmContext context;
   private final Dispatcher dispatcher;
@@ -147,65 +140,34 @@ final class TaskViews {
     if (!mayBeLarge) { // A list scans the table, so it always takes a turn.
       throw new TaskRefusal(Reply.TOO_LARGE);
     }
-    Predicate<Task> isWanted = filterOf(search);
-    Queue<Task> newest = new PriorityQueue<>(ProcedureQueue.BY_AGE);
-    for (Task task : context.table().all()) {
-      boolean isFull = newest.size() > search.limit();
-      if ((!isFull || ProcedureQueue.BY_AGE.compare(task, newest.element()) > 0)
-          && isWanted.test(task)) {
-        newest.add(task);
-        if (isFull) {
-          newest.remove();
-        }
-      }
-    }
-    List<Task> found =
-        newest.stream().sorted(ProcedureQueue.BY_AGE.reversed()).limit(search.limit()).toList();
-    TaskState last = newest.size() > found.size() ? found.getLast().state() : null;
-    return listPage(found.stream().map(this::summary).toList(), last);
+    int limit = search.limit();
+    List<Cursor> found =
+        Cursor.page(
+            context.table(), filterOf(search), Cursor.NEWEST_FIRST, search.after(), limit + 1);
+    return listPage(
+        found.stream()
+            .limit(limit)
+            .map(cursor -> summary(Objects.requireNonNull(context.table().find(cursor.id()))))
+            .toList(),
+        found.size() > limit ? found.get(limit - 1) : null);
   }
 
-  static Map<String, @Nullable Object> listPage(List<?> tasks, @Nullable TaskState last) {
+  static Map<String, @Nullable Object> listPage(List<?> tasks, @Nullable Cursor last) {
     Map<String, @Nullable Object> page = new LinkedHashMap<>();
     page.put("tasks", tasks);
-    page.put("next", last == null ? null : last.createdMicros() + "-" + TaskIds.text(last.id()));
+    page.put("next", last == null ? null : last.text());
     return page;
   }
 
   private Predicate<Task> filterOf(Request.Search search) {
     long now = context.slowestNow();
-    Predicate<TaskState> isAfterCursor = olderThan(search.after());
     IdentityHashMap<Mandate, Boolean> decisions = new IdentityHashMap<>();
     Function<Mandate, Boolean> decide =
-        mandate ->
-            matches(search.procedure(), mandate.procedure().text())
-                && matches(search.owner(), mandate.caller().authid())
-                && context.application().mayList(search.caller(), mandate);
+        mandate -> context.application().mayList(search.caller(), mandate);
     return task ->
-        decisions.computeIfAbsent(task.state().mandate(), decide)
-            && task.isKept(now)
-            && isAfterCursor.test(task.state())
-            && matches(search.state(), dispatcher.phaseOf(task).label());
-  }
-
-  private static boolean matches(String wanted, String value) {
-    return wanted.isEmpty() || wanted.equals(value);
-  }
-
-  private static Predicate<TaskState> olderThan(String cursor) {
-    if (cursor.isEmpty()) {
-      return _ -> true;
-    }
-    Matcher fields = CURSOR.matcher(cursor);
-    if (!fields.matches()) {
-      throw new TaskRefusal(
-          WampUris.INVALID_ARGUMENT, "after: expected the value of 'next' from the last page");
-    }
-    long created = Long.parseLong(fields.group(1));
-    UUID id = TaskIds.parse(fields.group(2));
-    return task ->
-        task.createdMicros() < created
-            || (task.createdMicros() == created && task.id().compareTo(id) < 0);
+        task.isKept(now)
+            && search.selection().includes(task.state(), dispatcher.phaseOf(task))
+            && decisions.computeIfAbsent(task.state().mandate(), decide);
   }
 
   private List<?> read(Task.@Nullable Part part) throws IOException {

@@ -305,7 +305,7 @@ class RealmTasksTest {
 
     assertThat(application.revoked).containsExactly(task.mandate().caller());
     assertThat(get(task.id())).contains("state=failed", "not_authorized");
-    assertThat(ask(new Request.Retry(task.id())).error()).isNull();
+    assertThat(ask(new Request.Retry(task.id())).toString()).contains("was revoked");
     cluster.time.advance(2_000);
     assertThat(application.calls).isEmpty();
   }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code starling task}. */
-@Command(name = "task", description = "Starts, inspects, cancels and retries tasks.")
+@Command(name = "task", description = "Starts, inspects, repairs and holds tasks.")
 public final class TaskCommand {
 
   private static final long PAGE_SIZE = 1000;
@@ -85,18 +85,7 @@ public final class TaskCommand {
   int list(
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM") String realm,
-      @Option(
-              names = "--procedure",
-              paramLabel = "URI",
-              description = "Only this procedure's tasks.")
-          @Nullable String procedure,
-      @Option(
-              names = "--state",
-              paramLabel = "STATE",
-              description = "Only waiting, running, completed, failed or canceled tasks.")
-          @Nullable String state,
-      @Option(names = "--owner", paramLabel = "USER", description = "Only this user's tasks.")
-          @Nullable String owner,
+      @Mixin TaskFilter filter,
       @Option(names = "--limit", paramLabel = "N", description = "Lists at most N tasks.")
           @Nullable Long limit) {
     long wanted = limit == null ? Long.MAX_VALUE : limit;
@@ -105,12 +94,7 @@ public final class TaskCommand {
       Object next = null;
       do {
         Map<String, Object> keywords =
-            AdminOptions.given(
-                "procedure", procedure,
-                "state", state,
-                "owner", owner,
-                "limit", Math.min(PAGE_SIZE, wanted - rows.count()),
-                "after", next);
+            filter.keywords("limit", Math.min(PAGE_SIZE, wanted - rows.count()), "after", next);
         Map<?, ?> page = object(session.call("realm.task.list", List.of(realm), keywords));
         rows.add((List<?>) requireNonNull(page.get("tasks")));
         next = page.get("next");
@@ -179,9 +163,12 @@ public final class TaskCommand {
   @Command(
       name = "cancel",
       description =
-          "Cancels a task, and interrupts its worker. Exits with code 1 if the task has already"
-              + " completed or failed.")
-  int cancel(@Mixin AdminOptions admin, @Mixin TaskId task) {
+          "Cancels unfinished tasks, and interrupts their workers. Exits with code 1 if the task"
+              + " with the given ID has already completed or failed.")
+  int cancel(@Mixin AdminOptions admin, @Mixin TaskTargets task) {
+    if (task.areMany()) {
+      return task.repairAll(admin, "realm.task.cancel_many", "canceled");
+    }
     try (AdminOptions.Session session = admin.session()) {
       Map<?, ?> ended = object(session.call("realm.task.cancel", task.args(), Map.of()));
       if (!"canceled".equals(ended.get("state"))) {
@@ -194,12 +181,25 @@ public final class TaskCommand {
 
   @Command(
       name = "retry",
-      description = "Restarts a failed or canceled task, or makes a waiting task due now.")
-  int retry(@Mixin AdminOptions admin, @Mixin TaskId task) {
-    return admin.run("realm.task.retry", task.args());
+      description =
+          "Restarts failed or canceled tasks, or makes waiting tasks due now. Without ID or"
+              + " --state, it takes only failed tasks.")
+  int retry(@Mixin AdminOptions admin, @Mixin TaskTargets task) {
+    return task.areMany()
+        ? task.repairAll(admin, "realm.task.retry_many", "retried")
+        : admin.run("realm.task.retry", task.args());
   }
 
-  private static Map<?, ?> object(@Nullable Object value) {
+  @Command(
+      name = "delete",
+      description = "Deletes finished tasks, with their output and their keys.")
+  int delete(@Mixin AdminOptions admin, @Mixin TaskTargets task) {
+    return task.areMany()
+        ? task.repairAll(admin, "realm.task.delete_many", "deleted")
+        : admin.run("realm.task.delete", task.args());
+  }
+
+  static Map<?, ?> object(@Nullable Object value) {
     return (Map<?, ?>) requireNonNull(value);
   }
 }

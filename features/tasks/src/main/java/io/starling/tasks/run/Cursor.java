@@ -1,0 +1,63 @@
+package io.starling.tasks.run;
+
+import io.starling.tasks.state.Task;
+import io.starling.tasks.state.TaskTable;
+import io.starling.wamp.message.WampUris;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A task's position among all tasks. It stays valid when the task is retried or deleted. */
+record Cursor(long createdMicros, UUID id) {
+
+  static final Comparator<Cursor> OLDEST_FIRST =
+      Comparator.comparingLong(Cursor::createdMicros).thenComparing(Cursor::id);
+  static final Comparator<Cursor> NEWEST_FIRST = OLDEST_FIRST.reversed();
+
+  private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-(\\w+)");
+
+  /**
+   * Scans a table, and returns the first wanted tasks in an order.
+   *
+   * @param after the {@link #text} of the last task of the previous page; empty for the first page
+   */
+  static List<Cursor> page(
+      TaskTable table,
+      Predicate<Task> isWanted,
+      Comparator<Cursor> order,
+      String after,
+      int limit) {
+    Cursor start = after.isEmpty() ? null : parse(after);
+    Queue<Cursor> found = new PriorityQueue<>(order.reversed());
+    for (Task task : table.all()) {
+      Cursor cursor = new Cursor(task.state().createdMicros(), task.state().id());
+      if ((start == null || order.compare(cursor, start) > 0)
+          && (found.size() < limit || order.compare(cursor, found.element()) < 0)
+          && isWanted.test(task)) {
+        found.add(cursor);
+        if (found.size() > limit) {
+          found.remove();
+        }
+      }
+    }
+    return found.stream().sorted(order).toList();
+  }
+
+  private static Cursor parse(String text) {
+    Matcher fields = TEXT.matcher(text);
+    if (!fields.matches()) {
+      throw new TaskRefusal(
+          WampUris.INVALID_ARGUMENT, "after: expected the value of 'next' from the last page");
+    }
+    return new Cursor(Long.parseLong(fields.group(1)), TaskIds.parse(fields.group(2)));
+  }
+
+  String text() {
+    return createdMicros + "-" + TaskIds.text(id);
+  }
+}
