@@ -48,8 +48,10 @@ final class BulkRepair {
     long now = context.slowestNow();
     this.page =
         Cursor.page(
-            context.table(),
-            task -> isSelected(task, now),
+            context
+                .table()
+                .matching(request.selection()::includes)
+                .filter(task -> isSelected(task, now)),
             request.remedy().order(),
             request.after(),
             PAGE_TASKS);

@@ -1,16 +1,15 @@
 package io.starling.tasks.run;
 
 import io.starling.tasks.state.Task;
-import io.starling.tasks.state.TaskTable;
 import io.starling.wamp.message.WampUris;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A task's position among all tasks. It stays valid when the task is retried or deleted. */
 record Cursor(long createdMicros, UUID id) {
@@ -22,29 +21,26 @@ record Cursor(long createdMicros, UUID id) {
   private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-(\\w+)");
 
   /**
-   * Scans a table, and returns the first wanted tasks in an order.
+   * Returns the first of some tasks in an order.
    *
    * @param after the {@link #text} of the last task of the previous page; empty for the first page
    */
-  static List<Cursor> page(
-      TaskTable table,
-      Predicate<Task> isWanted,
-      Comparator<Cursor> order,
-      String after,
-      int limit) {
+  static List<Cursor> page(Stream<Task> tasks, Comparator<Cursor> order, String after, int limit) {
+
     Cursor start = after.isEmpty() ? null : parse(after);
     Queue<Cursor> found = new PriorityQueue<>(order.reversed());
-    for (Task task : table.all()) {
-      Cursor cursor = new Cursor(task.state().createdMicros(), task.state().id());
-      if ((start == null || order.compare(cursor, start) > 0)
-          && (found.size() < limit || order.compare(cursor, found.element()) < 0)
-          && isWanted.test(task)) {
-        found.add(cursor);
-        if (found.size() > limit) {
-          found.remove();
-        }
-      }
-    }
+    tasks
+        .map(task -> new Cursor(task.state().createdMicros(), task.state().id()))
+        .filter(cursor -> start == null || order.compare(cursor, start) > 0)
+        .forEach(
+            cursor -> {
+              if (found.size() < limit) {
+                found.add(cursor);
+              } else if (order.compare(cursor, found.element()) < 0) {
+                found.remove();
+                found.add(cursor);
+              }
+            });
     return found.stream().sorted(order).toList();
   }
 

@@ -2,6 +2,7 @@ package io.starling.tasks.run;
 
 import io.starling.administration.TimeRange;
 import io.starling.tasks.state.Fields;
+import io.starling.tasks.state.Mandate;
 import io.starling.tasks.state.Phase;
 import io.starling.tasks.state.TaskState;
 import java.util.List;
@@ -23,10 +24,14 @@ public record Selection(
     return new Selection(procedure, state, owner, times, onlyUnread);
   }
 
+  boolean includes(Mandate mandate) {
+    return matches(procedure, mandate.procedure().text())
+        && matches(owner, mandate.caller().authid());
+  }
+
   boolean includes(TaskState task, Phase phase) {
-    return matches(procedure, task.mandate().procedure().text())
+    return includes(task.mandate())
         && matches(state, phase.label())
-        && matches(owner, task.mandate().caller().authid())
         && period.contains(phase.isFinal() ? task.updated() : task.createdMicros() / 1000)
         && (!isUnread || task.isUnreadFailure());
   }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one reply in the form that clients see. */
@@ -142,8 +142,7 @@ final class TaskViews {
     }
     int limit = search.limit();
     List<Cursor> found =
-        Cursor.page(
-            context.table(), filterOf(search), Cursor.NEWEST_FIRST, search.after(), limit + 1);
+        Cursor.page(listed(search), Cursor.NEWEST_FIRST, search.after(), limit + 1);
     return listPage(
         found.stream()
             .limit(limit)
@@ -159,15 +158,20 @@ final class TaskViews {
     return page;
   }
 
-  private Predicate<Task> filterOf(Request.Search search) {
+  private Stream<Task> listed(Request.Search search) {
     long now = context.slowestNow();
     IdentityHashMap<Mandate, Boolean> decisions = new IdentityHashMap<>();
     Function<Mandate, Boolean> decide =
-        mandate -> context.application().mayList(search.caller(), mandate);
-    return task ->
-        task.isKept(now)
-            && search.selection().includes(task.state(), dispatcher.phaseOf(task))
-            && decisions.computeIfAbsent(task.state().mandate(), decide);
+        mandate ->
+            search.selection().includes(mandate)
+                && context.application().mayList(search.caller(), mandate);
+    return context
+        .table()
+        .matching(mandate -> decisions.computeIfAbsent(mandate, decide))
+        .filter(
+            task ->
+                task.isKept(now)
+                    && search.selection().includes(task.state(), dispatcher.phaseOf(task)));
   }
 
   private List<?> read(Task.@Nullable Part part) throws IOException {
