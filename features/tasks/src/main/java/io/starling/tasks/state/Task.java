@@ -4,6 +4,7 @@ import io.starling.tasks.state.LogEntry.Floor;
 import io.starling.tasks.state.LogEntry.Update;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -20,6 +21,11 @@ public final class Task {
 
   /** The heap that a short output adds. */
   public static final int OUTPUT_MEMORY = 2 * PART_MEMORY;
+
+  /** Another runner's later copy of an outcome must not undo its deletion, or that it was read. */
+  private static final Comparator<TaskState> BY_MARKS =
+      Comparator.comparing((TaskState state) -> state.expires() == 0)
+          .thenComparing(state -> state.isSeen() && state.isRead());
 
   /** A payload on disk, with the size of its entry. */
   public record Part(Slot slot, long revision, int size, Address address) {}
@@ -133,7 +139,8 @@ public final class Task {
       hasConflict = true;
     }
     hasConflict |= update.hasConflict();
-    if (precedence > 0 || (precedence == 0 && update.revision() >= revision)) {
+    int order = precedence == 0 ? BY_MARKS.compare(other, state) : precedence;
+    if (order > 0 || (order == 0 && update.revision() >= revision)) {
       state = other;
       revision = update.revision();
       address = at;

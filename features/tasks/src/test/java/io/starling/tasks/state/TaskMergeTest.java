@@ -62,6 +62,7 @@ class TaskMergeTest {
       write(ended, ended.outcomeSlot());
       if (random.nextBoolean()) {
         write(ended.seen(), Slot.NONE);
+        write(random.nextBoolean() ? ended.read() : ended.deleted(), Slot.NONE);
       }
     }
   }
