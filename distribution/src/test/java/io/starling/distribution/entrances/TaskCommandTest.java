@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
 import io.starling.node.testing.Commands;
+import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -91,5 +92,34 @@ class TaskCommandTest extends TaskCluster {
         .doesNotHaveDuplicates();
     assertThat((List<?>) Json.read(run(list + "ann --limit 3").substring(2))).hasSize(3);
     assertThat(run(list + "bob")).isEqualTo("0 []\n");
+  }
+
+  @Test
+  void optionsSelectTheTasksToRepair() {
+    String first = start("jobs.open.bulk");
+    start("jobs.open.bulk");
+    String other = start("jobs.open.other");
+    String these = " shop --json --procedure jobs.open.bulk";
+
+    assertThat(run("task cancel" + these + " --until 2020-01-01T00:00:00Z"))
+        .isEqualTo("0 {\"canceled\":0}\n");
+    assertThat(run("task cancel" + these + " --since 2020-01-01T00:00:00Z"))
+        .isEqualTo("0 {\"canceled\":2}\n");
+    assertThat(run("task delete" + these + " --unread")).isEqualTo("0 {\"deleted\":0}\n");
+    assertThat(run("task delete shop " + first)).matches("0 deleted\\W+1\n");
+    assertThat(run("task retry" + these + " --all --state canceled"))
+        .isEqualTo("0 {\"retried\":1}\n");
+    assertThat(run("why task shop " + other)).contains("is waiting");
+  }
+
+  @Test
+  void anUnclearSelectionIsRefused() {
+    assertThat(run("task delete shop")).startsWith("2 ").contains("either a task's ID");
+    assertThat(run("task delete shop 7 --all")).startsWith("2 ");
+    assertThat(run("task delete shop --state failed --procedure ")).contains("must not be empty");
+    assertThat(run("task delete shop --state waiting")).contains("cancel it first");
+    assertThat(run("task retry shop --since yesterday")).contains("expected a time such as");
+    assertThat(TestNode.outcome(administrator, "starling.realm.task.delete_many", REALM))
+        .contains("invalid_argument");
   }
 }
