@@ -400,7 +400,13 @@ groups:
         expr: starling_alarm{name="tasks_blocked"} == 1
         labels: {severity: warning}
         annotations:
-          summary: "Tasks in {{ $labels.subject }} lack a worker, a permission or a policy: see starling status"
+          summary: "Tasks in {{ $labels.subject }} are held, or lack a worker, a permission or a policy: see starling status"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+      - alert: StarlingTasksFailed
+        expr: starling_alarm{name="tasks_failed"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "Tasks of {{ $labels.subject }} have failed, and no client has read their errors: see starling alarm list"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
       - alert: StarlingTasksRefused
         expr: >-
