@@ -42,7 +42,7 @@ public enum Remedy {
    * Canceled and delayed tasks are no faults, so a retry takes them only if it names their state.
    */
   boolean takes(Phase phase, Selection selection) {
-    return this == RETRY && selection.state().isEmpty()
+    return (this == RETRY && selection.state().isEmpty())
         ? phase == Phase.FAILED
         : phases.contains(phase);
   }
