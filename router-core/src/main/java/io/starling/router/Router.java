@@ -380,6 +380,12 @@ public final class Router {
         && (present.isRegistered(procedure) || services.find(realm, procedure) != null);
   }
 
+  /** Like {@link #isRegistered}, but ignores detached and draining sessions. */
+  public boolean hasConnectedCallee(Uri realm, Uri procedure) {
+    Realm present = realms.get(realm);
+    return present != null && isRegistered(realm, procedure) && !present.isDetached(procedure);
+  }
+
   /**
    * Returns whether a procedure is an {@linkplain Services.Service#isInternal internal service}.
    */

@@ -48,6 +48,9 @@ abstract sealed class Callee permits LocalCallee, RemoteCallee {
    */
   volatile boolean isDetached;
 
+  /** Whether the end of its session is expected, and so is no crash. Only its own node knows. */
+  volatile boolean isRetiring;
+
   /** The memory charged for a description that was set after REGISTER. */
   long descriptionBytes;
 

@@ -33,11 +33,14 @@ final class CalleeChoice {
 
   /**
    * Returns a callee that has not rejected the call, or null when there is none. A detached callee
-   * is chosen only if no connected one is left, because the call would wait until it resumes.
+   * is chosen only if no connected one is left, because the call would wait until it resumes. It
+   * never gets an attempt.
    */
   @Nullable Callee choose(Registration registration, PendingCall call) {
     Callee connected = chooseNearest(registration, call, false);
-    return connected != null ? connected : chooseNearest(registration, call, true);
+    return connected != null || call.isAttempt()
+        ? connected
+        : chooseNearest(registration, call, true);
   }
 
   private static boolean isEligible(Callee callee, PendingCall call, boolean evenDetached) {

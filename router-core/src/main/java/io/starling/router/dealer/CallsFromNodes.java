@@ -70,6 +70,9 @@ public final class CallsFromNodes {
     Uri procedure = offer.procedure();
     RemoteCall call =
         new RemoteCall(from, offer, procedure == null ? callee.uri : procedure, calls, loop.now());
+    if (callee.isDetached && call.isOfTask()) {
+      return Rejection.GONE; // The caller's node has not heard of it yet, or is older.
+    }
     // Known before the callee is invoked, since an INVOCATION that cannot be sent ends it at once.
     calls.put(call.number, call);
     Rejection rejection = callee.home.take(call, callee, offer.payload());

@@ -14,6 +14,10 @@ record Departure(Uri error, Payload payload) {
           WampUris.CANCELED,
           Errors.dispatchedUnknown("the callee left, and may have executed the call"));
 
+  private static final Departure ORDERLY =
+      new Departure(
+          WampUris.CANCELED, Errors.leftOrderly("the callee left, and may have executed the call"));
+
   /** A callee of last resort is the way to other callees, which are still there. */
   private static final Departure OF_LAST_RESORT =
       new Departure(
@@ -23,6 +27,9 @@ record Departure(Uri error, Payload payload) {
                   + " the call"));
 
   static Departure of(@Nullable Callee callee) {
-    return callee != null && callee.options.isLastResort() ? OF_LAST_RESORT : OF_CALLEE;
+    if (callee != null && callee.options.isLastResort()) {
+      return OF_LAST_RESORT;
+    }
+    return callee != null && callee.isRetiring ? ORDERLY : OF_CALLEE;
   }
 }

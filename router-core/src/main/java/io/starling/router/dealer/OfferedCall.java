@@ -2,6 +2,7 @@ package io.starling.router.dealer;
 
 import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Span;
+import io.starling.router.port.TaskUris;
 import io.starling.router.port.Told;
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
@@ -68,4 +69,9 @@ abstract sealed class OfferedCall permits PendingCall, RemoteCall {
 
   /** Called when the callee has nothing to do with the call any more. */
   abstract void ended();
+
+  /** Returns whether the call is the attempt of a task. */
+  final boolean isOfTask() {
+    return told.attributes().containsKey(TaskUris.DETAILS);
+  }
 }

@@ -2,7 +2,6 @@ package io.starling.router.dealer;
 
 import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Peer;
-import io.starling.router.port.TaskUris;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Ids;
 import io.starling.wamp.uri.Uri;
@@ -74,6 +73,12 @@ public final class Participant {
     return calls == null ? null : calls.get(request);
   }
 
+  /** Returns whether an open call is a consumer's or a task's, and its callee is detached. */
+  public boolean isStrandedAttempt(long request) {
+    PendingCall call = call(request);
+    return call != null && call.callee != null && call.callee.isDetached && call.isAttempt();
+  }
+
   /** Returns the number of open calls as a caller. */
   public int callCount() {
     return calls == null ? 0 : calls.size();
@@ -134,7 +139,7 @@ public final class Participant {
   /** Returns whether an open invocation is the attempt of a task. */
   public boolean isInvokedForTask(long id) {
     OfferedCall call = invocation(id);
-    return call != null && call.told.attributes().containsKey(TaskUris.DETAILS);
+    return call != null && call.isOfTask();
   }
 
   /** Returns whether calls have moved to other callees since the session was detached. */
@@ -202,6 +207,11 @@ public final class Participant {
 
   @Nullable LocalCallee registration(long id) {
     return registrations == null ? null : registrations.get(id);
+  }
+
+  /** Notes that the session ends on purpose, which the callers of its open invocations are told. */
+  public void retire() {
+    registrations().forEach(callee -> callee.isRetiring = true);
   }
 
   /** Returns the number of registrations. */

@@ -3,6 +3,7 @@ package io.starling.router.dealer;
 import io.starling.router.policy.CallPolicy;
 import io.starling.router.port.CallRequest;
 import io.starling.router.port.Passage.Party;
+import io.starling.router.port.Principal;
 import io.starling.router.port.Rejection;
 import io.starling.router.port.Span;
 import io.starling.router.port.Told;
@@ -117,6 +118,13 @@ final class PendingCall extends OfferedCall {
   boolean isRetriedByCaller() {
     return caller.peer.runsTask()
         || Boolean.TRUE.equals(options.attributes().get(CallRequest.CALLER_RETRIES));
+  }
+
+  /** Returns whether a task or a consumer calls. They count each call that a callee has taken. */
+  boolean isAttempt() {
+    return caller.peer.runsTask()
+        || (options.attributes().containsKey(CallRequest.CALLER_RETRIES)
+            && caller.peer.principal().rights().equals(Principal.Rights.ROUTER));
   }
 
   boolean isCancelableOnlyWhileWaiting() {

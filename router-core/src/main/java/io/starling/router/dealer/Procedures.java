@@ -177,6 +177,12 @@ public final class Procedures {
     return match(procedure) != null;
   }
 
+  /** Returns whether a procedure has callees, but all are detached; from any thread. */
+  public boolean isDetached(Uri procedure) {
+    Registration registration = match(procedure);
+    return registration != null && registration.isDetached();
+  }
+
   /** Returns the present form of a registration, or null when it is gone. */
   @Nullable Registration get(long id) {
     return snapshot.byId.get(id);

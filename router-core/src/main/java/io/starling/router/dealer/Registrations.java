@@ -206,6 +206,7 @@ final class Registrations {
               "this session has no registration " + request.registration()));
       return;
     }
+    callee.isRetiring = true;
     remove(participant, callee);
     participant.peer.send(new Unregistered(request.request()));
   }

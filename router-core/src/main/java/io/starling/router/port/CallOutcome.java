@@ -31,6 +31,9 @@ public sealed interface CallOutcome {
       boolean isUndelivered)
       implements CallOutcome {
 
+    /** The keyword argument that is true if the callee has stopped on purpose during the call. */
+    public static final String ORDERLY = "orderly";
+
     /** Makes one of a call that a callee may have got. */
     public Failure(Uri error, List<@Nullable Object> args, Map<String, @Nullable Object> kwargs) {
       this(error, args, kwargs, false);

@@ -1,5 +1,6 @@
 package io.starling.router.realm;
 
+import io.starling.router.port.CallOutcome;
 import io.starling.router.port.LimitExceeded;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Error;
@@ -43,6 +44,12 @@ public final class Errors {
   /** Returns what is told of a call that a callee was given, who may have carried it out. */
   public static Payload dispatchedUnknown(String text) {
     return Payload.of(List.of(text), Map.of(DISPATCHED, "unknown"));
+  }
+
+  /** Like {@link #dispatchedUnknown}, for a callee that has stopped on purpose. */
+  public static Payload leftOrderly(String text) {
+    return Payload.of(
+        List.of(text), Map.of(DISPATCHED, "unknown", CallOutcome.Failure.ORDERLY, true));
   }
 
   /** Returns the refusal of a request because of a limit. */

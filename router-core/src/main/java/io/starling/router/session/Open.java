@@ -90,6 +90,7 @@ final class Open extends Phase {
               .authenticator()
               .loggedOut(session.realm().settings().uri(), session.principal());
         }
+        session.participant().retire();
         connection.leaveFor(new Greeting(connection, true));
         connection.send(
             new Goodbye(Map.of(), session.realm().settings().compatibility().goodbyeReply()));

@@ -289,6 +289,11 @@ public final class Realm {
     return procedures.isRegistered(procedure);
   }
 
+  /** See {@link Procedures#isDetached}. */
+  public boolean isDetached(Uri procedure) {
+    return procedures.isDetached(procedure);
+  }
+
   Procedures procedures() {
     return procedures;
   }

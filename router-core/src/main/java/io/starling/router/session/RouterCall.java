@@ -10,6 +10,7 @@ import io.starling.router.port.CloseCause;
 import io.starling.router.port.Counter;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
+import io.starling.router.realm.Errors;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Message;
@@ -77,6 +78,12 @@ final class RouterCall extends Timer implements DirectLink {
     if (!hasTimedOut) {
       hasTimedOut = true;
       loop.count(Counter.CALL_TIMEOUTS);
+      if (caller.isStrandedAttempt(REQUEST)) {
+        realm.dealer().leave(caller);
+        answer(
+            read(WampUris.TIMEOUT, false, Errors.dispatchedUnknown("the callee has disconnected")));
+        return;
+      }
       if (grace.isPositive()) {
         expireAfter(grace);
         realm.dealer().interrupt(caller, REQUEST);

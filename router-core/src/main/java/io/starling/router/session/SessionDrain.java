@@ -94,6 +94,7 @@ final class SessionDrain extends Timer {
       return;
     }
     stage = Stage.WITHDRAWING;
+    session.participant().retire();
     if (session.participant().registrationCount() == 0) {
       withdraw();
     } else {
@@ -171,6 +172,7 @@ final class SessionDrain extends Timer {
    */
   void comeToRest() {
     refusesCalls = true;
+    session.participant().retire();
     session.realm().dealer().withdraw(session.participant());
   }
 

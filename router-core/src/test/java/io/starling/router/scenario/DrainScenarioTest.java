@@ -94,7 +94,7 @@ class DrainScenarioTest extends ScenarioTest {
             + """
             A -> [48, 2, {}, 'starling.session.drain_self']
             A is lost
-            B <- [8, 48, 1, {}, 'wamp.error.canceled', *, {'dispatched': 'unknown'}]
+            B <- [8, 48, 1, {}, 'wamp.error.canceled', *, {'dispatched': 'unknown', 'orderly': true}]
             after 100 ms
             """);
   }
