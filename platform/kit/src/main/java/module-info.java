@@ -21,6 +21,7 @@ module io.starling.kit {
 
   exports io.starling.kit;
   exports io.starling.kit.assignment;
+  exports io.starling.kit.attempt;
   exports io.starling.kit.data;
   exports io.starling.kit.delivery;
   exports io.starling.kit.history;

@@ -1,5 +1,9 @@
 package io.starling.connectors.call;
 
+import static io.starling.kit.attempt.Verdict.PAUSE;
+import static io.starling.kit.attempt.Verdict.REJECT;
+import static io.starling.kit.attempt.Verdict.RETRY;
+
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.starling.connectors.document.Connector;
@@ -18,7 +22,6 @@ import io.starling.router.port.ServiceCall;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.retry.RetryAfter;
-import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,9 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class WebhookBinding implements Binding {
 
-  private static final Uri PAUSE = Uri.of("starling.error.pause");
-  private static final Uri RETRY = Uri.of("starling.error.retry");
-  private static final Uri REJECT = Uri.of("starling.error.reject");
   private static final int GONE = 410;
 
   /** The statuses with which a receiver refuses one event, and not the webhook as a whole. */

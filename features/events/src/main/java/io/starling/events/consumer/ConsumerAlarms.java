@@ -1,7 +1,6 @@
 package io.starling.events.consumer;
 
 import io.starling.events.consumer.definition.Definition;
-import io.starling.events.consumer.progress.ErrorText;
 import io.starling.events.consumer.progress.Report;
 import io.starling.events.consumer.progress.Report.State;
 import io.starling.events.consumer.running.Consumers;
@@ -9,6 +8,7 @@ import io.starling.events.consumer.running.DurableConsumer;
 import io.starling.events.consumer.running.Snapshot;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
+import io.starling.kit.attempt.ErrorText;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;

@@ -1,11 +1,11 @@
 package io.starling.events.consumer;
 
 import io.starling.events.consumer.definition.Definition;
-import io.starling.events.consumer.progress.ErrorText;
 import io.starling.events.consumer.progress.Missed;
 import io.starling.events.consumer.progress.Report.State;
 import io.starling.events.consumer.running.Consumers;
 import io.starling.events.consumer.running.Snapshot;
+import io.starling.kit.attempt.ErrorText;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

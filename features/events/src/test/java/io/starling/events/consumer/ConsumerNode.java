@@ -47,6 +47,7 @@ public final class ConsumerNode implements AutoCloseable {
             - {permissions: [wamp.register], uri: com., match: prefix, roles: [ann, anonymous]}
             - {permissions: [wamp.register], uri: com.billing.on_sold, roles: [ann]}
             - {permissions: [wamp.call], uri: starling.consumer., match: prefix, roles: [ann, eve]}
+            - {permissions: [wamp.call], uri: wamp.session.kill, roles: [anonymous]}
           sources: [{usernames: all, authmethod: anonymous, cidr: 0.0.0.0/0}, {usernames: all, authmethod: wampcra, cidr: 0.0.0.0/0}]
       """;
 

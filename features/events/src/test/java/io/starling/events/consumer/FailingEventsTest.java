@@ -56,6 +56,11 @@ class FailingEventsTest {
     assertThat(reason(letters.getFirst(), "attempt")).isEqualTo(3L);
   }
 
+  /** Ends a session without the GOODBYE that would make it an orderly stop. */
+  private void kill(WampClient worker) {
+    shop.join().call("wamp.session.kill", worker.session().orElseThrow().id()).join();
+  }
+
   /** Starts a worker that disconnects during its first call; returns that call's attempt. */
   private Object crashOnNextEvent() {
     CompletableFuture<Object> attempt = new CompletableFuture<>();
@@ -68,6 +73,8 @@ class FailingEventsTest {
                 return new CompletableFuture<>();
               })
           .join();
+      attempt.join();
+      kill(worker);
       return attempt.join();
     }
   }
@@ -107,6 +114,7 @@ class FailingEventsTest {
               })
           .join();
       await().until(() -> inFlight.size() == 3);
+      kill(worker);
     }
     await().until(() -> shop.history.readers() == 0);
 

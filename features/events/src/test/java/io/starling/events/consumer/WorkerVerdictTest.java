@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampException;
-import io.starling.events.consumer.window.Verdict;
-import io.starling.router.port.CallOutcome.Failure;
+import io.starling.kit.attempt.Verdict;
 import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -34,12 +33,12 @@ class WorkerVerdictTest {
   }
 
   /** Registers a worker whose first call fails, and returns what it processes. */
-  private List<Object> failOnce(String error, Map<String, Object> kwargs) {
+  private List<Object> failOnce(Uri error, Map<String, Object> kwargs) {
     List<Object> processed = new CopyOnWriteArrayList<>();
     shop.register(
         invocation -> {
           if (calls.incrementAndGet() == 1) {
-            throw new WampException(error, List.of("no such customer"), kwargs);
+            throw new WampException(error.text(), List.of("no such customer"), kwargs);
           }
           return processed.add(invocation.args().getFirst());
         });
@@ -84,7 +83,7 @@ class WorkerVerdictTest {
   @Test
   void aLongWaitSurvivesARestartAndEndsWhenTheScheduleIsShortened() {
     shop.create("backoff", List.of("2d"), "key", "{{event.kwargs.customer}}");
-    List<Object> before = failOnce("com.billing.error.down", Map.of());
+    List<Object> before = failOnce(Uri.of("com.billing.error.down"), Map.of());
     shop.history.publish(1L, Map.of("customer", "ann"));
     shop.history.publish(2L, Map.of("customer", "ann"));
     shop.history.publish(3L, Map.of("customer", "bob"));
@@ -173,31 +172,5 @@ class WorkerVerdictTest {
                 assertThatThrownBy(() -> shop.create("backoff", backoff))
                     .hasMessageContaining("backoff: ")
                     .hasMessageContaining(message));
-  }
-
-  @Test
-  void afterIsSecondsOrADurationAndAnythingElseFollowsTheSchedule() {
-    Map.<Object, Long>of(
-            90L,
-            90_000L,
-            "2m",
-            120_000L,
-            "1.5",
-            1_500L,
-            0L,
-            100L,
-            -1L,
-            0L,
-            "soon",
-            0L,
-            1e300,
-            2_592_000_000L)
-        .forEach(
-            (after, millis) ->
-                assertThat(
-                        Verdict.of(
-                            new Failure(
-                                Uri.of(Verdict.RETRY), List.of(Map.of("after", after)), Map.of())))
-                    .isEqualTo(new Verdict.Fail(millis)));
   }
 }

@@ -1,5 +1,7 @@
 package io.starling.events.consumer.definition;
 
+import io.starling.kit.attempt.AttemptRules;
+import io.starling.kit.attempt.RetrySchedule;
 import io.starling.router.history.api.Start;
 import io.starling.router.port.UriPatterns;
 import io.starling.security.authorization.ByName;
@@ -150,6 +152,11 @@ public record ConsumerDocument(
   /** Returns the delays between attempts. */
   public Backoff schedule() {
     return (backoff == null ? RetrySchedule.DEFAULT : RetrySchedule.of(backoff)).backoff();
+  }
+
+  /** Returns the rules for failed attempts. */
+  public AttemptRules rules() {
+    return new AttemptRules(attempts == 0 ? AttemptRules.UNLIMITED : attempts, schedule(), true);
   }
 
   /** Returns whether a node that speaks cluster protocol 4 can read this document. */

@@ -100,6 +100,25 @@ public record Acknowledged(
     return event.number() <= read.of(event.sequence()) && !open.contains(EventNumber.of(event));
   }
 
+  /** Like {@link #write}, but also keeps which attempts do not count. */
+  String toBlob() {
+    return Blob.write(
+        out -> {
+          write(out);
+          Retry.writeExcused(retries, out);
+        });
+  }
+
+  static Acknowledged ofBlob(String blob) {
+    return Blob.read(
+        blob,
+        in -> {
+          Acknowledged state = read(in);
+          return new Acknowledged(
+              state.read, state.open, Retry.readExcused(state.retries, in), state.readMillis);
+        });
+  }
+
   public void write(DataOutput out) throws IOException {
     byte[] position = read.text().getBytes(StandardCharsets.US_ASCII);
     out.writeInt(position.length);

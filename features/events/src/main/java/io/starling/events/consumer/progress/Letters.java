@@ -95,6 +95,7 @@ public record Letters(
           released.write(out);
           replayed.write(out);
           Retry.writeAll(retries, out);
+          Retry.writeExcused(retries, out);
         });
   }
 
@@ -109,6 +110,6 @@ public record Letters(
         Acknowledged.read(in),
         EventSet.read(in),
         EventSet.read(in),
-        Retry.readAll(in));
+        Retry.readExcused(Retry.readAll(in), in));
   }
 }

@@ -2,6 +2,7 @@ package io.starling.events.consumer.progress;
 
 import io.starling.documents.json.Json;
 import io.starling.kit.assignment.Claim;
+import io.starling.kit.attempt.ErrorText;
 import io.starling.router.history.api.Place;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
@@ -150,13 +151,13 @@ public record Report(
     form.put("read", (listed.isEmpty() ? acknowledged.place() : acknowledged.read()).text());
     form.put("open", listed);
     if (!open.isEmpty()) {
-      form.put("progress", Blob.write(acknowledged::write));
+      form.put("progress", acknowledged.toBlob());
     }
   }
 
   private static Acknowledged readProgress(Map<?, ?> form) {
     if (form.get("progress") instanceof String packed) {
-      return Blob.read(packed, Acknowledged::read);
+      return Acknowledged.ofBlob(packed);
     }
     Place read = Place.of(String.valueOf(form.get("read")));
     if (read == null) {

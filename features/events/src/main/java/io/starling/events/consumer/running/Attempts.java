@@ -7,9 +7,11 @@ import io.starling.events.consumer.progress.Retry;
 import io.starling.events.consumer.progress.Traffic;
 import io.starling.events.consumer.window.Delivery;
 import io.starling.events.consumer.window.EventRef;
-import io.starling.events.consumer.window.RetryPolicy;
-import io.starling.events.consumer.window.Verdict;
 import io.starling.events.consumer.window.Window;
+import io.starling.kit.attempt.AttemptRules;
+import io.starling.kit.attempt.AttemptRules.Fate;
+import io.starling.kit.attempt.AttemptRules.Ruling;
+import io.starling.kit.attempt.Verdict;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.CallOutcome.Failure;
@@ -18,6 +20,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +70,7 @@ final class Attempts {
   private final Surroundings surroundings;
   private final Host host;
   private final Handler handler;
-  private final RetryPolicy policy;
+  private final AttemptRules rules;
   private final Traffic traffic;
 
   /** No call starts before this time. */
@@ -96,7 +99,7 @@ final class Attempts {
     this.surroundings = surroundings;
     this.host = host;
     this.handler = new Handler(definition, surroundings);
-    this.policy = new RetryPolicy(definition.document());
+    this.rules = definition.document().rules();
     this.traffic = surroundings.trafficIn(definition.realm());
   }
 
@@ -195,8 +198,7 @@ final class Attempts {
         meter.count(System.currentTimeMillis());
       }
       case Failure failure when failure.isUndelivered() -> busy(delivery);
-      case Failure failure when Verdict.of(failure) instanceof Verdict.Pause ->
-          pause(delivery, failure);
+      case Failure failure when failure.error().equals(Verdict.PAUSE) -> pause(delivery, failure);
       case Failure failure -> failed(delivery, failure);
     }
   }
@@ -243,18 +245,24 @@ final class Attempts {
     }
     traffic.failed();
     lastError = describe(delivery, failure);
-    if (policy.givesUp(delivery, failure, window.slots().isAlone(delivery))) {
-      giveUp(delivery, failure);
+    Ruling ruling =
+        rules.judge(
+            delivery.retry().tally(),
+            delivery.defect() == null ? Verdict.of(failure) : Verdict.of(Verdict.Cause.REJECTION),
+            window.slots().isAlone(delivery),
+            ThreadLocalRandom.current());
+    if (ruling.fate() != Fate.RETRIED && definition.document().deadLetter() != null) {
+      giveUp(delivery, failure, ruling);
       return;
     }
-    if (definition.document().deadLetter() == null && RetryPolicy.isPermanent(delivery, failure)) {
+    if (ruling.fate() == Fate.REJECTED) {
       setStuck(
           delivery,
           "an event was rejected with "
               + failure.error()
               + "; set dead_letter, or use 'starling consumer skip'");
     }
-    retry(delivery, failure);
+    retry(delivery, ruling);
   }
 
   /** A message can quote the payload, and the status outlives its creator's role and account. */
@@ -266,27 +274,29 @@ final class Attempts {
             + " may see)";
   }
 
-  private void retry(Delivery delivery, Failure failure) {
-    Retry retry = policy.next(delivery, failure, host.now());
+  private void retry(Delivery delivery, Ruling ruling) {
+    Retry retry = Retry.of(ruling, host.now());
     host.progressOf(delivery.ref()).failed(delivery.ref().number(), retry);
     window.failed(delivery, retry);
   }
 
   /** A topic without a durable history would acknowledge the dead letter and not store it. */
-  private void giveUp(Delivery delivery, Failure failure) {
+  private void giveUp(Delivery delivery, Failure failure, Ruling ruling) {
     Uri topic = Objects.requireNonNull(definition.document().deadLetter());
     if (surroundings.isDurable(definition.realm(), topic)) {
-      handler.giveUp(delivery, failure, error -> change(() -> published(delivery, failure, error)));
+      handler.giveUp(
+          delivery, failure, error -> change(() -> published(delivery, failure, ruling, error)));
     } else {
       keep(
           delivery,
           failure,
+          ruling,
           "starling.error.no_such_history",
           "the dead-letter topic " + topic + " has no durable history");
     }
   }
 
-  private void published(Delivery delivery, Failure failure, @Nullable Uri error) {
+  private void published(Delivery delivery, Failure failure, Ruling ruling, @Nullable Uri error) {
     if (error == null) {
       traffic.givenUp();
       deadLetters.incrementAndGet();
@@ -297,13 +307,15 @@ final class Attempts {
       keep(
           delivery,
           failure,
+          ruling,
           error.text(),
           "publishing to the dead-letter topic " + topic + " failed with " + error);
     }
   }
 
   /** Retries an event whose dead letter cannot be stored. */
-  private void keep(Delivery delivery, Failure failure, String error, String reason) {
+  private void keep(
+      Delivery delivery, Failure failure, Ruling ruling, String error, String reason) {
     lastError =
         error
             + ": "
@@ -311,7 +323,7 @@ final class Attempts {
             + ", so the event is retried; it had failed with "
             + describe(delivery, failure);
     setStuck(delivery, "a dead letter cannot be stored: " + reason);
-    retry(delivery, failure);
+    retry(delivery, ruling);
   }
 
   private void setStuck(@Nullable Delivery delivery, @Nullable String reason) {

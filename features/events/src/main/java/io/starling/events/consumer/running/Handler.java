@@ -4,10 +4,10 @@ import io.starling.events.consumer.deadletter.DeadLetter;
 import io.starling.events.consumer.definition.ConsumerDocument;
 import io.starling.events.consumer.definition.CreatorRights;
 import io.starling.events.consumer.definition.Definition;
-import io.starling.events.consumer.progress.ErrorText;
 import io.starling.events.consumer.window.Delivery;
 import io.starling.events.consumer.window.EventRef;
-import io.starling.events.consumer.window.RetryPolicy;
+import io.starling.kit.attempt.AttemptRules;
+import io.starling.kit.attempt.ErrorText;
 import io.starling.kit.delivery.LastKeyword;
 import io.starling.router.Router;
 import io.starling.router.memory.KeptEvent;
@@ -50,12 +50,14 @@ final class Handler {
   private final Surroundings surroundings;
   private final Router router;
   private final CreatorRights rights;
+  private final AttemptRules rules;
 
   Handler(Definition definition, Surroundings surroundings) {
     this.definition = definition;
     this.surroundings = surroundings;
     this.router = surroundings.router();
     this.rights = surroundings.rightsOf(definition);
+    this.rules = definition.document().rules();
   }
 
   /**
@@ -72,7 +74,7 @@ final class Handler {
             ? event.payload()
             : LastKeyword.append(event.payload(), keyword, details(delivery));
     Map<String, Object> attributes = new LinkedHashMap<>(traceOf(event));
-    attributes.put(CallRequest.CALLER_RETRIES, !new RetryPolicy(document).isLastAttempt(delivery));
+    attributes.put(CallRequest.CALLER_RETRIES, !rules.mayBeLast(delivery.retry().tally()));
     CallOptions options = OPTIONS.withAttributes(attributes);
     router
         .client()

@@ -1,6 +1,7 @@
 package io.starling.events.consumer.window;
 
-import org.jspecify.annotations.Nullable;
+import io.starling.kit.attempt.Isolation;
+import io.starling.kit.attempt.Tally;
 
 /**
  * Limits a consumer's calls in flight. The limit drops while workers are busy, and is one while an
@@ -12,10 +13,7 @@ public final class CallSlots {
 
   private final int size;
   private int limit;
-  private int open;
-
-  /** The last event that was opened, if no other event was open at that time. */
-  private @Nullable Delivery alone;
+  private final Isolation<Delivery> isolation = new Isolation<>();
 
   CallSlots(int size) {
     this.size = size;
@@ -24,31 +22,27 @@ public final class CallSlots {
 
   /** Takes a slot for an event, and returns whether one was free. */
   boolean tryOpen(Delivery next) {
-    if (open >= limit || (open > 0 && (isIsolated(next) || isIsolated(alone)))) {
+    Tally tally = next.retry().tally();
+    if (open() >= limit || !isolation.admits(tally)) {
       return false;
     }
-    alone = open == 0 ? next : null;
-    open++;
+    isolation.started(next, tally);
     return true;
-  }
-
-  private static boolean isIsolated(@Nullable Delivery delivery) {
-    return delivery != null && delivery.retry().isIsolated();
   }
 
   /** Returns whether no other event has been open at the same time as this open event. */
   public boolean isAlone(Delivery delivery) {
-    return delivery.equals(alone);
+    return isolation.isAlone(delivery);
   }
 
   void close() {
-    open--;
+    isolation.ended();
   }
 
   /** Frees a slot, and lowers the limit to the calls that the workers have accepted. */
   void closeAndNarrow() {
     close();
-    limit = Math.max(1, open);
+    limit = Math.max(1, open());
   }
 
   /** Doubles the limit, and returns whether it is still below the size. */
@@ -58,6 +52,6 @@ public final class CallSlots {
   }
 
   public int open() {
-    return open;
+    return isolation.running();
   }
 }

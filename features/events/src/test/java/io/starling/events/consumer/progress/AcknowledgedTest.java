@@ -2,8 +2,9 @@ package io.starling.events.consumer.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.events.consumer.definition.RetrySchedule;
 import io.starling.events.consumer.window.WindowTest;
+import io.starling.kit.attempt.RetrySchedule;
+import io.starling.kit.attempt.Tally;
 import io.starling.router.history.api.Place;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -16,6 +17,26 @@ class AcknowledgedTest {
     EventSet left = new EventSet();
     List.of(open).forEach(number -> left.add(new EventNumber(sequence, number)));
     return new Acknowledged(Place.START.with(sequence, read), left);
+  }
+
+  @Test
+  void excusedAttemptsAreSavedWhereOlderNodesIgnoreThem() {
+    EventNumber event = new EventNumber(1, 4);
+    Acknowledged open = upTo(1, 9, 4L, 5L);
+    Map<EventNumber, Retry> retries =
+        Map.of(
+            event,
+            new Retry(new Tally(1, 2, 3, true), 7, 0),
+            new EventNumber(1, 5),
+            new Retry(new Tally(0, 1, 0, false), 8, 8));
+    Acknowledged saved = new Acknowledged(open.read(), open.open(), retries, 0);
+    Retry counted = new Retry(new Tally(6, 0, 0, true), 7, 0);
+
+    assertThat(Acknowledged.ofBlob(saved.toBlob()).retries()).isEqualTo(retries);
+    assertThat(Blob.read(saved.toBlob(), Acknowledged::read).retries())
+        .containsEntry(event, counted);
+    assertThat(Acknowledged.ofBlob(Blob.write(saved::write)).retries())
+        .containsEntry(event, counted);
   }
 
   @Test
@@ -45,12 +66,15 @@ class AcknowledgedTest {
     Acknowledged open = upTo(1, 9, 4L, 7L);
     EventNumber fourth = new EventNumber(1, 4);
     EventNumber seventh = new EventNumber(1, 7);
-    Retry third = new Retry(3, 2_000, 0, true);
+    Retry third = new Retry(new Tally(3, 0, 0, true), 2_000, 0);
     Acknowledged lost =
         new Acknowledged(open.read(), open.open(), Map.of(fourth, third, seventh, third), 0);
     Acknowledged own =
         new Acknowledged(
-            open.read(), upTo(1, 9, 4L).open(), Map.of(fourth, new Retry(1, 9_000, 0, false)), 0);
+            open.read(),
+            upTo(1, 9, 4L).open(),
+            Map.of(fourth, new Retry(new Tally(1, 0, 0, false), 9_000, 0)),
+            0);
     Report saved =
         new Report("billing", "a", 1, 1, false, lost, null, Report.State.NEW, Backlog.NONE, 0);
 
@@ -58,7 +82,7 @@ class AcknowledgedTest {
 
     assertThat(merged.retries()).isEqualTo(Map.of(fourth, third));
     assertThat(merged.limitedBy(RetrySchedule.DEFAULT.backoff(), 0).retries())
-        .containsEntry(fourth, new Retry(3, 800, 0, true));
+        .containsEntry(fourth, new Retry(third.tally(), 800, 0));
   }
 
   /** A replica that began after the marked event lacks it, and would pass for a restored log. */

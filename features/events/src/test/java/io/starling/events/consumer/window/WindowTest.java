@@ -8,6 +8,7 @@ import io.starling.events.consumer.progress.Blob;
 import io.starling.events.consumer.progress.EventNumber;
 import io.starling.events.consumer.progress.Retry;
 import io.starling.events.consumer.window.EventRef.Origin;
+import io.starling.kit.attempt.Tally;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
@@ -113,7 +114,7 @@ public class WindowTest {
     }
 
     void fail(Delivery delivery, long due) {
-      Retry retry = new Retry(delivery.retry().attempts() + 1, due, 0, false);
+      Retry retry = new Retry(new Tally(delivery.retry().attempts() + 1, 0, 0, false), due, 0);
       progress.failed(delivery.ref().number(), retry);
       window.failed(delivery, retry);
     }

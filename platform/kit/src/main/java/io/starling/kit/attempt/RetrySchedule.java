@@ -1,4 +1,4 @@
-package io.starling.events.consumer.definition;
+package io.starling.kit.attempt;
 
 import io.starling.settings.Durations;
 import io.starling.settings.Key;
@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer's {@code backoff} setting: a list of delays, or {@code initial}, {@code factor} and
- * {@code max}.
+ * The setting {@code backoff}: a list of delays, or {@code initial}, {@code factor} and {@code
+ * max}.
  */
 public record RetrySchedule(Backoff backoff) {
 
@@ -24,7 +24,8 @@ public record RetrySchedule(Backoff backoff) {
 
   private static final Duration DELAY_MIN = Duration.ofMillis(10);
 
-  record Exponential(
+  /** The keys of growing delays. */
+  public record Exponential(
       @Key(fallback = "200ms", min = "10ms", max = "30d", doc = "The first delay.")
           Duration initial,
       @Key(fallback = "2", min = "1", max = "100", doc = "Multiplies each further delay.")
@@ -39,7 +40,7 @@ public record RetrySchedule(Backoff backoff) {
    *
    * @throws IllegalArgumentException if the value is invalid
    */
-  static RetrySchedule of(Object written) {
+  public static RetrySchedule of(Object written) {
     return switch (written) {
       case List<?> delays -> listed(delays);
       case Map<?, ?> keys -> exponential(keys);
@@ -94,7 +95,7 @@ public record RetrySchedule(Backoff backoff) {
   }
 
   /** Returns the setting as a document has it. */
-  Object write() {
+  public Object write() {
     return switch (backoff) {
       case Backoff.Listed(List<Duration> delays) -> delays.stream().map(TextForm::format).toList();
       case Backoff.Exponential(Duration initial, double factor, Duration max) ->

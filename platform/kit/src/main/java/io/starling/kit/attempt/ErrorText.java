@@ -1,4 +1,4 @@
-package io.starling.events.consumer.progress;
+package io.starling.kit.attempt;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +12,15 @@ public final class ErrorText {
 
   /** Returns at most 1,000 characters, without splitting a surrogate pair. */
   public static String shorten(String text) {
-    if (text.length() <= LENGTH_MAX) {
+    return shorten(text, LENGTH_MAX);
+  }
+
+  /** Like {@link #shorten(String)}, with another limit. */
+  public static String shorten(String text, int lengthMax) {
+    if (text.length() <= lengthMax) {
       return text;
     }
-    int end = LENGTH_MAX - ELLIPSIS.length();
+    int end = lengthMax - ELLIPSIS.length();
     return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end)
         + ELLIPSIS;
   }
@@ -26,7 +31,7 @@ public final class ErrorText {
     return end < 0 ? text : text.substring(0, end);
   }
 
-  static @Nullable String shortenOrNull(@Nullable String text) {
+  public static @Nullable String shortenOrNull(@Nullable String text) {
     return text == null ? null : shorten(text);
   }
 }
