@@ -1,5 +1,6 @@
 package io.starling.policies;
 
+import io.starling.kit.attempt.RetrySchedule;
 import io.starling.router.policy.CallPolicy;
 import io.starling.router.policy.CallPolicy.Ejection;
 import io.starling.router.policy.CallPolicy.Waiting;
@@ -69,8 +70,18 @@ record PolicyDocument(
               fallback = "5",
               min = "1",
               max = "1000",
-              doc = "A task fails when this many attempts have lost their worker.")
+              doc = "A task fails when this many of its attempts have failed.")
           int attempts,
+      @Key(unset = "false", doc = "Whether every error of a worker is retried, except a rejection.")
+          @Nullable Boolean retryErrors,
+      @Key(
+              unset = "`{initial: 1s, factor: 2, max: 1m}`",
+              verbatim = true,
+              as = RetrySchedule.Exponential.class,
+              doc =
+                  "Delays between attempts: a list such as `[1s, 1m, 1h]`, or `initial`, `factor`"
+                      + " and `max`.")
+          @Nullable Object backoff,
       @Key(
               fallback = "24h",
               min = "1s",
@@ -81,7 +92,7 @@ record PolicyDocument(
               unset = "none",
               min = "1s",
               max = "365d",
-              doc = "A worker counts as lost if it sends no progress for this long.")
+              doc = "An attempt fails if its worker sends no progress for this long.")
           @Nullable Duration timeout,
       @Key(
               fallback = "100",
@@ -101,10 +112,29 @@ record PolicyDocument(
               expected = "a name of up to 64 letters, digits and underscores",
               doc =
                   "The keyword argument that passes the id, attempt and checkpoint to the worker.")
-          @Nullable String detailsArg) {
+          @Nullable String detailsArg,
+      Location at) {
+
+    Tasks {
+      retryErrors = Boolean.TRUE.equals(retryErrors) ? retryErrors : null;
+      try {
+        backoff = backoff == null ? null : RetrySchedule.of(backoff).write();
+      } catch (IllegalArgumentException wrong) {
+        at.error("backoff", String.valueOf(wrong.getMessage()));
+        backoff = null;
+      }
+    }
 
     TaskPolicy build() {
-      return new TaskPolicy(attempts, deadline, timeout, concurrency, keep, detailsArg);
+      return new TaskPolicy(
+          attempts,
+          deadline,
+          timeout,
+          concurrency,
+          keep,
+          detailsArg,
+          backoff == null ? TaskPolicy.DEFAULT_BACKOFF : RetrySchedule.of(backoff).backoff(),
+          retryErrors != null);
     }
   }
 

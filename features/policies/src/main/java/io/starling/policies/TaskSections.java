@@ -9,7 +9,11 @@ import io.starling.policies.PolicyKind.Stored;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,26 +25,47 @@ record TaskSections(SecretStore store) {
 
   private static final String KIND = "policy_tasks";
 
+  /** The first nodes with tasks refuse these keys in the same way, so they have a second entry. */
+  private static final Set<String> LATER_KEYS = Set.of("retry_errors", "backoff");
+
+  private static final String LATER_KIND = "policy_tasks_2";
+
   @Nullable Object find(Uri realm, String policy) {
-    Entry entry = store.find(realm, KIND, policy);
-    return entry == null ? null : Json.read(entry.value());
+    Map<Object, Object> keys = new LinkedHashMap<>(read(realm, KIND, policy));
+    if (keys.isEmpty()) {
+      return null;
+    }
+    keys.putAll(read(realm, LATER_KIND, policy));
+    return keys;
+  }
+
+  private Map<?, ?> read(Uri realm, String kind, String policy) {
+    Entry entry = store.find(realm, kind, policy);
+    return entry != null && Json.read(entry.value()) instanceof Map<?, ?> keys ? keys : Map.of();
   }
 
   void write(Edit<Stored> edit, SecretStore.Writing writing) {
+    Map<Object, Object> first = new LinkedHashMap<>();
+    Map<Object, Object> later = new LinkedHashMap<>();
+    if (edit.action() != Edit.Action.DELETE
+        && edit.document().content().document().get(PolicyKind.TASKS) instanceof Map<?, ?> keys) {
+      keys.forEach((key, value) -> (LATER_KEYS.contains(key) ? later : first).put(key, value));
+    }
+    write(edit, LATER_KIND, later, writing);
+    write(edit, KIND, first, writing);
+  }
+
+  private void write(Edit<Stored> edit, String kind, Map<?, ?> keys, SecretStore.Writing writing) {
     Document<Stored> policy = edit.document();
-    Object tasks =
-        edit.action() == Edit.Action.DELETE
-            ? null
-            : policy.content().document().get(PolicyKind.TASKS);
     Entry entry =
-        tasks == null
+        keys.isEmpty()
             ? null
-            : new Entry(policy.realm(), KIND, policy.id(), Json.write(tasks), null);
-    if (Objects.equals(entry, store.find(policy.realm(), KIND, policy.id()))) {
+            : new Entry(policy.realm(), kind, policy.id(), Json.write(keys), null);
+    if (Objects.equals(entry, store.find(policy.realm(), kind, policy.id()))) {
       return;
     }
     if (entry == null) {
-      writing.remove(policy.realm(), KIND, policy.id());
+      writing.remove(policy.realm(), kind, policy.id());
     } else if (edit.call() == null) {
       writing.putFirstWins(entry); // A configuration file makes no policy newer.
     } else {
@@ -50,13 +75,15 @@ record TaskSections(SecretStore store) {
 
   /** A section can change without its policy, or reach this node after it. */
   void applyChangesTo(DocumentStore<Stored> policies) {
-    store.follow(
-        KIND,
-        changes ->
-            policies.reload(
-                changes.stream()
-                    .map(SecretStore.Kept::latest)
-                    .map(entry -> new DocumentId(entry.realm(), entry.id()))
-                    .toList()));
+    for (String kind : List.of(KIND, LATER_KIND)) {
+      store.follow(
+          kind,
+          changes ->
+              policies.reload(
+                  changes.stream()
+                      .map(SecretStore.Kept::latest)
+                      .map(entry -> new DocumentId(entry.realm(), entry.id()))
+                      .toList()));
+    }
   }
 }

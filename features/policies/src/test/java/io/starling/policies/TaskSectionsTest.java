@@ -1,6 +1,7 @@
 package io.starling.policies;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.document.DocumentEditor.Request;
@@ -68,6 +69,35 @@ class TaskSectionsTest implements DocumentHandler<Stored> {
     older.editor().load(PLAIN, REQUEST);
 
     assertThat(policy().tasks()).isNull();
+  }
+
+  @Test
+  void theKeysForRetriesAreHiddenFromNodesThatWouldRefuseThem() {
+    String plain = store.find(SHOP, "policy_tasks", "a").value();
+
+    current
+        .editor()
+        .load(
+            PLAIN
+                + "durable: true\ntasks: {attempts: 7, retry_errors: true, backoff: {initial: 5s}}",
+            REQUEST);
+    older.editor().change(Edit.Action.PAUSE, "a", REQUEST);
+
+    assertThat(store.find(SHOP, "policy_tasks", "a").value())
+        .isEqualTo(plain)
+        .doesNotContain("retry_errors", "backoff");
+    assertThat(policy().tasks().retriesErrors()).isTrue();
+    assertThat(policy().tasks().backoff().nominal(2)).hasSeconds(10);
+
+    current.editor().load(PLAIN + "durable: true\ntasks: {attempts: 7}", REQUEST);
+    assertThat(policy().tasks().retriesErrors()).isFalse();
+  }
+
+  @Test
+  void aWrongBackoffIsRefused() {
+    assertThatThrownBy(
+            () -> current.editor().load(PLAIN + "durable: true\ntasks: {backoff: [31d]}", REQUEST))
+        .hasMessageContainingAll("/tasks/backoff (line 5)", "10ms to 30d");
   }
 
   private CallPolicy policy() {

@@ -96,7 +96,7 @@ final class RealmApplication implements Application {
 
   @Override
   public boolean hasWorker(Uri procedure) {
-    return router.isRegistered(realm, procedure);
+    return router.hasConnectedCallee(realm, procedure);
   }
 
   @Override

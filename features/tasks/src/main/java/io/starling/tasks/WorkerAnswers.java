@@ -1,5 +1,7 @@
 package io.starling.tasks;
 
+import io.starling.kit.attempt.Verdict;
+import io.starling.router.port.CallOutcome.Failure;
 import io.starling.router.port.TaskProgress;
 import io.starling.tasks.run.Signal;
 import io.starling.tasks.run.TaskSettings;
@@ -13,10 +15,11 @@ import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializers;
+import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -28,14 +31,6 @@ final class WorkerAnswers implements Consumer<Message> {
 
   /** A checkpoint travels in the details of an INVOCATION, which every receiver parses. */
   private static final int CHECKPOINT_MEMORY_MAX = 64 << 10;
-
-  /** These errors are no outcome, whether the router or the worker has sent them. */
-  private static final Set<Uri> TRANSIENT =
-      Set.of(
-          WampUris.CANCELED,
-          WampUris.UNAVAILABLE,
-          WampUris.NETWORK_FAILURE,
-          WampUris.NO_AVAILABLE_CALLEE);
 
   private final TaskSettings settings;
   private final Consumer<Signal> signals;
@@ -79,14 +74,33 @@ final class WorkerAnswers implements Consumer<Message> {
         }
         yield new Signal.Refused(error.error().equals(WampUris.UNAVAILABLE));
       }
-      case Error error when TRANSIENT.contains(error.error()) ->
-          new Signal.Lost(
-              "the worker left or was unavailable (" + error.error() + ")",
-              error.error().equals(WampUris.NETWORK_FAILURE));
-      case Error error -> new Signal.Outcome(error.error(), Payloads.pack(payload));
+      case Error error -> failed(error.error(), payload);
       case Result result when result.details().progress() -> progress(payload);
-      default -> new Signal.Outcome(null, Payloads.pack(payload));
+      default -> new Signal.Completed(Payloads.pack(payload));
     };
+  }
+
+  private static Signal failed(Uri error, Payload payload) {
+    Failure failure = parse(error, payload);
+    Verdict verdict = Verdict.of(failure);
+    return new Signal.Failed(
+        verdict,
+        error,
+        !failure.args().isEmpty() && failure.args().getFirst() instanceof String text ? text : "",
+        verdict.isTransient() && verdict.cause() != Verdict.Cause.REJECTION
+            ? new byte[0]
+            : Payloads.pack(payload));
+  }
+
+  @SuppressWarnings("NullAway") // The reader's types do not say that values can be null.
+  private static Failure parse(Uri error, Payload payload) {
+    PayloadReader reader = new PayloadReader(Serializers.NESTING_LIMIT);
+    ValueBound bound = new ValueBound();
+    try {
+      return new Failure(error, reader.args(payload, bound), reader.kwargs(payload, bound));
+    } catch (ProtocolViolation _) {
+      return new Failure(error, List.of(), Map.of()); // It can still be stored as an outcome.
+    }
   }
 
   private Signal progress(Payload payload) {

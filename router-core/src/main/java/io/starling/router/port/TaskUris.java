@@ -32,7 +32,7 @@ public final class TaskUris {
   /** A task with the same key has other arguments. */
   public static final Uri KEY_CONFLICT = Uri.of("starling.error.key_conflict");
 
-  /** The outcome of a task that has lost its worker too often. */
+  /** The outcome of a task that has used all its attempts. */
   public static final Uri ATTEMPTS_EXHAUSTED = Uri.of("starling.error.attempts_exhausted");
 
   /** The outcome of a task that has not ended in time. */

@@ -1,5 +1,9 @@
 package io.starling.tasks.run;
 
+import io.starling.kit.attempt.AttemptRules;
+import io.starling.kit.attempt.AttemptRules.Ruling;
+import io.starling.kit.attempt.Tally;
+import io.starling.kit.attempt.Verdict;
 import io.starling.router.policy.TaskPolicy;
 import io.starling.tasks.state.Fields;
 import io.starling.tasks.state.Input;
@@ -10,6 +14,7 @@ import io.starling.tasks.state.Task;
 import io.starling.tasks.state.TaskState;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +40,7 @@ final class Attempt {
   final long turn;
 
   private final RealmContext context;
+  private final Tally tally;
   private final long run;
   private final long memory;
   private final List<byte[]> tail = new ArrayList<>();
@@ -51,6 +57,8 @@ final class Attempt {
   private int count;
   private int savedCount;
   private int smallParts;
+  private int inheritedCheckpointHash;
+  private boolean hasNewCheckpoint;
   private boolean isAccepted;
   private boolean isSaveDue;
   private boolean isClosed;
@@ -60,6 +68,7 @@ final class Attempt {
       RealmContext context,
       Task task,
       TaskState reserved,
+      Tally tally,
       TaskPolicy policy,
       ProcedureQueue queue,
       long memory) {
@@ -68,7 +77,8 @@ final class Attempt {
     this.state = reserved;
     this.policy = policy;
     this.queue = queue;
-    this.turn = queue.offer();
+    this.tally = tally;
+    this.turn = queue.offer(tally);
     this.memory = memory;
     this.run = context.random().nextLong(1, Long.MAX_VALUE);
   }
@@ -86,6 +96,7 @@ final class Attempt {
         inherited = covered;
       }
     }
+    inheritedCheckpointHash = Arrays.hashCode(checkpoint);
     count = inherited.count();
     savedCount = count;
     heardAt = context.machine().uptime();
@@ -105,6 +116,16 @@ final class Attempt {
       index = Math.min(part.slot().end(), output.segmentOf(index).end());
     }
     return true;
+  }
+
+  /** Applies the policy to this attempt's failure. */
+  Ruling judge(Verdict verdict) {
+    return new AttemptRules(policy.attempts(), policy.backoff(), policy.retriesErrors())
+        .judge(
+            hasNewCheckpoint ? tally.afterProgress() : tally,
+            verdict,
+            queue.isAlone(task),
+            context.random());
   }
 
   TaskState state() {
@@ -150,6 +171,7 @@ final class Attempt {
       tailBytes += isTailFull ? 0 : size;
     }
     if (progress.checkpoint() != null) {
+      hasNewCheckpoint = Arrays.hashCode(progress.checkpoint()) != inheritedCheckpointHash;
       unsavedCheckpoint = List.of(progress.checkpoint(), output().toValues());
     }
     if (isTailFull) {

@@ -1,5 +1,10 @@
 package io.starling.tasks.run;
 
+import io.starling.kit.attempt.AttemptRules;
+import io.starling.kit.attempt.AttemptRules.Fate;
+import io.starling.kit.attempt.AttemptRules.Ruling;
+import io.starling.kit.attempt.Tally;
+import io.starling.kit.attempt.Verdict.Cause;
 import io.starling.kit.report.LossCause;
 import io.starling.router.policy.TaskPolicy;
 import io.starling.router.port.TaskUris;
@@ -12,7 +17,6 @@ import io.starling.tasks.state.Task;
 import io.starling.tasks.state.TaskState;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
-import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.text.DurationText;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
@@ -27,18 +31,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives waiting tasks to workers, and decides what the end of an attempt means.
+ * Gives waiting tasks to workers, and stores what the {@link AttemptRules} decide.
  *
  * <pre>
  *   waiting --number is replicated--> offered --not refused--> running --> completed, failed
  *      ^  ^--------- refused ------------+                        |
- *      +------------------------- worker lost --------------------+
+ *      +--------------------------- retried ----------------------+
  * </pre>
  */
 final class Dispatcher {
-
-  private static final Backoff RETRIES =
-      Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   /**
    * WAMP does not confirm an invocation. One that is not refused in this time counts as running.
@@ -172,6 +173,10 @@ final class Dispatcher {
       waiting.hold(task);
       return true;
     }
+    Tally tally = LastError.tallyOf(task, context.log());
+    if (!queue.admits(tally)) {
+      return false;
+    }
     int checkpointCopies = policy.detailsArg() == null ? 1 : 2;
     long memory =
         ATTEMPT_MEMORY + task.sizeOf(Slot.INPUT) + checkpointCopies * task.sizeOf(Slot.CHECKPOINT);
@@ -184,6 +189,7 @@ final class Dispatcher {
             context,
             task,
             hasNumber ? task.state() : task.state().reserved(),
+            tally,
             policy,
             queue,
             memory);
@@ -206,7 +212,8 @@ final class Dispatcher {
     try {
       attempt.invoke(new SignalInbox(context, signal -> handle(attempt, signal)));
     } catch (IOException | RuntimeException failure) {
-      lose(attempt, FailureText.of(failure));
+      failed(
+          attempt, Signal.Failed.of(Cause.ERROR, WampUris.INTERNAL_ERROR, FailureText.of(failure)));
     }
   }
 
@@ -220,28 +227,27 @@ final class Dispatcher {
     switch (signal) {
       case Signal.Progress _ when !context.room().takesOutput(user) -> suspend(attempt);
       case Signal.Progress progress -> store(attempt, progress);
-      case Signal.Outcome _ when !context.room().takesResult(user, signal.size()) ->
+      case Signal.Completed _, Signal.Failed _
+          when !context.room().takesResult(user, signal.size()) ->
           suspend(attempt);
-      case Signal.Outcome(Uri error, byte[] payload) -> {
+      case Signal.Completed(byte[] payload) -> {
         attempt.accept();
-        end(attempt.task, error == null ? Phase.COMPLETED : Phase.FAILED, error, payload);
+        end(attempt.task, Phase.COMPLETED, null, payload);
       }
       case Signal.Invalid(Uri error, String reason) -> abort(attempt.task, error, reason);
       case Signal.Refused(boolean isBusy) -> takeBack(attempt, isBusy);
       case Signal.Revoked _, Signal.NoRoom _ -> suspend(attempt);
-      case Signal.Lost(String reason, boolean isNetworkFailure) -> {
-        Machine machine = context.machine();
-        boolean isCausedByNode =
-            machine.isRestarting()
-                || !isServing.getAsBoolean()
-                || (isNetworkFailure && machine.missingMembers() > 0);
-        if (isCausedByNode) {
-          suspend(attempt);
-        } else {
-          lose(attempt, reason);
-        }
-      }
+      case Signal.Failed failure when isCausedByNode(failure) -> suspend(attempt);
+      case Signal.Failed failure -> failed(attempt, failure);
     }
+  }
+
+  private boolean isCausedByNode(Signal.Failed failure) {
+    Machine machine = context.machine();
+    return failure.hasLostWorker()
+        && (machine.isRestarting()
+            || !isServing.getAsBoolean()
+            || (failure.error().equals(WampUris.NETWORK_FAILURE) && machine.missingMembers() > 0));
   }
 
   private void store(Attempt attempt, Signal.Progress progress) {
@@ -266,30 +272,44 @@ final class Dispatcher {
 
   /** Ends an attempt without counting it towards the policy's limit. */
   private void suspend(Attempt attempt) {
+    long pause = TaskPolicy.DEFAULT_BACKOFF.delay(1, context.random()).toMillis();
     context.counters().lostAttempts().increment();
-    retryLater(attempt, attempt.state().failures());
+    context.log().put(closeForRetry(attempt, attempt.state().failures(), pause));
   }
 
-  private void lose(Attempt attempt, String reason) {
-    context.counters().lostAttempts().increment();
-    int failures = attempt.state().failures() + 1;
-    if (failures < attempt.policy.attempts()) {
-      retryLater(attempt, failures);
+  private void failed(Attempt attempt, Signal.Failed failure) {
+    Ruling ruling = attempt.judge(failure.verdict());
+    Tally tally = ruling.tally();
+    LastError last = failure.with(tally);
+    if (ruling.fate() == Fate.REJECTED) {
+      attempt.accept();
+    } else if (failure.hasLostWorker()) {
+      context.counters().lostAttempts().increment();
+    }
+    TaskState next = closeForRetry(attempt, tally.failures(), ruling.pauseMillis());
+    boolean needsTally = tally.isSuspect() || tally.attempts() > tally.failures();
+    if (needsTally || context.room().takesError(next.mandate().caller().user())) {
+      context.log().put(next, Slot.LAST_ERROR, last.toValues());
     } else {
+      context.log().put(next);
+    }
+    if (ruling.fate() == Fate.REJECTED) {
+      end(attempt.task, Phase.FAILED, failure.error(), failure.payload());
+    } else if (ruling.fate() == Fate.EXHAUSTED) {
       fail(
           attempt.task,
           TaskLosses.ATTEMPTS,
           TaskUris.ATTEMPTS_EXHAUSTED,
-          "the task has used all its attempts; the last one ended because " + reason);
+          "the task has used all its attempts; the last one failed with " + last.text());
     }
   }
 
-  private void retryLater(Attempt attempt, int failures) {
+  /** Ends an attempt, and returns the state in which its task waits for the next one. */
+  private TaskState closeForRetry(Attempt attempt, int failures, long pauseMillis) {
     attempt.flush();
     close(attempt);
     long now = context.now();
-    long due = now + RETRIES.delay(Math.max(1, failures), context.random()).toMillis();
-    context.log().put(attempt.state().waiting(failures, due, now));
+    return attempt.state().waiting(failures, now + pauseMillis, now);
   }
 
   void tick() {
@@ -315,7 +335,10 @@ final class Dispatcher {
       if (standing == Standing.FORBIDDEN) {
         suspend(attempt);
       } else if (timeout != null && attempt.silence() >= timeout.toMillis()) {
-        lose(attempt, "the worker was silent for " + DurationText.of(timeout));
+        // The dealer ends a detached worker's calls only while another worker is connected.
+        Cause cause = application.hasWorker(attempt.task.procedure()) ? Cause.ERROR : Cause.CRASH;
+        String message = "the worker was silent for " + DurationText.of(timeout);
+        failed(attempt, Signal.Failed.of(cause, WampUris.TIMEOUT, message));
       } else if (!attempt.task.state().equals(attempt.state())) {
         context.log().put(attempt.state()); // Another runner's last update has arrived late.
       }

@@ -1,5 +1,7 @@
 package io.starling.tasks.run;
 
+import io.starling.kit.attempt.Isolation;
+import io.starling.kit.attempt.Tally;
 import io.starling.tasks.state.Task;
 import io.starling.tasks.state.TaskState;
 import io.starling.wamp.uri.Uri;
@@ -33,11 +35,13 @@ final class ProcedureQueue {
 
   private final Map<String, Lane> lanes = new HashMap<>();
   private final NavigableMap<Long, Lane> turns = new TreeMap<>();
+  private final Isolation<Task> isolation = new Isolation<>();
   private long lastTurn;
   private int window = FIRST_WINDOW;
   private int offered;
   private int running;
   private boolean isPaused;
+  private boolean isIsolating;
   private Obstacle refusal = Obstacle.QUEUED;
 
   ProcedureQueue(Uri procedure) {
@@ -82,15 +86,29 @@ final class ProcedureQueue {
         : turns.firstEntry().getValue().tasks.first();
   }
 
+  /** Returns whether the {@link #next} task can run beside the present attempts. */
+  boolean admits(Tally tally) {
+    isIsolating = !isolation.admits(tally);
+    return !isIsolating;
+  }
+
+  boolean isAlone(Task task) {
+    return isolation.isAlone(task);
+  }
+
   Obstacle obstacle(int concurrency) {
+    if (isIsolating) {
+      return Obstacle.ISOLATION;
+    }
     return running >= concurrency ? Obstacle.CONCURRENCY : refusal;
   }
 
   /** Removes the {@link #next} task, and returns the turn that it has used. */
-  long offer() {
+  long offer(Tally tally) {
     Lane lane = turns.firstEntry().getValue();
     long turn = lane.turn;
     move(lane, ++lastTurn);
+    isolation.started(lane.tasks.first(), tally);
     remove(lane.tasks.first());
     offered++;
     return turn;
@@ -104,6 +122,7 @@ final class ProcedureQueue {
   }
 
   void ended(boolean wasAccepted) {
+    isolation.ended();
     if (wasAccepted) {
       running--;
     } else {

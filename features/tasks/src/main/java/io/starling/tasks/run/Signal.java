@@ -1,5 +1,8 @@
 package io.starling.tasks.run;
 
+import io.starling.kit.attempt.ErrorText;
+import io.starling.kit.attempt.Tally;
+import io.starling.kit.attempt.Verdict;
 import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +23,43 @@ public sealed interface Signal {
     }
   }
 
-  /** The worker's result, or its error. */
-  record Outcome(@Nullable Uri error, byte[] payload) implements Signal {
+  /** The worker's result. */
+  record Completed(byte[] payload) implements Signal {
+    @Override
+    public int size() {
+      return payload.length;
+    }
+  }
+
+  /**
+   * The attempt has ended with an error of the worker or the router.
+   *
+   * @param payload empty for a transient error, which never becomes the task's outcome
+   */
+  record Failed(Verdict verdict, Uri error, String message, byte[] payload) implements Signal {
+
+    /** A page of a list can show the errors of 1,000 tasks. */
+    private static final int TEXT_MAX = 250;
+
+    /** Shortens the message. */
+    public Failed {
+      message = ErrorText.shorten(message, TEXT_MAX);
+    }
+
+    /** Returns the end of an attempt that the runner interrupts. */
+    static Failed of(Verdict.Cause cause, Uri error, String message) {
+      return new Failed(Verdict.of(cause), error, message, new byte[0]);
+    }
+
+    /** Returns whether the worker has left, or was unavailable or silent. */
+    boolean hasLostWorker() {
+      return verdict.isTransient() && !error.equals(Verdict.RETRY);
+    }
+
+    LastError with(Tally tally) {
+      return new LastError(ErrorText.shorten(error.text(), TEXT_MAX), message, tally);
+    }
+
     @Override
     public int size() {
       return payload.length;
@@ -39,7 +77,4 @@ public sealed interface Signal {
 
   /** The realm had no memory for the worker's answer. */
   record NoRoom() implements Signal {}
-
-  /** The worker may have received the call, but will not finish it. */
-  record Lost(String reason, boolean isNetworkFailure) implements Signal {}
 }

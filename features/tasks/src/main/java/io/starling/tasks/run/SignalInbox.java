@@ -1,5 +1,7 @@
 package io.starling.tasks.run;
 
+import io.starling.kit.attempt.Verdict.Cause;
+import io.starling.wamp.message.WampUris;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -43,7 +45,10 @@ final class SignalInbox implements Consumer<Signal> {
     if (!isPrepaid && !context.room().output.keep(size)) {
       accept(
           isOutput && waiting - size >= LONG_BACKLOG
-              ? new Signal.Lost("the worker sent output faster than it could be stored", false)
+              ? Signal.Failed.of(
+                  Cause.ERROR,
+                  WampUris.LIMIT_EXCEEDED,
+                  "the worker sent output faster than it could be stored")
               : new Signal.NoRoom());
       hasOverflowed = true;
       return;

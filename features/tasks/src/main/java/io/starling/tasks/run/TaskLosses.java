@@ -8,7 +8,7 @@ final class TaskLosses {
   static final LossCause ATTEMPTS =
       LossCause.durable(
           "attempts_exhausted",
-          "tasks failed because every attempt lost its worker",
+          "tasks failed because they used all their attempts",
           "repair the workers, and retry the failed tasks");
   static final LossCause DEADLINE =
       LossCause.durable(

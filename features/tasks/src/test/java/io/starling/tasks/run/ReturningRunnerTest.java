@@ -106,7 +106,7 @@ class ReturningRunnerTest {
     }
     crash(crashing);
     application.capacity = 0;
-    application.calls.getLast().end(new Signal.Lost("it left", false));
+    application.calls.getLast().crash();
     heal();
 
     application.capacity = 9;
@@ -134,8 +134,7 @@ class ReturningRunnerTest {
   private void end(SimulatedNode runner, Request.Start started, Ending ending) {
     switch (ending) {
       case RESULT -> application.calls.getLast().complete("result " + application.calls.size());
-      case ERROR ->
-          application.calls.getLast().end(new Signal.Outcome(Uri.of("app.error"), new byte[0]));
+      case ERROR -> application.calls.getLast().fail(Uri.of("app.error"));
       case CANCEL ->
           runner.tasks().submit(new Request.Cancel(started.id(), Caller.OPERATOR), _ -> {});
     }

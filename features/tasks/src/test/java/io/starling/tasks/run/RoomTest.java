@@ -161,7 +161,7 @@ class RoomTest {
     application.worker =
         call -> {
           call.signals.accept(new Signal.Progress(new byte[1], null));
-          call.end(new Signal.Lost("it left", false));
+          call.crash();
         };
     run(600_000);
 

@@ -1,9 +1,12 @@
 package io.starling.tasks.run;
 
+import io.starling.kit.attempt.Verdict;
 import io.starling.kit.report.LossCause;
 import io.starling.router.policy.TaskPolicy;
+import io.starling.router.port.CallOutcome.Failure;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Mandate;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,8 +38,16 @@ final class SimulatedApplication implements Application {
       signals.accept(last);
     }
 
+    void crash() {
+      end(Signal.Failed.of(Verdict.Cause.CRASH, WampUris.CANCELED, "the worker crashed"));
+    }
+
+    void fail(Uri error) {
+      end(new Signal.Failed(Verdict.of(Failure.of(error, "")), error, "", new byte[0]));
+    }
+
     void complete(String result) {
-      end(new Signal.Outcome(null, result.getBytes(StandardCharsets.UTF_8)));
+      end(new Signal.Completed(result.getBytes(StandardCharsets.UTF_8)));
     }
   }
 

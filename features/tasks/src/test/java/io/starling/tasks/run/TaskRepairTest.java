@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @FullTier
 class TaskRepairTest {
 
-  private static final Signal FAILURE = new Signal.Outcome(Uri.of("app.error"), new byte[0]);
+  private static final Uri FAILURE = Uri.of("app.error");
 
   private final SimulatedCluster cluster = new SimulatedCluster(1);
   private final SimulatedApplication application = cluster.application;
@@ -148,7 +148,7 @@ class TaskRepairTest {
   }
 
   private List<UUID> fail(String user, int count) {
-    application.worker = call -> call.end(FAILURE);
+    application.worker = call -> call.fail(FAILURE);
     int expected = application.calls.size() + count;
     List<UUID> ids = startMany(user, count);
     cluster.runUntil("the tasks have run", () -> application.calls.size() >= expected);

@@ -115,9 +115,7 @@ final class TaskSimulation {
     switch (faults) {
       case ROLLING_RESTARTS -> {
         cluster.isRestarting = true;
-        cluster.application.open().stream()
-            .limit(1)
-            .forEach(call -> call.end(new Signal.Lost("its node stopped", false)));
+        cluster.application.open().stream().limit(1).forEach(call -> call.crash());
         node.stop();
         cluster.isRestarting = false;
       }
@@ -176,7 +174,7 @@ final class TaskSimulation {
       return;
     }
     if (faults != Faults.ROLLING_RESTARTS && random.nextInt(20) == 0) {
-      call.end(new Signal.Lost("it crashed", false));
+      call.crash();
     } else if (text.length() == ITEMS) {
       call.complete(text);
     } else {
