@@ -9,6 +9,7 @@ import io.starling.router.Router;
 import io.starling.router.port.Services;
 import io.starling.tasks.run.TaskSettings;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.List;
 
 /** Wires tasks into a node. */
@@ -65,6 +66,11 @@ final class TaskFeature implements Feature {
   @Override
   public void stop() {
     storage.stop();
+  }
+
+  @Override
+  public void finish(Duration patience) {
+    storage.finish(patience);
   }
 
   @Override

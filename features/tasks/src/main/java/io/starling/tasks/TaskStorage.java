@@ -68,7 +68,7 @@ final class TaskStorage implements StoredData {
   private static final CallPolicies NO_POLICIES = new CallPolicies();
   private static final long QUEUE_BYTES = 16 << 20;
   private static final long REPAIR_RATE = 128 << 20;
-  private static final long RESIGN_SECONDS = 5;
+  private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
 
   private final TaskSettings settings;
   private final FeatureContext node;
@@ -288,7 +288,10 @@ final class TaskStorage implements StoredData {
   @Override
   public void handOver() throws IOException {
     try {
-      forEach(all(), RealmTasks::resign).orTimeout(1, TimeUnit.MINUTES).join();
+      Duration patience = node.handOverPatience();
+      forEach(all(), tasks -> tasks.resign(patience))
+          .orTimeout(patience.plusMinutes(1).toMillis(), TimeUnit.MILLISECONDS)
+          .join();
       host.handOver(this::logs).join();
     } catch (CompletionException failure) {
       throw new IOException(FailureText.of(failure), failure);
@@ -306,11 +309,16 @@ final class TaskStorage implements StoredData {
     return Map.of(FOLDER, new TaskArchive(this));
   }
 
-  /** Lets other nodes take the running tasks over, and waits briefly for that. */
+  /** Starts no more attempts. Other nodes take each realm over when its attempts have ended. */
   void stop() {
     refuseRealms();
-    forEach(all(), RealmTasks::stop)
-        .completeOnTimeout(null, RESIGN_SECONDS, TimeUnit.SECONDS)
+    all().forEach(RealmTasks::stop);
+  }
+
+  /** Waits for the running attempts, and then until other nodes can continue their tasks. */
+  void finish(Duration patience) {
+    forEach(all(), tasks -> tasks.resign(patience))
+        .completeOnTimeout(null, patience.plus(LAST_COMMIT).toMillis(), TimeUnit.MILLISECONDS)
         .join();
   }
 

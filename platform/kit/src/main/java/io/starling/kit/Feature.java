@@ -18,6 +18,7 @@ import io.starling.security.authentication.CookieLogins;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -167,6 +168,13 @@ public interface Feature extends AutoCloseable {
 
   /** Takes up no more work, since the node stops; what has begun goes on. */
   default void stop() {}
+
+  /**
+   * Waits for the work that was running at {@link #stop}, and interrupts what remains.
+   *
+   * @param patience what is left of {@code limits.drain-timeout}; can be zero
+   */
+  default void finish(Duration patience) {}
 
   /** Closes what keeps events, when there are no clients any more whose last will is one. */
   default void closeStorage() {}

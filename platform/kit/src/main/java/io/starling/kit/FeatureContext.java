@@ -28,6 +28,7 @@ import io.starling.store.log.JournalKeys;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -79,6 +80,11 @@ public interface FeatureContext {
    */
   default boolean isFenced() {
     return false;
+  }
+
+  /** Returns how long running work can delay {@link StoredData#handOver}. */
+  default Duration handOverPatience() {
+    return Duration.ZERO;
   }
 
   /** Returns whether a node that started empty has met its cluster. It does not block. */

@@ -17,6 +17,7 @@ import java.util.function.LongSupplier;
  *       these are answered, or when the time is over;
  *   <li>sessions that never rest are refused new calls: soon when they pause between two, and in
  *       the second half of that time in any case;
+ *   <li>the features' own work, such as tasks, gets the rest of that time;
  *   <li>the sessions that are left end, while other nodes still hear of it;
  *   <li>everything is closed.
  * </ol>
@@ -79,6 +80,9 @@ final class Drain {
     /** Waits until no session is open, at most for a time. */
     void awaitNobody(Duration most) throws InterruptedException;
 
+    /** Waits for the features' own work, at most for a time, and then interrupts it. */
+    void finishWork(Duration most);
+
     /** Ends all sessions, and answers the calls that are left. */
     void partFromAll();
 
@@ -113,6 +117,9 @@ final class Drain {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+    long left =
+        Thread.currentThread().isInterrupted() ? 0 : begin + patience.toNanos() - clock.getAsLong();
+    target.finishWork(Duration.ofNanos(Math.max(0, left)));
     target.partFromAll();
     target.close();
     return cut;

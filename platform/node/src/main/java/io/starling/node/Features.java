@@ -15,6 +15,7 @@ import io.starling.router.port.Services;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -157,6 +158,14 @@ final class Features implements Feature {
   @Override
   public void stop() {
     all.reversed().forEach(Feature::stop);
+  }
+
+  @Override
+  public void finish(Duration patience) {
+    long deadline = System.nanoTime() + patience.toNanos();
+    for (Feature feature : all.reversed()) {
+      feature.finish(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+    }
   }
 
   @Override

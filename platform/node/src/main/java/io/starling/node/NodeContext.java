@@ -35,6 +35,7 @@ import io.starling.store.log.JournalKeys;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -214,6 +215,14 @@ record NodeContext(
   @Override
   public boolean isFenced() {
     return members.isFenced();
+  }
+
+  /** A stopping node keeps at least half of its time for copying the data. */
+  @Override
+  public Duration handOverPatience() {
+    Duration drain = configuration.limits().drainTimeout();
+    Duration half = configuration.node().handOverOnStop().dividedBy(2);
+    return half.isPositive() && half.compareTo(drain) < 0 ? half : drain;
   }
 
   @Override

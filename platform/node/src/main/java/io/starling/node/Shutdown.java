@@ -125,6 +125,11 @@ final class Shutdown implements Drain.Target {
   }
 
   @Override
+  public void finishWork(Duration most) {
+    node.features().finish(most);
+  }
+
+  @Override
   public void partFromAll() {
     transport.partFromAll(parting);
     parted = System.nanoTime();

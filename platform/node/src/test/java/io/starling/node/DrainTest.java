@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 class DrainTest {
   private final List<String> steps = new ArrayList<>();
   private long now;
+  private long workEndsBy;
   private long handoverEndsAt;
 
   @Test
@@ -129,6 +130,7 @@ class DrainTest {
     drain(new Sessions(1, 0, 0), Duration.ofHours(1));
 
     assertThat(now).isEqualTo(Drain.HANDOVER_MAX.toNanos());
+    assertThat(workEndsBy).as("features get the rest").isEqualTo(Duration.ofHours(1).toNanos());
   }
 
   private int drain(Sessions sessions, Duration patience) {
@@ -192,6 +194,11 @@ class DrainTest {
     public void awaitNobody(Duration most) {
       now += most.toNanos();
       steps.add("pause");
+    }
+
+    @Override
+    public void finishWork(Duration most) {
+      workEndsBy = now + most.toNanos();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.starling.tasks.log.Coverage;
 import io.starling.tasks.log.TaskLog;
 import io.starling.tasks.state.Fields;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,9 +31,6 @@ final class Election {
   /** How long a linked node that does not answer can delay a takeover. */
   static final long PATIENCE_MILLIS = 15_000;
 
-  /** How long a stopping runner lets short attempts finish. */
-  private static final long DRAIN_MILLIS = 1_000;
-
   /** Nodes exchange these names. */
   private enum Role {
     RUNNER,
@@ -49,6 +47,7 @@ final class Election {
   private @Nullable RemoteNode leader;
   private List<RemoteNode> peers = List.of();
   private boolean isPolling;
+  private boolean isLeaving;
   private boolean isRepairWanted;
   private long nextPoll;
   private long polledAt;
@@ -74,13 +73,20 @@ final class Election {
     return leader;
   }
 
-  /** Makes this node give up the role and not take it again, or ends that. */
-  void setLeaving(boolean isLeaving) {
-    resignAt = isLeaving ? Math.min(resignAt, machine.uptime() + DRAIN_MILLIS) : Long.MAX_VALUE;
+  /** Makes this node give up the role when its attempts have ended, and not take it again. */
+  void leave() {
+    isLeaving = true;
   }
 
-  private boolean isLeaving() {
-    return resignAt != Long.MAX_VALUE;
+  /** Like {@link #leave}, but interrupts the attempts that take longer. */
+  void leaveWithin(Duration patience) {
+    leave();
+    resignAt = Math.min(resignAt, machine.uptime() + patience.toMillis());
+  }
+
+  void stay() {
+    isLeaving = false;
+    resignAt = Long.MAX_VALUE;
   }
 
   /** Returns whether this node is the runner, or its successor must wait for its last entries. */
@@ -96,7 +102,7 @@ final class Election {
     if (leader != null) {
       return Role.FOLLOWER;
     }
-    return isLeaving() || context.log().failure() != null ? Role.UNFIT : Role.CANDIDATE;
+    return isLeaving || context.log().failure() != null ? Role.UNFIT : Role.CANDIDATE;
   }
 
   /** Answers a peer's poll. */
@@ -115,8 +121,8 @@ final class Election {
     followPeers();
     Runner own = runner;
     if (own != null) {
-      own.setDraining(isLeaving());
-      boolean hasDrained = isLeaving() && (own.isIdle() || machine.uptime() >= resignAt);
+      own.setDraining(isLeaving);
+      boolean hasDrained = isLeaving && (own.isIdle() || machine.uptime() >= resignAt);
       if (hasDrained || context.log().replicated().failure() != null) {
         resign();
       }

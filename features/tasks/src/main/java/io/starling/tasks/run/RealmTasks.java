@@ -9,6 +9,7 @@ import io.starling.tasks.log.TaskLog;
 import io.starling.tasks.state.Fields;
 import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -169,12 +170,16 @@ public final class RealmTasks {
     return Optional.ofNullable(election.runner());
   }
 
-  /** Leaves the role of runner to other nodes, and completes when they have this node's entries. */
-  public CompletableFuture<?> resign() {
+  /**
+   * Leaves the role of runner to other nodes, and completes when they have this node's entries.
+   *
+   * @param patience how long running attempts can take before they are interrupted
+   */
+  public CompletableFuture<?> resign(Duration patience) {
     CompletableFuture<?> resigned = new CompletableFuture<>();
     execute(
         () -> {
-          election.setLeaving(true);
+          election.leaveWithin(patience);
           resignations.add(resigned);
         },
         () -> resigned.complete(null));
@@ -184,13 +189,13 @@ public final class RealmTasks {
 
   /** Undoes {@link #resign}. */
   public void stay() {
-    execute(() -> election.setLeaving(false));
+    execute(election::stay);
   }
 
-  /** Like {@link #resign}, for a node that shuts down. */
-  public CompletableFuture<?> stop() {
+  /** Prepares a shutdown. Running attempts continue until {@link #resign} limits them. */
+  public void stop() {
     execute(forwarder::stop);
-    return resign();
+    execute(election::leave);
   }
 
   /** Fails all requests, interrupts all workers, and closes the files. */

@@ -11,6 +11,7 @@ import io.starling.router.port.RemoteNode;
 import io.starling.store.disk.SimulatedFolder;
 import io.starling.store.log.JournalKeys;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,7 +62,8 @@ final class SimulatedNode {
   }
 
   void stop() {
-    CompletableFuture<?> stopped = tasks().stop();
+    tasks().stop();
+    CompletableFuture<?> stopped = tasks().resign(Duration.ofSeconds(1));
     cluster.runUntil("the node has resigned", stopped::isDone);
     cluster.runUntil("the node has closed", tasks().close()::isDone);
     assertThat(budget().used()).as("memory after the close").isZero();
