@@ -125,6 +125,11 @@ public final class EventFeature implements Feature, StoredData {
               }
 
               @Override
+              public boolean isOnlyMember() {
+                return node.awaitedMembers().size() == 1;
+              }
+
+              @Override
               public boolean hasStrandedReaders() {
                 return losses.hasStrandedReaders();
               }

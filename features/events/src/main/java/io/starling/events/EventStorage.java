@@ -296,9 +296,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   /** Returns the histories whose latest events are on fewer nodes than they shall be. */
   public Map<String, String> copiesMissing() {
+    boolean isAlone = context.isOnlyMember();
     Map<String, String> missing =
         those(
-            history -> history.log().lacksReplicas(),
+            history ->
+                history.log().lacksReplicas() && (!isAlone || requiresReplicas(history.settings())),
             "the history has fewer replicas than `copies` or `zone_replication` requires. Either"
                 + " too few nodes are reachable, or lost replicas are being rebuilt");
     open.forEach(
@@ -313,6 +315,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
           }
         });
     return missing;
+  }
+
+  private static boolean requiresReplicas(HistorySettings history) {
+    return history.copiesMissing() == HistorySettings.MissingCopies.REFUSE
+        || history.zoneReplication() == HistorySettings.ZoneReplication.STRICT;
   }
 
   /** Returns the histories that refuse publications until consumers have done more. */

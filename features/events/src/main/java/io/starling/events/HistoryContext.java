@@ -58,6 +58,11 @@ public interface HistoryContext {
    */
   default void saveDeletedLate(Name history, long events) {}
 
+  /** Returns whether the cluster is complete with this node alone. */
+  default boolean isOnlyMember() {
+    return false;
+  }
+
   /** See {@link HistoryStorage#hasStrandedReaders}. */
   default boolean hasStrandedReaders() {
     return false;
