@@ -30,6 +30,13 @@ public record ClusterMember(
     missing = List.copyOf(missing);
   }
 
+  /** Returns the command that removes this member, with its id if its name is ambiguous. */
+  public String forgetCommand(List<ClusterMember> all) {
+    boolean isAmbiguous =
+        all.stream().anyMatch(it -> !it.up && it.name.equals(name) && !it.id.equals(id));
+    return "starling cluster forget " + (isAmbiguous ? id : name);
+  }
+
   /** Returns this member as one that is down. */
   public ClusterMember asDown(boolean isReplaced) {
     return new ClusterMember(name, id, address, self, false, isReplaced, startedMillis, List.of());

@@ -118,7 +118,7 @@ final class RowPublisher implements AutoCloseable {
     if (isIsolated()) {
       throw new IOException(
           "this node reaches no other member, so it leaves the rows to the others; if they have"
-              + " stopped, start one, or remove them with 'starling cluster forget'");
+              + " stopped, start one, or remove them as the alarm node_down describes");
     }
   }
 

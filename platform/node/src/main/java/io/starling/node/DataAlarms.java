@@ -126,8 +126,8 @@ final class DataAlarms implements Feature {
         ? "items may have been lost with the replaced disks of "
             + namesOf(down)
             + known
-            + "; start those nodes with their old disks, or accept the loss with 'starling cluster"
-            + " forget'"
+            + "; start those nodes with their old disks, or accept the loss with: "
+            + down.stream().map(it -> it.forgetCommand(down)).collect(Collectors.joining("; "))
         : "items may be stored only on nodes that are down"
             + known
             + ", and readers do not get them; "

@@ -83,7 +83,7 @@ public final class QueueExplainer implements Explainer {
         ? Check.fails(
             "replicas",
             "no second node is reachable, but mqtt.sessions.min-replicas requires one",
-            "start another node, or run `starling cluster forget` for lost nodes")
+            "start another node, or remove lost nodes as the alarm node_down describes")
         : null;
   }
 

@@ -19,7 +19,7 @@ public final class SessionAlarms {
       "some queued MQTT messages are stored only on missing nodes. Start these nodes."
           + " Removing them with 'starling cluster forget' would discard the messages";
   private static final String REMEDY =
-      "; start the missing nodes, or run 'starling cluster forget' for those that will not return";
+      "; start the missing nodes, or remove them as the alarm node_down describes";
 
   private final StoreThread sessions;
 

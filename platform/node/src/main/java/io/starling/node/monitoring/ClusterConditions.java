@@ -61,9 +61,9 @@ public final class ClusterConditions {
         down.put(
             name,
             name
-                + " is down: start it. If it will not return, check that the alarm data_unreachable"
-                + " is not raised, and run: starling cluster forget "
-                + name);
+                + " is down: start it. While the alarm data_unreachable is raised, removing it"
+                + " needs --force and can lose data. If it will not return, run: "
+                + member.forgetCommand(cluster.members()));
       }
     }
     return down;

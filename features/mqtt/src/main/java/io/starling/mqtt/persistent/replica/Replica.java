@@ -134,7 +134,7 @@ public final class Replica implements Closeable {
     String reason = failure;
     return reason == null && repair.hasGap()
         ? "the session journal is damaged, and must be restored from another node; start the other"
-            + " nodes, or run 'starling cluster forget' for those that will not return"
+            + " nodes, or remove them as the alarm node_down describes"
         : reason;
   }
 
