@@ -141,7 +141,7 @@ public final class Banner {
   private static List<String> realms(Map<String, Boolean> realms) {
     List<String> lines = new ArrayList<>();
     if (realms.isEmpty()) {
-      lines.add("No realm is configured, so no client can join.");
+      lines.add("No realm accepts clients yet.");
     }
     String open =
         names(realms.keySet().stream().filter(it -> realms.getOrDefault(it, false)).toList());

@@ -149,7 +149,7 @@ class BannerTest {
                 Map.of(),
                 null,
                 "1.0"))
-        .contains("No realm is configured, so no client can join.");
+        .contains("No realm accepts clients yet.");
   }
 
   @Test
