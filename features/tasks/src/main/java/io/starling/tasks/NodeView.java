@@ -32,11 +32,11 @@ final class NodeView {
   private volatile boolean isStopping;
   private volatile long freeSpace = Long.MAX_VALUE;
 
-  NodeView(FeatureContext node, Router router, Peers peers) {
+  NodeView(FeatureContext node, Router router, Peers peers, OlderMembers older) {
     this.node = node;
     this.router = router;
     this.peers = peers;
-    this.older = OlderMembers.of(node);
+    this.older = older;
     this.attendance = new Attendance(node, peers);
     node.followNodes(
         live ->

@@ -1,6 +1,5 @@
 package io.starling.tasks;
 
-import io.starling.kit.FeatureContext;
 import java.util.Collections;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,13 +20,6 @@ final class OlderMembers {
 
   OlderMembers(Supplier<Set<String>> members) {
     this.members = members;
-  }
-
-  /** Returns an instance that follows a node's links from now on. */
-  static OlderMembers of(FeatureContext node) {
-    OlderMembers older = new OlderMembers(node::awaitedMembers);
-    node.onLink(older::linked);
-    return older;
   }
 
   void linked(String member, int protocol) {

@@ -53,7 +53,7 @@ final class StartProcedure implements Services.Service {
     this.settings = settings;
     this.node = requests.node();
     this.requests = requests;
-    this.scopes = new KeyScopes(node.loginSecret(), OlderMembers.of(node));
+    this.scopes = new KeyScopes(node.loginSecret(), requests.storage().olderMembers());
   }
 
   @Override

@@ -72,6 +72,7 @@ final class TaskStorage implements StoredData {
 
   private final TaskSettings settings;
   private final FeatureContext node;
+  private final OlderMembers olderMembers;
   private final Path folder;
   private final OpenFiles files;
   private final LogThreads threads = new LogThreads(FOLDER);
@@ -94,6 +95,8 @@ final class TaskStorage implements StoredData {
     this.node = node;
     this.folder = folder;
     this.files = new OpenFiles(folder, OPEN_FILES);
+    this.olderMembers = new OlderMembers(node::awaitedMembers);
+    node.onLink(olderMembers::linked);
   }
 
   static Subject subjectOf(Uri realm) {
@@ -121,6 +124,10 @@ final class TaskStorage implements StoredData {
     return node.extensions().get(CallPolicies.class, NO_POLICIES);
   }
 
+  OlderMembers olderMembers() {
+    return olderMembers;
+  }
+
   boolean isStarted() {
     return view != null;
   }
@@ -132,7 +139,7 @@ final class TaskStorage implements StoredData {
   synchronized void start(Router router) {
     NodeChannel channel = router.channel(CHANNEL);
     Peers peers = new Peers(channel, RemoteNode::runsTasks, this::serve);
-    view = new NodeView(node, router, peers);
+    view = new NodeView(node, router, peers, olderMembers);
     channel.listen(peers);
     boolean hasFiles = Files.exists(folder);
     for (Realm realm : node.directory().realms()) {
