@@ -95,6 +95,12 @@ final class RealmApplication implements Application {
   }
 
   @Override
+  public @Nullable Duration keep(Uri procedure) {
+    TaskPolicy policy = policy(procedure);
+    return policy == null || policies.isPaused(realm, procedure) ? null : policy.keep();
+  }
+
+  @Override
   public boolean hasWorker(Uri procedure) {
     return router.hasConnectedCallee(realm, procedure);
   }

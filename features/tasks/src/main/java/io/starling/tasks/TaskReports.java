@@ -163,6 +163,10 @@ final class TaskReports {
                         limit ->
                             "new tasks are refused because of "
                                 + limit
-                                + "; change that limit, or shorten the policies' tasks.keep"));
+                                + "; change that limit, shorten the policies' tasks.keep, or run"
+                                + " 'starling task delete "
+                                + tasks.realm()
+                                + " --state completed'; if most tasks are waiting, start more"
+                                + " workers"));
   }
 }

@@ -7,6 +7,7 @@ import io.starling.tasks.state.Input;
 import io.starling.tasks.state.Mandate;
 import io.starling.tasks.state.TaskState;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,9 @@ public interface Application {
 
   /** Returns null unless the procedure is durable. */
   @Nullable TaskPolicy policy(Uri procedure);
+
+  /** Returns how long a procedure's stored tasks are kept, or null to leave them as they are. */
+  @Nullable Duration keep(Uri procedure);
 
   boolean hasWorker(Uri procedure);
 

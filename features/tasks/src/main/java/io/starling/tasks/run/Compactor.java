@@ -2,13 +2,16 @@ package io.starling.tasks.run;
 
 import io.starling.tasks.log.TaskLog;
 import io.starling.tasks.state.LogEntry.Floor;
+import io.starling.tasks.state.Slot;
 import io.starling.tasks.state.Task;
+import io.starling.tasks.state.TaskState;
 import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -16,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Frees the start of the log. It notes where the log ends, appends the kept tasks again, and then
- * declares everything up to the noted end obsolete. Nothing else deletes a task.
+ * declares everything up to the noted end obsolete. Nothing else deletes a task. The copies get
+ * their present {@link Retention}.
  */
 final class Compactor {
 
@@ -40,6 +44,7 @@ final class Compactor {
 
   private final RealmContext context;
   private final TaskLog log;
+  private final Retention retention;
   private final BooleanSupplier hasAllEntries;
   private long notBefore;
   private boolean isRunning;
@@ -48,20 +53,23 @@ final class Compactor {
   Compactor(RealmContext context, BooleanSupplier hasAllEntries) {
     this.context = context;
     this.log = context.log();
+    this.retention = new Retention(context);
     this.hasAllEntries = hasAllEntries;
     this.notBefore = context.machine().uptime() + PAUSE_MILLIS;
   }
 
-  /** Starts a pass if it would free enough. */
+  /** Starts a pass if it would free enough, or if a retention has changed. */
   void consider(Census census, boolean isFull) {
     long idleMillis = context.machine().uptime() - notBefore;
+    boolean hasNewRetention = !isRunning && retention.review(isFull);
     if (isRunning || idleMillis < 0 || !mayDelete()) {
       return;
     }
     boolean isWhole = context.machine().missingMembers() == 0;
     long gaps = log.coverage().gaps();
     boolean isWorthwhile =
-        census.expiredShare() >= (isFull ? 1.0 / 32 : 1.0 / 4)
+        hasNewRetention
+            || census.expiredShare() >= (isFull ? 1.0 / 32 : 1.0 / 4)
             || (census.expiredShare() > 0 && idleMillis > DAY_MILLIS)
             || log.bytesSinceFloor() > 2 * census.bytes() + GROWTH_MIN;
     // A missing member may have the entries of a gap.
@@ -117,8 +125,17 @@ final class Compactor {
     return !pass.batch.isEmpty();
   }
 
-  private static boolean needsCopy(Task task, Pass pass, long now) {
-    return task.isKept(now) && task.hasEntryBelow(pass.end);
+  private boolean needsCopy(Task task, Pass pass, long now) {
+    return task.isKept(now)
+        && task.hasEntryBelow(pass.end)
+        && !expiresWithFloor(task, pass.end, now);
+  }
+
+  /** A task whose input is above the floor would stay visible, so its expiry must be stored. */
+  private boolean expiresWithFloor(Task task, Floor end, long now) {
+    return task.state().phase().isFinal()
+        && now >= retention.applyTo(task).expires()
+        && end.covers(Objects.requireNonNull(task.part(Slot.INPUT)).address());
   }
 
   private void copySome(Pass pass) throws IOException {
@@ -136,13 +153,14 @@ final class Compactor {
 
   /** Returns the size of the entry. */
   private int copyOneEntry(Task task, Floor end) throws IOException {
+    TaskState state = retention.applyTo(task);
     for (Task.Part part : task.parts()) {
       if (end.covers(part.address())) {
-        log.put(task.state(), part.slot(), log.read(part));
+        log.put(state, part.slot(), log.read(part));
         return part.size();
       }
     }
-    log.put(task.state());
+    log.put(state);
     return STATE_BYTES;
   }
 

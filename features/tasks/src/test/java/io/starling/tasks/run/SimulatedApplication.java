@@ -9,6 +9,7 @@ import io.starling.tasks.state.Mandate;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,6 +78,12 @@ final class SimulatedApplication implements Application {
   @Override
   public @Nullable TaskPolicy policy(Uri procedure) {
     return policies.get(procedure.text());
+  }
+
+  @Override
+  public @Nullable Duration keep(Uri procedure) {
+    TaskPolicy policy = policy(procedure);
+    return policy == null ? null : policy.keep();
   }
 
   @Override
