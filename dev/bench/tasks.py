@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Compares small tasks with BullMQ, and measures 100,000 waiting tasks in 256 MiB of heap.
+"""Compares small tasks with BullMQ, and measures 100,000 waiting and 500,000 finished tasks in 256 MiB of heap.
 
-    dev/run tasks [throughput|memory]
+    dev/run tasks [throughput|memory|finished]
 
 One Node.js process keeps 100 starts in flight, and runs 100 tasks at a time. Both servers sync before they acknowledge, and keep the
 results. It needs Debian's redis-server, and installs BullMQ in a temporary directory.
-The environment variable TASKS sets the number of tasks per round (20000), and of waiting tasks (100000).
+The environment variable TASKS sets the number of tasks per round (20000), of waiting tasks (100000) and of finished ones (500000).
 """
 
 import contextlib
@@ -31,6 +31,8 @@ TASKS_PER_ROUND = int(os.environ.get('TASKS', 20_000))
 WARM_UP_ROUNDS = 2
 ROUNDS = 3
 WAITING = int(os.environ.get('TASKS', 100_000))
+FINISHED = int(os.environ.get('TASKS', 500_000))
+FINISHED_PER_ROUND = 5_000
 CONFIG = """
 listeners: {{http: {{bind: '127.0.0.1:0'}}, raw-tcp: {{enabled: false}}, admin-http: {{bind: '127.0.0.1:0'}}}}
 realms: [{{uri: bench, security_enabled: false}}]
@@ -99,7 +101,19 @@ def memory() -> None:
         print_table([waiting, measure('run them after a kill', 0, WAITING)])
 
 
+def finished() -> None:
+    with starling('256m') as node:
+        load('starling', node.url, 100, 100)
+        empty = live_heap(node)
+        # A backlog takes more memory than finished tasks, so the rounds are short.
+        for done in range(0, FINISHED, FINISHED_PER_ROUND):
+            count = min(FINISHED_PER_ROUND, FINISHED - done)
+            load('starling', node.url, count, count)
+        heap = live_heap(node)
+    print_table([{'': f'{FINISHED:,} finished tasks', 'live heap': f'{heap / 2**20:.0f} MiB', 'bytes per task': f'{(heap - empty) / FINISHED:.0f}'}])
+
+
 if __name__ == '__main__':
     subprocess.run([ROOT / 'clients/typescript/pack', ROOT / 'clients/typescript/target'], check=True)
-    for part in sys.argv[1:] or ['throughput', 'memory']:
-        {'throughput': throughput, 'memory': memory}[part]()
+    for part in sys.argv[1:] or ['throughput', 'memory', 'finished']:
+        {'throughput': throughput, 'memory': memory, 'finished': finished}[part]()
