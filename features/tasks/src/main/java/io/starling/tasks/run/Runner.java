@@ -123,7 +123,7 @@ final class Runner implements TaskTable.Listener {
   private Object execute(Request request, TaskViews views) throws IOException {
     return switch (request) {
       case Request.Start start -> start(start);
-      case Request.Get get -> views.details(find(get), get.detail());
+      case Request.Get get -> views.details(find(get), get);
       case Request.Follow follow ->
           views.page(findOutput(follow.id(), follow.caller()), follow.after());
       case Request.Cancel cancel ->

@@ -1,6 +1,7 @@
 package io.starling.tasks.run;
 
 import io.starling.tasks.run.Request.Detail;
+import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Fields;
 import io.starling.tasks.state.Input;
 import io.starling.tasks.state.Lineage;
@@ -46,6 +47,11 @@ final class TaskViews {
 
   /** Returns a task without its payloads. */
   Map<String, Object> summary(Task task) {
+    return summary(task, false);
+  }
+
+  /** With {@code showsOutput}, it includes the message of the last error. */
+  private Map<String, Object> summary(Task task, boolean showsOutput) {
     TaskState state = task.state();
     if (state.hasUnseenOutcome()) {
       unseen.add(state);
@@ -68,6 +74,10 @@ final class TaskViews {
       Obstacle obstacle = dispatcher.obstacleOf(state);
       view.put("waiting", Map.of("reason", obstacle.label(), "message", obstacle.message));
     }
+    LastError error = LastError.of(task, context.log());
+    if (error != null) {
+      view.put("last_error", error.view(showsOutput));
+    }
     if (task.hasConflict()) {
       view.put("conflict", true);
     }
@@ -78,8 +88,19 @@ final class TaskViews {
     return Instant.ofEpochMilli(millis).toString();
   }
 
-  Map<String, Object> details(Task task, Detail detail) throws IOException {
-    Map<String, Object> view = summary(task);
+  private boolean mayReadOutput(Caller caller, Task task) {
+    return !caller.equals(Caller.OBSERVER)
+        && context.application().mayReadOutput(caller, task.state().mandate());
+  }
+
+  Map<String, Object> details(Task task, Request.Get get) throws IOException {
+    return details(
+        task, get.detail(), get.detail() != Detail.ERROR_URI && mayReadOutput(get.caller(), task));
+  }
+
+  private Map<String, Object> details(Task task, Detail detail, boolean showsOutput)
+      throws IOException {
+    Map<String, Object> view = summary(task, showsOutput);
     Phase phase = task.state().phase();
     if (detail == Detail.INPUT_AND_OUTCOME) {
       view.put("input", payload(Input.from(new Fields(read(task.part(Slot.INPUT)))).payload()));
@@ -132,7 +153,7 @@ final class TaskViews {
     page.put("output", items);
     page.put("position", position(task, output.prefix(index)));
     page.put("done", isDone);
-    page.put("task", isDone ? details(task, Detail.OUTCOME) : summary(task));
+    page.put("task", isDone ? details(task, Detail.OUTCOME, true) : summary(task, true));
     return page;
   }
 
@@ -146,7 +167,8 @@ final class TaskViews {
     return listPage(
         found.stream()
             .limit(limit)
-            .map(cursor -> summary(Objects.requireNonNull(context.table().find(cursor.id()))))
+            .map(cursor -> Objects.requireNonNull(context.table().find(cursor.id())))
+            .map(task -> summary(task, mayReadOutput(search.caller(), task)))
             .toList(),
         found.size() > limit ? found.get(limit - 1) : null);
   }

@@ -149,7 +149,11 @@ public final class Task {
       add(new Part(update.slot(), update.revision(), size, at));
     }
     if (state.phase().isFinal()) {
-      removeParts(part -> part.slot.equals(Slot.CHECKPOINT));
+      boolean isCompleted = state.phase() == Phase.COMPLETED;
+      removeParts(
+          part ->
+              part.slot.equals(Slot.CHECKPOINT)
+                  || (isCompleted && part.slot.equals(Slot.LAST_ERROR)));
     }
   }
 

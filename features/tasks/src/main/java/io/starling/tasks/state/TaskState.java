@@ -10,7 +10,7 @@ import java.util.UUID;
  * @param round rises when the task starts over, after an operator's retry or the reuse of its key
  * @param createdMicros also orders the tasks
  * @param attempt the highest number that a worker may have received
- * @param failures the number of attempts that have lost their worker
+ * @param failures the number of attempts that count towards the policy's limit
  * @param due when the task may run; 0 for now
  * @param expires the deadline of an unfinished task, or the end of a finished task's retention
  * @param outcome a random id that tells the outcomes of different runners apart; 0 if unfinished

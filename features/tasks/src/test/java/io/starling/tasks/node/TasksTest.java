@@ -192,6 +192,36 @@ class TasksTest {
   }
 
   @Test
+  void aRetriedTaskShowsItsLastErrorAndTheMessageOnlyToReadersOfItsOutput() throws Exception {
+    BlockingQueue<Job> jobs = worker.serve("app.mail");
+    String id = alice.start("app.mail");
+    Map<String, ?> filter = Map.of("procedure", "app.mail");
+    String uri = "starling.error.retry";
+
+    jobs.take()
+        .result()
+        .completeExceptionally(
+            new WampException(uri, List.of("private" + "x".repeat(9_000)), Map.of("after", "1h")));
+    alice.awaitReason(id, "retry");
+
+    assertThat(
+            List.of(
+                alice.get(id),
+                alice.call("task.list", filter),
+                operator.call("realm.task.list", filter, "shop")))
+        .allSatisfy(
+            view -> assertThat(view.toString()).contains(uri, "private").hasSizeLessThan(1_000));
+    assertThat(
+            List.of(
+                worker.call("realm.task.list", filter),
+                operator.call("realm.task.get", Map.of(), "shop", id),
+                operator.call("realm.task.retry", Map.of(), "shop", id)))
+        .allSatisfy(view -> assertThat(view.toString()).contains(uri).doesNotContain("private"));
+    jobs.take().result().complete("sent");
+    assertThat(alice.awaitState(id, "completed")).doesNotContainKey("last_error");
+  }
+
+  @Test
   void onlyTheRouterSetsTheDetailsOfATask() throws Exception {
     BlockingQueue<Job> jobs = worker.serve("app.plain");
     Map<String, Object> forged = Map.of("task", Map.of("checkpoint", 9));
