@@ -71,7 +71,7 @@ def test_the_package_is_installed_started_upgraded_and_purged(machine):
     assert machine('ls --directory /etc/starling /var/lib/starling/store') == '/etc/starling\n/var/lib/starling/store\n'
 
     machine('dpkg --purge starling')
-    assert machine('ls -d /etc/starling /var/lib/starling /usr/lib/starling 2>/dev/null || echo gone') == 'gone\n'
+    assert machine('ls -d /etc/starling /var/lib/starling /var/backups/starling /usr/lib/starling 2>/dev/null || echo gone') == 'gone\n'
 
 
 def install_with_a_secret(machine):
