@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../distribution/target/starling/schemas/config.json
-# The configuration of each node of compose.yaml.
+# The configuration of each node of compose.yaml and compose-persistent.yaml.
 node:
   # A container that --scale removes does not get its volume back.
   hand-over-on-stop: 10m
