@@ -1,17 +1,24 @@
-"""docker/compose.yaml as people start it: by Docker and its `compose`."""
+"""The Compose files and the examples of docs/compose.md, run by Docker and its `compose`."""
 
 import contextlib
 import json
+import shutil
 import time
 
 import pytest
 from apart import Apart
+from manual import example
 from podman import DEADLINE, IMAGE, ROOT, podman, starling_command
 from polling import until
 
 DOCKER = ROOT / 'dev/e2e/target/docker/usr'
 COMPOSE = ROOT / 'dev/e2e/target/docker-compose/bin/docker-compose'
 SOCKET = 'docker.sock'
+# Compose is not installed as a plugin here.
+PROLOG = f'''set -e
+docker() {{ if [ "$1" = compose ]; then shift; {COMPOSE} "$@"; else command docker "$@"; fi; }}
+export COMPOSE_FILE=docker/compose-persistent.yaml
+'''
 
 
 @pytest.fixture
@@ -27,6 +34,7 @@ def docker(image):
             assert time.monotonic() < deadline, apart.log('dockerd').read_text()
         podman('save', '--quiet', '--format=docker-archive', f'--output={folder}/image.tar', IMAGE)
         apart.run('docker', 'load', '--input=image.tar')
+        shutil.copytree(ROOT / 'docker', folder / 'docker', ignore=shutil.ignore_patterns('target'))
         yield apart
 
 
@@ -78,3 +86,72 @@ def test_removed_containers_hand_their_events_over_or_leave_them_in_their_volume
 
     assert len(starling(1, 'history', 'read', 'realm1', 'com.single').splitlines()) == 3
     compose(docker, 'down', '--volumes')
+
+
+def shell(docker, script):
+    return docker.run('sh', '-c', PROLOG + script)
+
+
+def on_persistent(docker, index, *arguments):
+    return docker.run('docker', 'exec', f'starling-persistent-node{index}-1', *starling_command(*arguments))
+
+
+def test_named_volumes_keep_the_data_through_down_an_upgrade_and_a_restore(docker):
+    def publish(index):
+        on_persistent(docker, index, 'publish', '--realm=realm1', '--acknowledge', 'com.single', index)
+
+    def events():
+        return len(on_persistent(docker, 2, 'history', 'read', 'realm1', 'com.single').splitlines())
+
+    def nodes():
+        status = json.loads(on_persistent(docker, 1, 'cluster', 'status', '--json'))
+        return sorted((node['name'], node['id'], node['state']) for node in status['nodes'])
+
+    with (docker.folder / 'docker/compose-node.yaml').open('a') as configuration:
+        configuration.write(example('backups.md', 'backup-schedule'))
+    start = example('compose.md', 'persistent.yaml\ndocker compose up')
+    shell(docker, start)
+    on_persistent(docker, 1, 'history', 'set', 'realm1', 'com.single', '--durable', '--copies=1')
+    for index in 1, 2, 3:
+        publish(index)
+    backups = docker.folder / 'data/volumes/starling-persistent_backups/_data'
+    until(lambda: list(backups.glob('scheduled-*.backup')), 'a scheduled backup', DEADLINE)
+    before = nodes()
+    assert [name for name, _, state in before if state == 'up'] == ['node1', 'node2', 'node3']
+
+    shell(docker, f'docker compose down; {start}')
+    until(lambda: nodes() == before, 'the same members', DEADLINE, pause=2)
+    assert events() == 3
+    for port in 18080, 18180, 18280:
+        docker.run('curl', '--silent', '--fail', f'http://127.0.0.1:{port}/')
+
+    shell(docker, example('compose.md', '--force-recreate'))
+    shell(docker, example('compose.md', 'backup create nightly'))
+    assert (docker.folder / 'nightly').is_file()
+    publish(1)
+    assert events() == 4
+
+    shell(docker, example('compose.md', 'volume rm'))
+    assert events() == 3
+
+
+def test_the_data_of_anonymous_volumes_is_recovered_after_down_and_moves_to_named_ones(docker):
+    def starling(*arguments):
+        return docker.run('docker', 'exec', 'starling-node-1', *starling_command(*arguments))
+
+    compose(docker, 'up', '--detach', '--wait', '--scale=node=2')
+    starling('history', 'set', 'realm1', 'com.orders', '--durable')
+    starling('publish', '--realm=realm1', '--acknowledge', 'com.orders', 'kept')
+    compose(docker, 'down')
+    compose(docker, 'up', '--detach', '--wait', '--scale=node=1')
+
+    rescuers = docker.run('docker', 'volume', 'ls', '--quiet', '--filter=dangling=true').split()
+    for volume in rescuers:
+        compose(docker, 'run', '--detach', f'--name=rescue-{volume}', f'--volume={volume}:/data', 'node')
+    until(lambda: all('Ready.' in docker.run('docker', 'logs', f'rescue-{volume}') for volume in rescuers), 'ready rescue nodes', DEADLINE, pause=1)
+    for volume in rescuers:
+        docker.run('docker', 'exec', f'rescue-{volume}', *starling_command('cluster', 'leave'))
+        docker.run('docker', 'rm', '--force', f'rescue-{volume}')
+    shell(docker, example('compose.md', 'backup create move'))
+
+    assert 'kept' in on_persistent(docker, 3, 'history', 'read', 'realm1', 'com.orders')
