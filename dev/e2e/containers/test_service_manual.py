@@ -3,6 +3,7 @@
 import shlex
 
 import pytest
+
 from manual import example
 from podman import DEADLINE
 from polling import until
