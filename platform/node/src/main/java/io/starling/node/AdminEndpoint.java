@@ -57,7 +57,12 @@ record AdminEndpoint(NodeParts node, NodeMonitoring monitoring) {
         configuration.metrics().enabled()
             ? AdminRoutes.metrics(configuration.metrics(), api, monitoring::writeMetrics)
             : null;
-    HttpRoutes probes = AdminRoutes.of(node.readiness(), node.listeners().suspended(), metrics);
+    HttpRoutes probes =
+        AdminRoutes.of(
+            node.administration().store()::isReopenable,
+            node.readiness(),
+            node.listeners().suspended(),
+            metrics);
     HttpRoutes routes =
         ConsoleFiles.addTo(api.addTo(probes))
             .withFrontPage(FrontPages.ofAdministration(node.version()))

@@ -13,6 +13,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@code /ping}: always 200 with {@code pong};
- *   <li>{@code /live}: always 200, since a process that answers is alive;
+ *   <li>{@code /live}: 200, or 503 if the node needs a restart;
  *   <li>{@code /serving} and {@code /ready}: 200 or 503, with the {@link Readiness} state and a
  *       line for each suspended listener;
  *   <li>{@code /metrics}: for Prometheus, unless switched off.
@@ -41,13 +42,16 @@ final class AdminRoutes {
    * @param metrics the result of {@link #metrics}; null if metrics are switched off
    */
   static HttpRoutes of(
-      Readiness readiness, Map<String, Instant> suspended, HttpRoutes.@Nullable Handler metrics) {
+      BooleanSupplier needsRestart,
+      Readiness readiness,
+      Map<String, Instant> suspended,
+      HttpRoutes.@Nullable Handler metrics) {
     HttpRoutes routes = new HttpRoutes();
     BiConsumer<String, HttpRoutes.Handler> get =
         (path, handler) ->
             routes.add(HttpMethod.GET, path, handler).add(HttpMethod.GET, path + "/", handler);
     get.accept("/ping", exchange -> exchange.respond(HttpResponseStatus.OK, "pong\n"));
-    get.accept("/live", exchange -> exchange.respond(HttpResponseStatus.OK, "live\n"));
+    get.accept("/live", exchange -> live(exchange, needsRestart.getAsBoolean()));
     get.accept(
         "/serving", exchange -> check(exchange, readiness.state(), State::isServing, suspended));
     get.accept("/ready", exchange -> check(exchange, readiness.state(), State::isReady, suspended));
@@ -65,6 +69,14 @@ final class AdminRoutes {
   static HttpRoutes.Handler metrics(MetricsSettings settings, AdminApi api, Supplier<String> text) {
     HttpRoutes.Handler open = exchange -> metrics(exchange, text);
     return settings.requireLogin() ? api.onlyForCallersOf(NODE_STATUS, open) : open;
+  }
+
+  private static void live(HttpExchange exchange, boolean needsRestart) {
+    if (needsRestart) {
+      exchange.respond(HttpResponseStatus.SERVICE_UNAVAILABLE, "store_failed\n");
+    } else {
+      exchange.respond(HttpResponseStatus.OK, "live\n");
+    }
   }
 
   private static void check(

@@ -489,6 +489,16 @@ public final class Node {
     CompletableFuture<?> _ = news.excluded().thenRun(stop);
   }
 
+  /** Returns whether the store has failed, and a restart on the same disk would repair it. */
+  public boolean needsRestart() {
+    return administration.store().isReopenable();
+  }
+
+  /** Runs an action, which must not wait, as soon as the node {@link #needsRestart}. */
+  public void whenRestartIsNeeded(Runnable stop) {
+    administration.store().whenReopenable(stop);
+  }
+
   private List<ClusterMember> members() {
     return cluster == null ? List.of() : cluster.members();
   }
@@ -517,7 +527,7 @@ public final class Node {
    */
   public void drain() {
     LOG.atInfo().addKeyValue("node", configuration.node().name()).log("node drains");
-    if (!news.excluded().isDone()) {
+    if (!news.excluded().isDone() && !needsRestart()) {
       shutdown.handOverData();
     }
     if (dataMonitor != null) {

@@ -13,6 +13,7 @@ import io.starling.security.model.User;
 import io.starling.security.password.PasswordSettings;
 import io.starling.security.password.Passwords;
 import io.starling.settings.FileTrouble;
+import io.starling.store.StoreException;
 import io.starling.store.disk.SmallFile;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
@@ -259,6 +260,10 @@ public final class Bootstrap {
           WampUris.AUTHENTICATION_FAILED,
           "this token stays valid, and will be accepted once the next token can be saved: "
               + e.getMessage());
+    } catch (StoreException.Failed _) {
+      return new Authenticator.Deny(
+          WampUris.AUTHENTICATION_FAILED,
+          "the store has failed; read a new token from the token file when the node has restarted");
     }
     LOG.atWarn()
         .addKeyValue("session", attempt.session())

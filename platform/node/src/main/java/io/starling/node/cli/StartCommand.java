@@ -82,6 +82,7 @@ final class StartCommand implements Callable<Integer> {
     // Reading a large configuration takes many times the memory that the node needs from now on.
     System.gc();
     started.whenExcluded(signals::stop);
+    started.whenRestartIsNeeded(signals::stop); // Docker restarts only a container that exits.
     while (signals.next() == Signals.Request.RELOAD) {
       serviceNotifier.reloading(
           () -> {
@@ -98,6 +99,11 @@ final class StartCommand implements Callable<Integer> {
       ready.close();
     }
     started.drain();
+    if (started.needsRestart()) {
+      terminal.complain(
+          "starling: the store has failed, and the disk works now: start the node again");
+      return ExitCode.FAILED;
+    }
     return ExitCode.DONE;
   }
 
