@@ -110,7 +110,7 @@ def test_version_and_help():
 def test_health_and_metrics():
     with Daemon() as daemon:
         admin = daemon.address('admin-http')
-        for path in ('/ping', '/live', '/ready'):
+        for path in ('/ping', '/live', '/serving', '/ready'):
             assert http_get(admin, path)[0] == 200, path
         with RawSocket(daemon.address('raw-tcp')) as connection:
             Session(connection).alive()

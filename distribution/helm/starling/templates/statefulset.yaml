@@ -88,6 +88,7 @@ spec:
             httpGet: {path: /live, port: admin-http}
             periodSeconds: 10
             timeoutSeconds: 5
+          {{- /* Not /serving: this probe also decides when the next pod may be replaced. */}}
           readinessProbe:
             httpGet: {path: /ready, port: admin-http}
             periodSeconds: 5
