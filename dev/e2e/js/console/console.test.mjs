@@ -11,7 +11,7 @@ import {
 import { readContract } from './contracts.mjs';
 import { repairDeadLetters, traceCalls, tryAsUser } from './data.mjs';
 import { deleteMqttSession, editGraphqlSchema, repairWebhook } from './integrations.mjs';
-import { reloadAndShare, seeAnotherNodesAlarm, seeAStoppedNode } from './operations.mjs';
+import { reloadAndShare, seeAnotherNodesAlarm, seeAStoppedNode, seeConsequences } from './operations.mjs';
 import { inspect } from './pages.mjs';
 import { browser, person, step } from './steps.mjs';
 import { repairTask } from './tasks.mjs';
@@ -63,6 +63,8 @@ step('a stranger is refused, and whoever has the token becomes the administrator
 step('a reload keeps the login and the page, and scripts see no credential', () => reloadAndShare(night));
 
 step('an alarm of node c appears on node a, and then among the past alarms', () => seeAnotherNodesAlarm(night));
+
+step('an alarm appears under its cause on another node', () => seeConsequences(night));
 
 step('the map shows that a user of node b calls a procedure of node c', async () => {
   await till.session.call('com.shop.price');

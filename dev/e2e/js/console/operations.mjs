@@ -52,6 +52,25 @@ export async function seeAnotherNodesAlarm(night) {
   await inspect(night, 'configuration');
 }
 
+/** The list is made up, because these nodes share the machine's disk. */
+export async function seeConsequences(night) {
+  const alarm = { subject: '/data', severity: 'critical', raised_at: 1 };
+  const alarms = [
+    { ...alarm, name: 'disk_full', nodes: ['b'], text: 'the disk is full' },
+    { ...alarm, name: 'mqtt_replica_missing', nodes: ['c'], text: 'no second node', caused_by: 'disk_full' },
+  ];
+  await night.page.route('**/services/**', (route) => (route.request().postData()?.includes('alarm.list')
+    ? route.fulfill({ json: { args: [alarms], kwargs: {} } })
+    : route.fallback()));
+  await night.go('alarms?node=c');
+  await night.sees('The disk is full');
+  await night.page.getByRole('link', { name: '1 alarm', exact: true }).waitFor();
+  await night.main.getByText('1 consequence: mqtt_replica_missing').click();
+  await night.sees('No second node', night.main.getByRole('list', { name: 'Consequences' }));
+  await inspect(night, 'consequences');
+  await night.page.unrouteAll({ behavior: 'wait' });
+}
+
 export async function seeAStoppedNode(night) {
   killNodeC();
   await until('a has lost c', async () => (await administer('cluster.status')).nodes.some(({ state }) => state !== 'up'));
