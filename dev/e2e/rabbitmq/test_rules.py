@@ -63,6 +63,7 @@ def test_a_missing_exchange_blocks_only_its_own_entry(shop, channel):
     bind(channel, 'absent')
     assert messages(channel, 'absent', 3) == [1, 2, 3]
     shop.await_status('two', problem=None, pending=0, lost=0)
+    until(lambda: 'rule two is blocked' not in str(shop.call('alarm.list')), 'the end of the alarm')
 
 
 def test_an_oversized_event_waits_until_the_rule_has_a_dead_letter_topic(shop, channel):

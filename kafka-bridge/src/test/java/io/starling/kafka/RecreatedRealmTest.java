@@ -78,10 +78,12 @@ class RecreatedRealmTest {
       Status status = router.bridge().statuses().getFirst();
       assertThat(status.state()).isEqualTo(Status.State.BLOCKED);
       assertThat(status.detail()).contains("starling kafka resume shop");
+      assertThat(router.wrong("kafka_realm_deleted")).containsOnlyKeys("shop");
 
       router.setPaused("shop", false);
 
       assertThat(router.bridge().test(EVENT)).hasSize(1);
+      assertThat(router.wrong("kafka_realm_deleted")).isEmpty();
     }
   }
 

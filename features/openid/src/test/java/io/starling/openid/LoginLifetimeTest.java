@@ -132,8 +132,9 @@ class LoginLifetimeTest {
             () -> {
               site.advance(Duration.ofSeconds(1));
               return site.admin("openid.status", Site.REALM)
-                  .toString()
-                  .contains("overdue=0, error=null");
+                      .toString()
+                      .contains("overdue=0, error=null")
+                  && site.feature.conditions().getFirst().wrong().get().isEmpty();
             });
     assertThat(validLogins()).isPositive();
   }

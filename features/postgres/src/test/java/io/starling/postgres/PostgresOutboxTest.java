@@ -193,6 +193,11 @@ class PostgresOutboxTest {
         .containsExactly(Map.of("retried", 1L));
     awaitEvents(1L, 2L, 3L, 0L);
     assertThat(admin("postgres.retry", "app")).isEqualTo(Map.of("retried", 6L));
+
+    for (int id = 2; id <= 10; id++) { // One statement for all could deadlock with the reader.
+      database.run("DELETE FROM starling_outbox WHERE id = " + id);
+    }
+    await().until(() -> !admin("alarm.list").toString().contains("postgres_rows_failed"));
   }
 
   @Test
@@ -338,6 +343,7 @@ class PostgresOutboxTest {
     admin("user.enable", "shop", "app");
 
     awaitEvents(1L);
+    await().until(() -> !admin("alarm.list").toString().contains("postgres_blocked"));
   }
 
   @Test

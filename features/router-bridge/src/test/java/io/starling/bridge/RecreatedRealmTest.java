@@ -68,6 +68,7 @@ class RecreatedRealmTest {
         TwoSites.publish(TwoSites.join(plant), "com.t", "shared");
         await().atMost(PATIENCE).until(() -> !received.isEmpty());
         assertThat(received).containsExactly("shared");
+        assertThat(TwoSites.alarm(plant, "bridge_down")).isEmpty();
       }
     }
   }

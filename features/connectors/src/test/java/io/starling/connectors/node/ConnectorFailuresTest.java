@@ -91,6 +91,7 @@ class ConnectorFailuresTest {
     site.service.on("expired", _ -> Response.of(200, "{}"));
     site.call("expired", Map.of());
     assertThat(site.status("expired")).contains("state=idle");
+    patiently().until(() -> !site.administer("alarm.list").toString().contains("shop/expired"));
   }
 
   @Test
