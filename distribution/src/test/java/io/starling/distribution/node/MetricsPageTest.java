@@ -97,6 +97,7 @@ class MetricsPageTest {
         new TreeSet<>(
             List.of(
                 "starling_alarm name, subject",
+                "starling_backup_age_seconds",
                 "starling_lost_messages_total kind, realm, cause",
                 "starling_call_seconds realm, outcome, part",
                 "starling_memory_budget_used_bytes realm, holder",
