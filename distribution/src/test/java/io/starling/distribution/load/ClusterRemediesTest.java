@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @InVirtualTime
 class ClusterRemediesTest extends AlarmScenarios {
   @ParameterizedTest
-  @ValueSource(booleans = true)
+  @ValueSource(booleans = {false, true})
   void aMissingNodeIsStartedOrForgotten(boolean returns) throws Exception {
     Host missing = start(2);
     store();
