@@ -412,6 +412,7 @@ groups:
         expr: >-
           starling_alarm{name="tasks_refused"} == 1
           unless on (cluster, namespace, job, instance) last_over_time(starling_alarm{name=~"store_failed|disk_full"}[2m])
+          unless on (cluster, namespace, job, instance) last_over_time(starling_alarm{name=~"disk_full|events_without_room"}[2m])
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot store new tasks of {{ $labels.subject }}: see starling alarm list"

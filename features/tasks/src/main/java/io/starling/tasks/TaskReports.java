@@ -94,7 +94,7 @@ final class TaskReports {
         new Condition("tasks_blocked", Severity.WARNING, () -> byRealm(TaskReports::blocked)),
         new Condition("tasks_failed", Severity.WARNING, this::failed),
         new Condition("tasks_refused", Severity.CRITICAL, () -> byRealm(TaskReports::refused))
-            .causedBy(AlarmCause.OWN_DISK));
+            .causedBy(AlarmCause.OWN_DISK, AlarmCause.LOW_SPACE));
   }
 
   private Map<String, String> failed() {
