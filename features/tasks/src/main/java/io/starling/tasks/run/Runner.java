@@ -25,7 +25,7 @@ final class Runner implements TaskTable.Listener {
 
   private static final long FULL_MILLIS = 60_000;
 
-  /** A sweep visits every task, so a large table is swept less often. */
+  /** The more tasks a sweep or a census visits, the less often it runs. */
   private static final int SWEPT_PER_MILLISECOND = 20;
 
   /** Bounds the entries that one sweep queues for the disk. */
@@ -43,6 +43,7 @@ final class Runner implements TaskTable.Listener {
   private final RevocationCleanup revocations;
   private long lastCreated;
   private long nextSweep;
+  private long nextCensus;
   private long fullUntil;
   private boolean isClosed;
   private volatile Census census = Census.NONE;
@@ -58,6 +59,7 @@ final class Runner implements TaskTable.Listener {
     this.compactor = new Compactor(context, () -> !isClosed && catchUp.isComplete());
     this.revocations = new RevocationCleanup(context, catchUp);
     this.nextSweep = context.machine().uptime();
+    this.nextCensus = nextSweep;
     context.table().setListener(this);
     context.table().unfinished().forEach(dispatcher::afterChange);
   }
@@ -285,7 +287,11 @@ final class Runner implements TaskTable.Listener {
     if (isServing()) {
       dispatcher.review();
       if (uptime >= nextSweep) {
-        nextSweep = uptime + (sweep() ? context.table().all().size() / SWEPT_PER_MILLISECOND : 0);
+        nextSweep =
+            uptime + (sweep() ? context.table().usage().unfinished() / SWEPT_PER_MILLISECOND : 0);
+      }
+      if (uptime >= nextCensus) {
+        nextCensus = uptime + context.table().all().size() / SWEPT_PER_MILLISECOND;
         census = Census.take(context, dispatcher);
         compactor.consider(census, reachedLimit != null || census.lacksRoom());
       }
