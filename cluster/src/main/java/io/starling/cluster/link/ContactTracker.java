@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.Contact;
 import io.starling.cluster.port.Correspondent;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -19,6 +20,7 @@ final class ContactTracker {
 
   private final MemberLinks members;
   private final Correspondent durable;
+  private final Set<UUID> lost = new HashSet<>();
   private List<NodeLink> linked = List.of();
 
   ContactTracker(MemberLinks members, Correspondent durable) {
@@ -28,9 +30,19 @@ final class ContactTracker {
 
   Contact check(List<NodeLink> links) {
     Set<UUID> stopped =
-        idsOf(linked.stream().filter(link -> !link.isUp() && link.state() == State.LEAVING));
+        new HashSet<>(
+            idsOf(linked.stream().filter(link -> !link.isUp() && link.state() == State.LEAVING)));
+    lost.addAll(idsOf(linked.stream().filter(link -> !link.isUp())));
     linked = links.stream().filter(NodeLink::isUp).toList();
-    return new Contact(idsOf(linked.stream()), stopped, currentAsOf());
+    Set<UUID> present = idsOf(linked.stream());
+    lost.removeAll(present);
+    lost.stream().filter(this::isRemovedOrReplaced).forEach(stopped::add);
+    lost.removeAll(stopped);
+    return new Contact(present, stopped, currentAsOf());
+  }
+
+  private boolean isRemovedOrReplaced(UUID node) {
+    return members.members().stream().noneMatch(it -> it.id().equals(node) && !it.replaced());
   }
 
   /**

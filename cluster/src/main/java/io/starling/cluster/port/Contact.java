@@ -8,7 +8,7 @@ import java.util.UUID;
  * How well this node is in touch with the others at one moment.
  *
  * @param linked the nodes to which a link is up
- * @param stopped the nodes whose links have just ended because they shut down
+ * @param stopped the nodes that have just shut down, or were just removed or replaced
  * @param currentAsOf a {@link System#nanoTime} up to which this node has the store and the routes
  *     of all members that are up; empty while it has no link or is catching up
  */

@@ -65,6 +65,11 @@ class IncidentTest {
     run("4 history: write 0, replace 1, settle, kill 0, kill 2, wait, leave 1");
   }
 
+  @Test
+  void aRemovedMemberDoesNotCountTowardsALostMajority() {
+    run("2 store: rejoin 1, rejoin 1");
+  }
+
   private static void run(String script) {
     Sweeps.run(Incident.class, folder, script);
   }

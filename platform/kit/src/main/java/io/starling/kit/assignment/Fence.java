@@ -84,7 +84,8 @@ public final class Fence {
   /**
    * Takes the state of the links, after each change and at every heartbeat interval.
    *
-   * @param stopped the nodes that have shut down since the last update
+   * @param stopped the nodes that have shut down, or were removed or replaced, since the last
+   *     update
    * @param currentAsOf the time up to which this node has the linked nodes' state, if there is one
    */
   public void update(Set<UUID> nowLinked, Set<UUID> stopped, OptionalLong currentAsOf) {
@@ -121,11 +122,12 @@ public final class Fence {
 
   private void follow(Set<UUID> nowLinked, Set<UUID> stopped) {
     for (UUID node : linked) {
-      if (!nowLinked.contains(node) && !stopped.contains(node)) {
+      if (!nowLinked.contains(node)) {
         expected.put(node, runTime + LINK_PATIENCE.toNanos());
       }
     }
     linked = nowLinked;
+    expected.keySet().removeAll(stopped);
     expected.entrySet().removeIf(it -> linked.contains(it.getKey()) || it.getValue() <= runTime);
   }
 
