@@ -86,10 +86,12 @@ final class Generations {
                   .log("deleted the events of a deleted history");
             }
           } catch (IOException | RuntimeException failure) {
-            LOG.atWarn()
-                .addKeyValue("folder", events.folder())
-                .addKeyValue("error", failure)
-                .log("cannot remove a deleted history's events; retrying within an hour");
+            if (Files.exists(events.folder())) { // Otherwise, its realm was deleted too.
+              LOG.atWarn()
+                  .addKeyValue("folder", events.folder())
+                  .addKeyValue("error", failure)
+                  .log("cannot remove a deleted history's events; retrying within an hour");
+            }
           }
         });
   }

@@ -141,6 +141,11 @@ record HistoryFolders(Path folder, FolderCase letterCase) {
     return move(history, unusedName());
   }
 
+  /** Renames a folder without waiting for the disk, so a power cut can bring it back. */
+  Path discard(Path history) throws IOException {
+    return Files.move(history, unusedName());
+  }
+
   /** Moves the events of a deleted history to the folder in which they wait for their count. */
   void setAside(Uncounted events) throws IOException {
     move(events.history, events.folder());

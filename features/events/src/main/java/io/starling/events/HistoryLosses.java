@@ -18,6 +18,7 @@ import io.starling.security.directory.Realm;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -88,7 +89,8 @@ final class HistoryLosses {
       List<HistorySettings> present = record(realm.uri()).durable();
       List<HistoryReader> readers = node.historyReaders(realm.uri());
       findStranded(realm.uri(), readers);
-      countBacklog(realm.uri(), readers, present);
+      List<Path> removed = storage.removed().storedExcept(realm.uri(), names(realm.uri(), present));
+      countBacklog(realm.uri(), removed, readers, present);
       saves.add(() -> abandoned.save(realm.uri(), readers, present));
     }
     return saves;
@@ -121,7 +123,12 @@ final class HistoryLosses {
       return;
     }
     List<HistoryList.Change> changes = after.changesSince(before);
-    boolean hasRemoved = changes.stream().anyMatch(HistoryList.Change::endsDurable);
+    List<HistorySettings> ended =
+        changes.stream()
+            .filter(HistoryList.Change::endsDurable)
+            .map(each -> Objects.requireNonNull(each.before()))
+            .toList();
+    boolean hasRemoved = !ended.isEmpty();
     boolean mayRelieve =
         changes.stream().anyMatch(HistoryList.Change::beginsDurable)
             && (stranded.containsKey(realm) || abandoned.hasAny(realm));
@@ -132,7 +139,7 @@ final class HistoryLosses {
     List<HistoryReader> readers = node.historyReaders(realm);
     findStranded(realm, readers);
     if (hasRemoved) {
-      countBacklog(realm, readers, after.durable());
+      countBacklog(realm, storage.removed().stored(names(realm, ended)), readers, after.durable());
     }
     if (hasRemoved || abandoned.hasAny(realm)) {
       savePositions(realm, readers, after.durable());
@@ -160,12 +167,13 @@ final class HistoryLosses {
     return histories.getOrDefault(realm, HistoryList.EMPTY).durable();
   }
 
-  private void countBacklog(Uri realm, List<HistoryReader> readers, List<HistorySettings> left) {
+  private void countBacklog(
+      Uri realm, List<Path> removed, List<HistoryReader> readers, List<HistorySettings> left) {
     AbandonedBacklog backlog =
         new AbandonedBacklog(
             history -> readersOf(realm, history, readers, left), lost -> countRemoved(realm, lost));
     Runnable awaitStore = () -> node.secrets().change(_ -> true);
-    storage.removed().countBacklog(realm, names(realm, left), backlog, awaitStore);
+    storage.removed().countBacklog(removed, realm, backlog, awaitStore);
   }
 
   /**

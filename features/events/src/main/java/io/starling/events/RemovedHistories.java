@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -175,39 +176,54 @@ final class RemovedHistories {
   }
 
   /**
-   * Counts a backlog in the stored histories of a realm other than these, in a second.
+   * Counts a backlog in histories that were removed from their realm, in a second.
    *
    * @param awaitStore returns when the store has reported all of its last commit. It reports the
    *     generation of a deleted history only after the history's removal from the realm
    */
-  void countBacklog(
-      Uri realm, Collection<Name> left, AbandonedBacklog backlog, Runnable awaitStore) {
-    Set<Path> kept = left.stream().map(folders::of).collect(Collectors.toSet());
-    List<Path> removed =
-        folders.historiesOf(realm).stream().filter(folder -> !kept.contains(folder)).toList();
+  void countBacklog(List<Path> removed, Uri realm, AbandonedBacklog backlog, Runnable awaitStore) {
     if (!removed.isEmpty()) {
       Runnable count =
           () -> {
             awaitStore.run();
-            removed.forEach(folder -> countBacklog(folder, backlog));
+            removed.forEach(folder -> countBacklog(nameOf(realm, folder), folder, backlog));
           };
       work.readLater(() -> work.onRemoved(count));
     }
   }
 
+  /** Returns the folders of a realm's stored histories, except those of some. */
+  List<Path> storedExcept(Uri realm, Collection<Name> left) {
+    Set<Path> kept = left.stream().map(folders::of).collect(Collectors.toSet());
+    return folders.historiesOf(realm).stream().filter(folder -> !kept.contains(folder)).toList();
+  }
+
+  /** Returns the folders of those histories that have one. */
+  List<Path> stored(Collection<Name> histories) {
+    return histories.stream().map(folders::of).filter(Files::isDirectory).toList();
+  }
+
+  /** Only a folder with a shortened name needs a search. */
+  private Name nameOf(Uri realm, Path folder) {
+    TopicPattern pattern = HistoryFolders.patternOf(folder);
+    Name spelled = new Name(realm, pattern.match(), pattern.uri());
+    return folders.of(spelled).equals(folder)
+        ? spelled
+        : Stream.concat(open.keySet().stream(), generations.keySet().stream())
+            .filter(name -> name.realm().equals(realm) && folders.of(name).equals(folder))
+            .findAny()
+            .orElse(spelled);
+  }
+
   /** A deletion has counted its events itself, so they are removed first. */
-  private void countBacklog(Path folder, AbandonedBacklog backlog) {
-    Predicate<Name> isHere = name -> folders.of(name).equals(folder);
+  private void countBacklog(Name name, Path folder, AbandonedBacklog backlog) {
     try {
-      DurableHistory inUse =
-          open.keySet().stream().filter(isHere).findAny().map(open::get).orElse(null);
+      DurableHistory inUse = open.get(name);
       if (inUse != null) {
         backlog.count(inUse.settings(), inUse.written().authored());
         return;
       }
-      generations.keySet().stream()
-          .filter(isHere)
-          .forEach(name -> deleteOlder(name, generationOf(name)));
+      deleteOlder(name, generationOf(name));
       if (Files.isDirectory(folder)) {
         try (LocalLogs files = unused(folder)) {
           backlog.count(HistoryFolders.patternOf(folder), files.authored());
@@ -277,9 +293,23 @@ final class RemovedHistories {
             if (settings.get().contains(name)) { // Just configured again, so it may be in use.
               return history;
             }
-            history.writer().end();
+            close(name, history);
             return null;
           });
+    }
+  }
+
+  /** A history that is deleted while it is open starts new files. Without events, they can go. */
+  private void close(Name name, DurableHistory history) {
+    try {
+      if (generationOf(name) > 0 && history.written().closeAndCheckEmpty()) {
+        Path aside = folders.discard(folders.of(name));
+        work.onRemoved(() -> FileFolder.delete(aside));
+      }
+    } catch (IOException failure) {
+      LOG.atDebug().setCause(failure).log("the empty files of a deleted history stay for a week");
+    } finally {
+      history.writer().end();
     }
   }
 

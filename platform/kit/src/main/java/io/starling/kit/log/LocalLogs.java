@@ -615,6 +615,14 @@ public final class LocalLogs implements AutoCloseable {
     closeLogs();
   }
 
+  /** Closes the files, and returns whether all were open, and none has ever had an entry. */
+  public synchronized boolean closeAndCheckEmpty() throws IOException {
+    List<LocalLog> logs = all();
+    close();
+    return logs.size() == 1 + ReplicaName.allIn(files.folder()).size()
+        && logs.stream().allMatch(log -> log.latest() == 0);
+  }
+
   private void closeLogs() {
     List<LocalLog> logs = open().toList();
     own = null;
