@@ -231,6 +231,8 @@ final class Rules implements DocumentHandler<Rule> {
     if (before == null) {
       return;
     }
+    Subject loser =
+        edit.action() == Edit.Action.DELETE ? subject(before).afterDeletion() : subject(before);
     for (Rule.Out entry : before.content().durableEntries()) {
       if (kept.stream().noneMatch(it -> it.key().equals(entry.key()))
           && hasHistory(before.content(), entry)) {
@@ -241,8 +243,7 @@ final class Rules implements DocumentHandler<Rule> {
               pending.describe(entry.topic().text()),
               () ->
                   node.losses()
-                      .countAtCommit(
-                          subject(before), BacklogLosses.DISCARDED, pending.events(), null));
+                      .countAtCommit(loser, BacklogLosses.DISCARDED, pending.events(), null));
         }
       }
     }

@@ -33,9 +33,6 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
 
   static final String TAKE_OVER = "take_over";
 
-  /** Counts the losses of deleted consumers, so that a new one with the same name has none. */
-  private static final String DELETED = "(deleted)";
-
   private final Consumers consumers;
   private final SecurityDirectory directory;
   private final ConsumerSettings settings;
@@ -91,7 +88,7 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       access.checkOperation(call, next);
     }
     if (edit.action() == Edit.Action.DELETE) {
-      Subject deleted = new Subject(next.realm(), Definition.KIND, DELETED);
+      Subject deleted = new Subject(next.realm(), Definition.KIND, next.name()).afterDeletion();
       discard(edit, deleted, Discards.ofDeletion(consumers, next));
       abandonLetters(edit, deleted, next);
       starts.abandonLetters(next);

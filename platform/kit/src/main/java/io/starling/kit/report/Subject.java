@@ -23,6 +23,11 @@ public record Subject(Uri realm, String kind, String name) {
     return new Subject(realm, "history", history.uri().text() + policy);
   }
 
+  /** Returns the subject for what a deletion discards, so that a namesake inherits no losses. */
+  public Subject afterDeletion() {
+    return new Subject(realm, kind, "(deleted)");
+  }
+
   /** Returns it as in {@code consumer billing}. A part of a webhook is named after the webhook. */
   public String label() {
     WebhookName webhook =
