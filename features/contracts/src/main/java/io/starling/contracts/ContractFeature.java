@@ -93,6 +93,9 @@ final class ContractFeature implements Feature {
 
   private synchronized void index(Uri realm) {
     List<Contract> ofRealm = contents(contracts, realm);
+    if (node.directory().realm(realm) == null && ofRealm.isEmpty()) {
+      validator.realmRemoved(realm); // A realm's documents can go after the realm.
+    }
     descriptions.index(realm, ofRealm, contents(tools, realm));
     validator.index(realm, ofRealm, contents(rules, realm), contracts.hasDisabled(realm));
   }

@@ -87,7 +87,16 @@ final class StoreUsage implements Listener {
       add(change.key().realm(), Size.of(change.after()).minus(Size.of(change.before())));
       if (change.after() == null) {
         addTombstone(change.key());
+        dropIfDeleted(change.key().realm());
       }
+    }
+  }
+
+  /** A realm without entries was deleted, which leaves no tombstones. */
+  private void dropIfDeleted(String realm) {
+    Size left = of(realm);
+    if (left.bytes == left.tombstones) {
+      add(realm, Size.ofTombstones(-left.tombstones));
     }
   }
 

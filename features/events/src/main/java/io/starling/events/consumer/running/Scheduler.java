@@ -212,6 +212,8 @@ public final class Scheduler implements AutoCloseable {
   /** Ends overdue handovers, and starts the consumers whose workers have appeared. */
   private void look() {
     reconcile();
+    waiting.values().removeIf(Set::isEmpty);
+    callables.keySet().retainAll(waiting.keySet());
     waiting.forEach(
         (realm, blocked) -> {
           long version = consumers.router().callables(realm);
