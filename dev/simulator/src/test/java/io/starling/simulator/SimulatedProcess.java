@@ -123,6 +123,12 @@ public final class SimulatedProcess {
     packets++;
   }
 
+  /** Returns the number of open files. */
+  public long openFiles() {
+    files.removeIf(each -> !each.isOpen());
+    return files.size();
+  }
+
   boolean isAlive() {
     return isAlive;
   }
@@ -132,6 +138,7 @@ public final class SimulatedProcess {
   }
 
   FileChannel own(FileChannel file) {
+
     files.add(file);
     return file;
   }

@@ -62,7 +62,9 @@ final class Device extends ChannelInboundHandlerAdapter {
   }
 
   void close() {
-    channel.close();
+    channel
+        .close()
+        .addListener(_ -> channel.eventLoop().shutdownGracefully(0, 0, TimeUnit.SECONDS));
   }
 
   private static void expect(CompletableFuture<Integer> answer, int code) throws Exception {

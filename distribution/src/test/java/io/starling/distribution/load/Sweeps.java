@@ -17,16 +17,18 @@ final class Sweeps {
 
   /** Runs a scenario with the tier's seeds. Its constructor takes the other two arguments. */
   static void run(Class<? extends Callable<?>> scenario, Path folder, String variant) {
-    Seeds.sweep(
-        1,
-        seed -> {
-          Callable<?> run =
-              (Callable<?>)
-                  SIMULATED
-                      .loadClass(scenario.getName())
-                      .getConstructor(Path.class, String.class)
-                      .newInstance(folder.toRealPath(), variant);
-          Simulation.run(seed, Seeds.isReplay() ? LOG::warn : LOG::debug, run);
-        });
+    Seeds.sweep(1, seed -> runOnce(scenario, folder, variant, seed));
+  }
+
+  /** Like {@link #run}, with one seed. */
+  static void runOnce(Class<? extends Callable<?>> scenario, Path folder, String variant, long seed)
+      throws Exception {
+    Callable<?> run =
+        (Callable<?>)
+            SIMULATED
+                .loadClass(scenario.getName())
+                .getConstructor(Path.class, String.class)
+                .newInstance(folder.toRealPath(), variant);
+    Simulation.run(seed, Seeds.isReplay() ? LOG::warn : LOG::debug, run);
   }
 }

@@ -1,0 +1,71 @@
+package io.starling.distribution.load;
+
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.management.ObjectName;
+
+/**
+ * What simulated nodes hold.
+ *
+ * @param objects the live objects of the whole JVM by class, which includes the simulated threads
+ */
+record Footprint(Map<String, Long> objects, long heapBytes, List<Path> files, long openFiles) {
+
+  private static final Pattern ROW = Pattern.compile("\\d+: +(\\d+) +(\\d+) +(\\S+)");
+
+  static Footprint of(List<Host> hosts, Path folder) throws Exception {
+    long openFiles = hosts.stream().mapToLong(host -> host.process().openFiles()).sum();
+    Map<String, Long> objects = new HashMap<>();
+    long bytes = 0;
+    for (var row : ROW.matcher(histogram()).results().toList()) {
+      objects.merge(row.group(3), Long.valueOf(row.group(1)), Long::sum);
+      bytes += row.group(3).contains("Filler") ? 0 : Long.parseLong(row.group(2));
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      return new Footprint(
+          objects, bytes, files.map(folder::relativize).sorted().toList(), openFiles);
+    }
+  }
+
+  /** Collects the garbage first. */
+  private static String histogram() throws Exception {
+    return (String)
+        ManagementFactory.getPlatformMBeanServer()
+            .invoke(
+                new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                "gcClassHistogram",
+                new Object[] {new String[0]},
+                new String[] {String[].class.getName()});
+  }
+
+  long threads() {
+    return objects.get("java.lang.VirtualThread");
+  }
+
+  /** Returns the classes that have gained at least so many objects, with their gain. */
+  Map<String, Long> grownSince(Footprint earlier, long gainMin) {
+    Map<String, Long> grown = new TreeMap<>(objects);
+    grown.replaceAll((type, count) -> count - earlier.objects.getOrDefault(type, 0L));
+    grown.values().removeIf(gain -> gain < gainMin);
+    return grown;
+  }
+
+  @Override
+  public String toString() {
+    return heapBytes
+        + " bytes, "
+        + threads()
+        + " threads, "
+        + files.size()
+        + " files, "
+        + openFiles
+        + " of them open";
+  }
+}
