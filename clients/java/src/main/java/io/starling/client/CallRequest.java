@@ -115,9 +115,13 @@ public record CallRequest(
     return with(options.withRoutingKey(key));
   }
 
-  /** Returns this with custom options, whose names begin with {@code _} or {@code x_}. */
+  /**
+   * Returns this with custom options, whose names begin with {@code _} or {@code x_}. They replace
+   * earlier ones, but do not undo {@link #withIdempotent}.
+   */
   public CallRequest withAttributes(Map<String, Object> attributes) {
-    return with(options.withAttributes(Map.copyOf(attributes)));
+    return with(
+        options.withAttributes(Values.attributes(attributes, options.attributes(), IDEMPOTENT)));
   }
 
   /**

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public record PublishRequest(
     String topic, PublishOptions options, List<?> args, Map<String, ?> kwargs) {
 
+  private static final String TTL = "_retained_ttl";
+
   /** Returns a publication without arguments and with no option set. */
   public static PublishRequest to(String topic) {
     return new PublishRequest(topic, PublishOptions.DEFAULT, List.of(), Map.of());
@@ -78,7 +80,7 @@ public record PublishRequest(
 
   /** Retains the event for a time, in whole seconds and at least one. */
   public PublishRequest withTtl(Duration ttl) {
-    return retaining("_retained_ttl", Math.max(1, ttl.toSeconds()));
+    return retaining(TTL, Math.max(1, ttl.toSeconds()));
   }
 
   PublishRequest retaining(String option, Object value) {
@@ -92,9 +94,19 @@ public record PublishRequest(
     return with(options.withReceivers(receivers));
   }
 
-  /** Returns this with custom options, whose names begin with {@code _} or {@code x_}. */
+  /**
+   * Returns this with custom options, whose names begin with {@code _} or {@code x_}. They replace
+   * earlier ones, but do not undo {@link #withStored}, {@link #withRevision} and {@link #withTtl}.
+   */
   public PublishRequest withAttributes(Map<String, Object> attributes) {
-    return with(options.withAttributes(Map.copyOf(attributes)));
+    return with(
+        options.withAttributes(
+            Values.attributes(
+                attributes,
+                options.attributes(),
+                RetainedState.STORED,
+                RetainedState.REVISION,
+                TTL)));
   }
 
   /**

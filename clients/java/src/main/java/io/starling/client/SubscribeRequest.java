@@ -50,9 +50,12 @@ public record SubscribeRequest(String topic, SubscribeOptions options) {
     return withAttributes(attributes);
   }
 
-  /** Returns this with custom options, whose names begin with {@code _} or {@code x_}. */
+  /**
+   * Returns this with custom options, whose names begin with {@code _} or {@code x_}. They replace
+   * earlier ones, but do not undo {@link #withAfter}.
+   */
   public SubscribeRequest withAttributes(Map<String, Object> attributes) {
-    return with(options.withAttributes(Map.copyOf(attributes)));
+    return with(options.withAttributes(Values.attributes(attributes, options.attributes(), AFTER)));
   }
 
   /** Returns whether it says where to begin. */

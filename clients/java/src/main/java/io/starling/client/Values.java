@@ -27,6 +27,16 @@ final class Values {
     return kwargs.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(kwargs));
   }
 
+  /** Returns the given custom options, together with the earlier ones that have a kept name. */
+  static Map<String, Object> attributes(
+      Map<String, Object> given, Map<String, Object> earlier, String... kept) {
+    Map<String, Object> all = new LinkedHashMap<>(given);
+    for (String name : kept) {
+      all.computeIfAbsent(name, earlier::get);
+    }
+    return Map.copyOf(all);
+  }
+
   /** Returns the payload of arguments; a relay's only argument is the payload itself. */
   static Payload payload(List<?> args, Map<String, ?> kwargs) {
     return args.size() == 1 && kwargs.isEmpty() && args.getFirst() instanceof Payload opaque
