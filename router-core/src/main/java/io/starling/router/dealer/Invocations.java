@@ -82,6 +82,9 @@ final class Invocations {
     if (refusal != null) {
       return refusal;
     }
+    if (TaskConcurrency.refuses(call, callee)) {
+      return Rejection.BUSY;
+    }
     if (!supports(callee.participant.peer, call)) {
       return Rejection.UNSUPPORTED;
     }

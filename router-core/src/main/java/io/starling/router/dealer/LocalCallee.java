@@ -70,6 +70,10 @@ final class LocalCallee extends Callee {
     return participant.peer.has(Role.CALLEE, feature);
   }
 
+  int openInvocations() {
+    return open;
+  }
+
   boolean isBusy() {
     return options.concurrency() > 0 && open >= options.concurrency();
   }

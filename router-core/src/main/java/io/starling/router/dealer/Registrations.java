@@ -89,6 +89,9 @@ final class Registrations {
     if (problem == null) {
       problem = Labels.problem(request.options());
     }
+    if (problem == null) {
+      problem = TaskConcurrency.problem(request.options());
+    }
     if (denial != null) {
       refuse(participant, request, denial, Decision.message(denial, "register " + uri));
     } else if (problem != null) {

@@ -65,6 +65,8 @@ final class OptionLoads {
                         Map.of("v", "n" + i),
                         "invoke",
                         "roundrobin",
+                        "x_task_concurrency",
+                        100,
                         "x_prefer",
                         "node",
                         "x_description",
