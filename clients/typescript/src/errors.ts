@@ -38,12 +38,12 @@ export class RequestError extends WampError {
   }
 }
 
-/** Returns the error that makes a consumer's event a dead letter at once. Throw it in a worker. */
+/** Returns the error that makes a consumer's event a dead letter, or fails a task, at once. Throw it in a worker. */
 export function reject(message: string): WampError {
   return new WampError('starling.error.reject', message)
 }
 
-/** Returns the error that makes a consumer retry its event after a delay. Throw it in a worker. */
+/** Returns the error that makes the router retry an event or a task after a delay. Throw it in a worker. */
 export function retryAfter(seconds: number, message = `retry after ${seconds} s`): WampError {
   return new WampError('starling.error.retry', message, { kwargs: { after: seconds } })
 }

@@ -56,14 +56,14 @@ class ClientClosed(WampError):
 
 
 class Reject(WampError):
-    """Raise it in a consumer to make the event a dead letter at once."""
+    """Raise it in a worker to make the event a dead letter, or to fail the task, without a retry."""
 
     def __init__(self, message: str) -> None:
         super().__init__('starling.error.reject', message)
 
 
 class RetryAfter(WampError):
-    """Raise it in a consumer to have the event retried after a delay. A number means seconds."""
+    """Raise it in a worker to have the event or task retried after a delay. A number means seconds."""
 
     def __init__(self, delay: float | datetime.timedelta, message: str = 'the worker asked for a retry') -> None:
         seconds = delay.total_seconds() if isinstance(delay, datetime.timedelta) else delay

@@ -58,7 +58,7 @@ class TaskStatus:
     """0 before the first attempt."""
     created: datetime.datetime
     details: dict[str, Any]
-    """All that the router reports, such as `owner` and `waiting`."""
+    """All that the router reports, such as `owner`, `waiting` and `last_error`."""
 
 
 @dataclasses.dataclass(frozen=True, slots=True)

@@ -17,6 +17,8 @@ export interface TaskStatus {
   readonly updated: string
   /** Why the task is waiting. */
   readonly waiting?: { readonly reason: string; readonly message: string }
+  /** The error of the latest failed attempt. */
+  readonly last_error?: { readonly uri: string; readonly message?: string }
   /** Set if both sides of a network partition have ended the task. */
   readonly conflict?: boolean
 }
