@@ -2,6 +2,7 @@
 
 import asyncio
 import dataclasses
+import threading
 
 import pytest
 
@@ -122,3 +123,21 @@ def test_the_blocking_client(starling, name):
         second = app.list_tasks(procedure=name, after=first.next)
         assert [task.id for task in first.tasks + second.tasks] == [now.id, later.id]
         assert later.cancel().state == 'canceled'
+
+
+async def test_a_task_waits_in_the_router_for_a_free_thread(starling_node, peer, name):
+    has_started, may_return = threading.Event(), threading.Event()
+
+    def work():
+        has_started.set()
+        return may_return.wait(60)
+
+    async with connect(starling_node.url, realm='realm1', limits=Limits(threads=1)) as worker:
+        await worker.register(name, work)
+        await peer.start_task(name)
+        assert await asyncio.to_thread(has_started.wait, 60)
+        second = await peer.start_task(name)
+        while (status := await second.status()).details.get('waiting', {}).get('reason') != 'workers_busy':
+            assert status.state != 'completed'
+        may_return.set()
+        assert await second.result()

@@ -33,7 +33,7 @@ class RegisterOptions(TypedDict, total=False):
     invoke: str
     """How the router chooses among several callees, such as `roundrobin`. Without it, there can be only one."""
     concurrency: int
-    """Maximum number of running invocations, 100 by default. Further ones wait."""
+    """Maximum number of running invocations, 100 by default. Further calls wait here, and tasks in the router."""
     disclose_caller: bool
     tool: bool
     """Whether agents see the procedure as a tool. By default they do, unless it is a pattern."""

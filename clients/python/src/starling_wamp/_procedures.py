@@ -18,6 +18,8 @@ from ._runtime import Runtime
 from ._shapes import Mismatch
 from ._values import Invocation, Result, WithCheckpoint
 
+_CAPACITY_MAX = 2**31 - 1
+
 
 @dataclasses.dataclass(frozen=True)
 class Declaration:
@@ -34,6 +36,11 @@ class Declaration:
         if self.concurrency < 1:
             raise ValueError(f'concurrency must be at least 1, but is {self.concurrency}')
 
+    def capacity(self, threads: int | None) -> int:
+        """Returns how many invocations can run at once, if plain functions share this many threads."""
+        is_async = inspect.iscoroutinefunction(self.function) or inspect.isasyncgenfunction(self.function)
+        return int(min(self.concurrency, _CAPACITY_MAX if is_async or threads is None else threads))
+
 
 class Registration:
     """A registered procedure. The client restores it in each new session."""
@@ -48,7 +55,9 @@ class Registration:
         is_generator = inspect.isasyncgenfunction(function) or inspect.isgeneratorfunction(function)
         self._call = None if is_generator else runtime.host.awaitable(function)
         self._slots = asyncio.Semaphore(declaration.concurrency)
-        self._offer = runtime.engine.registrations.add(self.procedure, declaration.options, self._on_invocation)
+        # With the option `concurrency`, the router would refuse the ordinary calls that wait here for a slot.
+        options = {'x_task_concurrency': declaration.capacity(runtime.limits.threads), **declaration.options}
+        self._offer = runtime.engine.registrations.add(self.procedure, options, self._on_invocation)
         self._offer.reconcile()
 
     async def unregister(self) -> None:
