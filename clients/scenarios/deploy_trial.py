@@ -5,25 +5,23 @@ import collections
 import contextlib
 import functools
 import itertools
-import json
 import logging
 import pathlib
 import re
 import sys
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping
-from typing import Any
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'dev/e2e/wire'))
 
 from autobahn.wamp.exception import ApplicationError
 
-from deploy_clients import PASSWORD, REALM, WORK, AutobahnClient, Client, StarlingClient
+from deploy_clients import WORK, AutobahnClient, Client, StarlingClient
+from deploy_cluster import load_policies, start_nodes
 from driver import Driver
-from node import Node, await_converged, run_command
+from node import Node
 from runner import DRIVERS
 
-NODE_NAMES = ('a', 'b', 'c')
 OURS = ('java', 'node', 'python')
 AUTOBAHN = 'autobahn'
 DRAINING_AUTOBAHN = 'autobahn_draining'
@@ -270,37 +268,6 @@ async def _work(*args: object) -> object:
     return args[-1]
 
 
-def _start_nodes(cleanup: contextlib.ExitStack) -> list[Node]:
-    users = [{'username': name, 'password': PASSWORD, 'meta': {'labels': {'version': name}}} for name in (*OURS, AUTOBAHN, 'v1', 'v2')]
-    realm = {
-        'uri': REALM, 'authmethods': ['ticket'], 'sources': [{'usernames': 'all', 'authmethod': 'ticket'}], 'users': users,
-        'grants': [{'permissions': ['wamp.call', 'wamp.register', 'wamp.unregister'], 'roles': 'all', 'uri': 'app.', 'match': 'prefix'}],
-    }
-    nodes: list[Node] = []
-    for name in NODE_NAMES:
-        node = Node(realms=json.dumps([realm]), node__name=name, cluster__name='deploy', cluster__secret='only-for-the-nodes-of-one-run',
-                    listeners__cluster__bind='127.0.0.1:0', security__pbkdf_iterations=4096)
-        if nodes:
-            node.settings['cluster.join'] = nodes[0].ready['listeners']['cluster']
-        cleanup.callback(node.remove)
-        nodes.append(node.start())
-        node.settings |= {f'listeners.{listener}.bind': node.ready['listeners'][listener] for listener in ('http', 'cluster')}
-    return nodes
-
-
-def _load_policies(nodes: list[Node]) -> None:
-    def administer(*line: object) -> Any:
-        done = run_command(*line, '--json', '--url', f"ws://{nodes[0].ready['listeners']['admin-http']}/ws", '--data-dir', nodes[0].data)
-        assert done.returncode == 0, done.stderr
-        return json.loads(done.stdout or 'null')
-
-    for policy in POLICIES:
-        file = nodes[0].directory / 'policy.json'
-        file.write_text(json.dumps(policy), encoding='utf-8')
-        administer('policy', 'load', REALM, file)
-    await_converged(lambda: administer('cluster', 'status'), NODE_NAMES)
-
-
 async def _run(nodes: list[Node], parts: list[str]) -> bool:
     drivers = {name: Driver(name, DRIVERS[name]) for name in OURS}
     async with contextlib.AsyncExitStack() as cleanup:
@@ -318,8 +285,8 @@ def main() -> None:
         sys.exit(f"unknown part {', '.join(sorted(unknown))}; the parts are {', '.join(known)}")
     logging.disable()  # Autobahn logs a stack trace for each invocation that loses its session.
     with contextlib.ExitStack() as cleanup:
-        nodes = _start_nodes(cleanup)
-        _load_policies(nodes)
+        nodes = start_nodes(cleanup, (*OURS, AUTOBAHN, 'v1', 'v2'))
+        load_policies(nodes[0], POLICIES)
         sys.exit(0 if asyncio.run(_run(nodes, parts)) else 1)
 
 
