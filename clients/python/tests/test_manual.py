@@ -21,8 +21,8 @@ PACKAGE = REPOSITORY / 'clients/python'
 PIP_INSTALL = '-m', 'pip', 'install', '--quiet', '--no-index', '--no-build-isolation', '--ignore-installed', '--no-deps'
 
 
-def examples(page):
-    return re.findall(r'^```python\n(.*?)^```', (REPOSITORY / page).read_text(), re.DOTALL | re.MULTILINE)
+def examples(page, language='python'):
+    return re.findall(rf'^```{language}\n(.*?)^```', (REPOSITORY / page).read_text(), re.DOTALL | re.MULTILINE)
 
 
 # This fails if the page gets an example without a test.
@@ -183,6 +183,43 @@ def test_durable_task(user, starling_node):
     policy = user.save('{name: export, uri: com.shop.export, durable: true}', 'export.yaml')
     starling_node.run('policy', 'load', 'realm1', str(user.folder / policy))
     assert user.run(user.save(TASK)).endswith('page 1, page 2, page 3\nexported\n')
+
+
+def recipe(user, node, page):
+    """Loads a recipe's policy, and returns its programs."""
+    [policy] = examples(f'docs/recipes/{page}.md', 'yaml')
+    node.run('policy', 'load', 'realm1', str(user.folder / user.save(policy, 'policy.yaml')))
+    return examples(f'docs/recipes/{page}.md')
+
+
+def test_the_nightly_job_runs_once_for_each_day(user, app, starling_node):
+    timer, worker = recipe(user, starling_node, 'nightly-job')
+    user.save(timer, 'nightly.py')
+    day, task = user.run('nightly.py').split()
+    assert user.run('nightly.py', day).split() == [day, task]
+    with user.start(user.save(worker)) as running:
+        assert app.attach_task(task).result() == f'closed {day}'
+        assert user.run('nightly.py', day).split() == [day, task]
+        user.run('nightly.py', '2001-02-03')
+        assert [running.stdout.readline() for _ in range(2)] == [f'closing {day}\n', 'closing 2001-02-03\n']
+
+
+def test_the_export_survives_an_error_and_leaves_one_complete_file(user, app, starling_node):
+    worker, caller = recipe(user, starling_node, 'export-file')
+    failing_once = """
+def read_orders(year, read=read_orders, errors=[ConnectionError('the database has restarted')]):
+    for number, order in enumerate(read(year)):
+        if number == 1500 and errors:
+            raise errors.pop()
+        yield order
+
+with blocking"""
+    with user.start(user.save(worker.replace('with blocking', failing_once), 'worker.py')):
+        output = user.run(user.save(caller))
+    [file] = (user.folder / 'exports').iterdir()
+    [task] = app.list_tasks(procedure='com.shop.export_orders').tasks
+    assert (task.attempt, output) == (2, f'2500 orders in {file.name}\n')
+    assert [line.split(',')[0] for line in file.read_text().splitlines()] == [f'2026-{n}' for n in range(2500)]
 
 
 def test_fastapi(user):

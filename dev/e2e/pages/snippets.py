@@ -21,7 +21,7 @@ class Snippet:
 
 def all_snippets():
     for path in [ROOT / 'README.md', ROOT / 'SECURITY.md', *sorted((ROOT / 'docs').rglob('*.md'))]:
-        if path.parent.name in ('tutorial', 'recipes'):  # The suites tutorial and examples run their code.
+        if path.parent.name in ('tutorial', 'recipes'):  # The suites tutorial, examples and client-python run their code.
             continue
         text = path.read_text(encoding='utf-8')
         for match in _BLOCK.finditer(text):

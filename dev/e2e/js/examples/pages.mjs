@@ -16,7 +16,8 @@
 //
 // Two comments stand alone: `browser ACTION ARGUMENTS` uses the page, and `kill NAME` kills a terminal's command.
 //
-// The recipes use only `include`, with the files of examples/workspace.
+// The recipes use only `include`, with the files of examples/workspace. clients/python/tests/test_manual.py runs
+// the recipes that are written in Python.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { DELIVERY, ROOT, WORKSPACE } from './workspace.mjs'
