@@ -70,6 +70,7 @@ def _realm(drivers: list[str]) -> dict[str, object]:
     return {
         'uri': REALM,
         'authmethods': methods,
+        'relay_custom_attributes': ['x_note'],
         'sources': [{'usernames': 'all', 'authmethod': method} for method in methods],
         'oauth2_issuers': [{
             'issuer': _ISSUER, 'audiences': ['starling'], 'jwks': {'keys': [issuer_key]}, 'groups_claim': 'roles', 'role_mapping': {'staff': 'staff'},

@@ -87,11 +87,13 @@ class Peer:
         async for text in self._socket:
             kind, *fields = json.loads(text)
             if kind == EVENT:
-                self._notices.add({'type': 'event', 'handle': self._subscriptions[fields[0]]['handle'], 'args': _optional(fields, 3, [])})
+                handle = self._subscriptions[fields[0]]['handle']
+                self._notices.add({'type': 'event', 'handle': handle, 'args': _optional(fields, 3, []), 'details': fields[2]})
             elif kind == INVOCATION:
-                self._invoke(fields[0], self._registrations[fields[1]], _optional(fields, 3, []))
+                self._invoke(fields[0], self._registrations[fields[1]], fields[2], _optional(fields, 3, []))
             elif kind == INTERRUPT:
-                self._notices.add({'type': 'interrupted', 'handle': self._hanging.pop(fields[0])[0]})
+                if hanging := self._hanging.pop(fields[0], None):  # It can cross the answer.
+                    self._notices.add({'type': 'interrupted', 'handle': hanging[0]})
             elif kind == ERROR:
                 message, dispatched = _optional(_optional(fields, 4, []), 0, None), _optional(fields, 5, {}).get('dispatched')
                 self._finish(fields[1], {'error': {'uri': fields[3], 'message': message, 'dispatched': dispatched}})
@@ -102,8 +104,8 @@ class Peer:
                     (self._subscriptions if kind == SUBSCRIBED else self._registrations)[fields[1]] = self._open[fields[0]][0]
                 self._finish(fields[0], {'result': {}})
 
-    def _invoke(self, invocation: int, registration: Json, args: list[Any]) -> None:
-        self._notices.add({'type': 'invoked', 'handle': registration['handle'], 'args': args})
+    def _invoke(self, invocation: int, registration: Json, details: Json, args: list[Any]) -> None:
+        self._notices.add({'type': 'invoked', 'handle': registration['handle'], 'args': args, 'details': details})
         match registration['behavior']:
             case 'echo':
                 self._outbox.put_nowait([YIELD, invocation, {}, args])

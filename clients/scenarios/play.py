@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import datetime
 import itertools
 import json
 import secrets
@@ -114,9 +115,18 @@ class Play:
                 return
             await asyncio.sleep(_POLL_INTERVAL)
 
-    async def step_make_durable(self, procedure: str) -> None:
-        policy = {'name': self._name, 'uri': procedure, 'durable': True}
+    async def step_make_durable(self, keys: str | Json) -> None:
+        policy = {'name': self._name, 'durable': True, **({'uri': keys} if isinstance(keys, str) else keys)}
         await self._act('peer', 'call', {'procedure': 'starling.policy.load', 'args': [policy]})
+
+    async def step_newest_task(self, pattern: Json) -> None:
+        while True:
+            reply = await self.driver.command('call', {'client': self._name, 'procedure': 'starling.task.list', 'kwargs': {'limit': 1}})
+            for task in reply['result']['value']['tasks'] if 'result' in reply else []:
+                due, updated = (datetime.datetime.fromisoformat(task.get(key, task['updated'])) for key in ('due', 'updated'))
+                if matches(task | {'minutes_until_due': round((due - updated).total_seconds() / 60)}, pattern):
+                    return
+            await asyncio.sleep(_POLL_INTERVAL)
 
     async def step_last(self, seconds: float) -> None:
         await asyncio.sleep(seconds)

@@ -630,6 +630,103 @@
     - client.sees: {type: interrupted, handle: worker}
     - finish: {command: following, expect: {error: {uri: wamp.error.canceled}}}
 
+- name: register_options
+  rules: [O1]
+  steps:
+    - connect: {}
+    - client.register: {handle: plain, procedure: app.$play.plain, behavior: caller}
+    - peer.call: {procedure: app.$play.plain, expect: {result: {value: null}}}
+    - peer.call: {procedure: app.$play.plain.more, expect: {error: {uri: wamp.error.no_such_procedure}}}
+    - client.register: {handle: prefix, procedure: app.$play.all., behavior: caller, match: prefix, disclose_caller: true}
+    - peer.call: {procedure: app.$play.all.more, expect: {result: {value: peer}}}
+    - peer.register: {handle: shared, procedure: app.$play.shared, behavior: fail, invoke: last}
+    - client.register: {handle: alone, procedure: app.$play.shared, behavior: echo, expect: {error: {}}}
+    - client.register: {handle: shared, procedure: app.$play.shared, behavior: echo, invoke: last}
+    - peer.call: {procedure: app.$play.shared, args: [1], expect: {result: {value: 1}}}
+    # The prefix comes before an exact match only if the custom option has arrived.
+    - client.register: {handle: fallback, procedure: app.$play.all.more, behavior: fail, options: {x_last_resort: true}}
+    - peer.call: {procedure: app.$play.all.more, args: [1], expect: {result: {value: peer}}}
+
+- name: call_options
+  rules: [O1]
+  steps:
+    - peer.register: {handle: echo, procedure: app.$play.echo, behavior: echo}
+    - peer.register: {handle: hang, procedure: app.$play.hang, behavior: hang}
+    - connect: {}
+    - client.call: {procedure: app.$play.echo, args: [1]}
+    - peer.sees: {handle: echo, args: [1], details: {caller_authid: null, x_note: null}}
+    - client.call: {procedure: app.$play.echo, args: [2], disclose_me: true, options: {x_note: hello}}
+    - peer.sees: {handle: echo, args: [2], details: {caller_authid: $play, x_note: hello}}
+    - client.call: {procedure: app.$play.hang, args: [3], timeout: 300, as: patient}
+    - peer.sees: {type: invoked, handle: hang, args: [3]}
+    - client.call: {procedure: app.$play.hang, args: [4], timeout: 1, expect: {error: {uri: wamp.error.timeout}}}
+    - peer.release: {}
+    - finish: {command: patient, expect: {result: {value: 3}}}
+
+- name: publish_options
+  rules: [O1]
+  steps:
+    - peer.subscribe: {handle: news, topic: app.$play.news}
+    - connect: {}
+    - client.subscribe: {handle: own, topic: app.$play., match: prefix}
+    - client.publish: {topic: app.$play.news, args: [1]}
+    - peer.sees: {handle: news, args: [1], details: {publisher_authid: null, x_note: null}}
+    - client.publish: {topic: app.$play.news, args: [2], exclude_me: false, disclose_me: true, options: {x_note: hello}}
+    - peer.sees: {handle: news, args: [2], details: {publisher_authid: $play, x_note: hello}}
+    - client.sees: {type: event, handle: own, args: [2]}
+    - client.saw: {type: event, handle: own, times: 1}
+    - client.publish: {topic: app.$play.kept, args: [3], retain: true}
+    - peer.call: {procedure: starling.topic.get, args: [app.$play.kept], until: {result: {value: {args: [3]}}}}
+    - client.publish: {topic: durable.$play.orders, args: [4], deduplication_id: $play.a, exclude_me: false}
+    - client.publish: {topic: durable.$play.orders, args: [4], deduplication_id: $play.a, exclude_me: false}
+    - client.publish: {topic: durable.$play.orders, args: [5], deduplication_id: $play.b, exclude_me: false}
+    - client.history: {handle: page, topic: durable.$play.orders, last: 9, until: {result: {values: [4, 5]}}}
+
+- name: task_options
+  rules: [O1]
+  steps:
+    - make_durable: app.$play.task
+    - connect: {}
+    - client.start_task: {procedure: app.$play.task, key: only, delay: 600, until: {result: {}}}
+    - newest_task: {waiting: {reason: delayed}, minutes_until_due: 10}
+
+- name: task_waits_for_a_slot
+  rules: [O2]
+  steps:
+    - make_durable: app.$play.task
+    - peer.register: {handle: hang, procedure: app.$play.hang, behavior: hang}
+    - connect: {}
+    - client.register: {handle: worker, procedure: app.$play.task, behavior: relay, concurrency: 1}
+    - client.start_task: {procedure: app.$play.task, args: [app.$play.hang, 1], key: first, until: {result: {}}}
+    - peer.sees: {type: invoked, handle: hang, args: [1]}
+    - client.start_task: {procedure: app.$play.task, args: [app.$play.hang, 2]}
+    - newest_task: {waiting: {reason: workers_busy}}
+    - peer.release: {all: true}
+    - newest_task: {state: completed}
+
+- name: task_verdicts
+  rules: [O1]
+  steps:
+    - make_durable: {uri: app.$play.task, tasks: {retry_errors: true, backoff: [1h]}}
+    - connect: {}
+    - client.register: {handle: worker, procedure: app.$play.task, behavior: refuse}
+    - client.start_task: {procedure: app.$play.task, args: [600], key: first, until: {result: {}}}
+    - newest_task: {waiting: {reason: retry}, minutes_until_due: 10}
+    - client.start_task: {procedure: app.$play.task}
+    - newest_task: {state: failed}
+
+- name: closing_costs_no_attempt
+  rules: [D1, T6]
+  steps:
+    - make_durable: {uri: app.$play.task, tasks: {attempts: 1}}
+    - connect: {}
+    - client.register: {handle: old, procedure: app.$play.task, behavior: hang, invoke: roundrobin}
+    - client.start_task: {procedure: app.$play.task, args: [1], key: only, until: {result: {}}}
+    - client.sees: {type: invoked, handle: old}
+    - client.close: {}
+    - peer.register: {handle: new, procedure: app.$play.task, behavior: echo, invoke: roundrobin}
+    - peer.sees: {type: invoked, handle: new, args: [1]}
+
 - name: node_stops
   rules: [C5, D2, D3, E2]
   alone: true

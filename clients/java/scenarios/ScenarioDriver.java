@@ -79,6 +79,12 @@ final class ScenarioDriver {
       return Boolean.TRUE.equals(fields.get(key));
     }
 
+    MatchPolicy match() {
+      return fields.get("match") instanceof String name
+          ? MatchPolicy.valueOf(name.toUpperCase(Locale.ROOT))
+          : MatchPolicy.EXACT;
+    }
+
     List<?> list(String key) {
       return fields.get(key) instanceof List<?> list ? list : List.of();
     }
@@ -197,11 +203,8 @@ final class ScenarioDriver {
 
   private CompletableFuture<?> subscribe(WampClient client, Command command) {
     String handle = command.text("handle");
-    SubscribeRequest request = SubscribeRequest.to(command.text("topic"));
-    if (command.text("match") != null) {
-      request =
-          request.withMatch(MatchPolicy.valueOf(command.text("match").toUpperCase(Locale.ROOT)));
-    }
+    SubscribeRequest request =
+        SubscribeRequest.to(command.text("topic")).withMatch(command.match());
     if (command.text("after") != null) {
       request = request.withAfter(command.text("after"));
     }
@@ -250,6 +253,9 @@ final class ScenarioDriver {
 
   private static CompletableFuture<?> startTask(WampClient client, Command command) {
     TaskRequest request = TaskRequest.to(command.text("procedure")).withArgs(command.list("args"));
+    if (command.fields().get("delay") instanceof Long seconds) {
+      request = request.withDelay(Duration.ofSeconds(seconds));
+    }
     String key = command.text("key");
     return client.tasks().start(key == null ? request : request.withKey(key));
   }
@@ -305,11 +311,29 @@ final class ScenarioDriver {
             .withArgs(command.list("args"))
             .withKwargs(command.map("kwargs"))
             .withAcknowledge();
+    if (Boolean.FALSE.equals(command.fields().get("exclude_me"))) {
+      request = request.withPublisherIncluded();
+    }
+    if (command.is("disclose_me")) {
+      request = request.withDiscloseMe();
+    }
+    Map<String, Object> attributes = new HashMap<>(command.map("options"));
+    attributes.computeIfAbsent("x_id", _ -> command.text("deduplication_id"));
+    request = request.withAttributes(attributes);
     return client.publish(command.is("retain") ? request.withRetain() : request);
   }
 
   private CompletableFuture<?> register(WampClient client, Command command) {
-    RegisterRequest request = RegisterRequest.of(command.text("procedure"));
+    RegisterRequest request =
+        RegisterRequest.of(command.text("procedure"))
+            .withMatch(command.match())
+            .withAttributes(command.map("options"));
+    if (command.fields().get("concurrency") instanceof Long slots) {
+      request = request.withConcurrency(slots.intValue());
+    }
+    if (command.is("disclose_caller")) {
+      request = request.withDiscloseCaller();
+    }
     if (command.text("invoke") != null) {
       request =
           request.withInvoke(
@@ -325,7 +349,16 @@ final class ScenarioDriver {
     send(Map.of("type", "invoked", "handle", handle, "args", invocation.args()));
     return switch (command.text("behavior")) {
       case "echo" -> invocation.args().getFirst();
+      case "caller" -> {
+        var caller = invocation.details().caller();
+        yield caller == null ? null : caller.authid();
+      }
       case "fail" -> throw new IllegalStateException((String) invocation.args().getFirst());
+      case "refuse" ->
+          throw invocation.args().isEmpty()
+              ? new WampException("starling.error.reject", "never")
+              : new WampException(
+                  "starling.error.retry", List.of(), Map.of("after", invocation.args().getFirst()));
       case "relay" ->
           client
               .call(
@@ -369,6 +402,13 @@ final class ScenarioDriver {
     if (command.is("idempotent")) {
       request = request.withIdempotent();
     }
+    if (command.fields().get("timeout") instanceof Long seconds) {
+      request = request.withTimeout(Duration.ofSeconds(seconds));
+    }
+    if (command.is("disclose_me")) {
+      request = request.withDiscloseMe();
+    }
+    request = request.withAttributes(command.map("options"));
     boolean isProgressive = command.is("progress");
     PendingCall call =
         client.start(

@@ -20,6 +20,10 @@ def emit(**message: object) -> None:
     print(json.dumps(message), flush=True)
 
 
+def pick(command: Json, *keys: str) -> Json:
+    return {key: command[key] for key in keys if key in command}
+
+
 class Driver:
     """Each method `op_NAME` implements a command."""
 
@@ -94,7 +98,7 @@ class Driver:
             await app.call(command['load'], 0)
             emit(type='loaded', handle=command['handle'])
 
-        options: Json = {key: command[key] for key in ('match', 'after', 'retained') if key in command}
+        options = pick(command, 'match', 'after', 'retained')
         options['load'] = load if 'load' in command else None
         subscription = await app.subscribe(command['topic'], on_event, on_gap=on_gap, **options)
         self._endings[command['handle']] = subscription.unsubscribe
@@ -125,8 +129,12 @@ class Driver:
 
         async def answer(*args: Any, call: starling_wamp.Invocation) -> Any:
             emit(type='invoked', handle=handle, args=args)
+            if behavior == 'caller':
+                return call.caller
             if behavior == 'fail':
                 raise ValueError(args[0])
+            if behavior == 'refuse':
+                raise starling_wamp.RetryAfter(args[0]) if args else starling_wamp.Reject('never')
             if behavior == 'relay':
                 return await app.call(*args)
             if behavior == 'resume':
@@ -143,7 +151,8 @@ class Driver:
             return args[0]
 
         function = count if behavior == 'count' else answer
-        registration = await app.register(command['procedure'], function, invoke=command.get('invoke', 'single'))
+        options = pick(command, 'invoke', 'match', 'concurrency', 'disclose_caller', 'options')
+        registration = await app.register(command['procedure'], function, **options)
         self._endings[handle] = registration.unregister
 
     async def op_unsubscribe(self, _: starling_wamp.Client, command: Json) -> None:
@@ -152,11 +161,13 @@ class Driver:
     op_unregister = op_unsubscribe
 
     async def op_publish(self, app: starling_wamp.Client, command: Json) -> None:
-        topic = starling_wamp.Topic(command['topic'], retain=command.get('retain', False))
+        options = pick(command, 'retain', 'exclude_me', 'disclose_me', 'options')
+        topic = starling_wamp.Topic(command['topic'], id=command.get('deduplication_id'), **options)
         await app.publish(topic, *command.get('args', []), **command.get('kwargs', {}))
 
     async def op_call(self, app: starling_wamp.Client, command: Json) -> Json:
-        procedure = starling_wamp.Procedure[Any](command['procedure'], idempotent=command.get('idempotent', False))
+        options = pick(command, 'idempotent', 'timeout', 'disclose_me', 'options')
+        procedure = starling_wamp.Procedure[Any](command['procedure'], **options)
         args, kwargs = command.get('args', []), command.get('kwargs', {})
         if command.get('progress'):
             return {'progress': [value async for value in app.stream(procedure, *args, **kwargs)]}
@@ -166,7 +177,7 @@ class Driver:
         self._commands[command['call']].cancel()
 
     async def op_start_task(self, app: starling_wamp.Client, command: Json) -> None:
-        request = starling_wamp.TaskRequest(command['procedure'], key=command.get('key'))
+        request = starling_wamp.TaskRequest(command['procedure'], **pick(command, 'key', 'delay'))
         await app.start_task(request, *command.get('args', []))
 
     async def op_find_task(self, app: starling_wamp.Client, command: Json) -> Json:
@@ -193,7 +204,7 @@ class Driver:
 
     async def op_write(self, _: starling_wamp.Client, command: Json) -> Json:
         values, topic = self._maps[command['handle']], command['topic']
-        options = {key: command[key] for key in ('revision', 'ttl', 'stored') if key in command}
+        options = pick(command, 'revision', 'ttl', 'stored')
         await (values.set(topic, *command['args'], **options) if 'args' in command else values.delete(topic, **options))
         return {'value': values.get(topic)}
 

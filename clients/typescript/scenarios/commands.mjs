@@ -7,6 +7,8 @@ import {
   cryptosign,
   listTasks,
   readHistory,
+  reject,
+  retryAfter,
   startTask,
   taskOf,
   ticket,
@@ -15,6 +17,8 @@ import {
   withCheckpoint,
 } from '@starling-wamp/client'
 import { joinRoom, watchRoom } from '../dist/presence.js'
+
+const milliseconds = (seconds) => seconds && seconds * 1000
 
 /** Returns the function that runs a command. Replies and notices go to `emit`. */
 export function createDriver(emit) {
@@ -48,6 +52,7 @@ export function createDriver(emit) {
 
   const behaviors = {
     echo: ({ args }) => args[0],
+    caller: ({ details }) => details.caller_authid,
     fail({ args }) {
       throw new Error(args[0])
     },
@@ -65,6 +70,9 @@ export function createDriver(emit) {
       }
       yield 'resumed'
       return checkpoint
+    },
+    refuse({ args: [seconds] }) {
+      throw seconds ? retryAfter(seconds) : reject('never')
     },
     relay: ({ args: [procedure, value] }, _, app) => app.call(procedure, [value]),
     async *count({ args: [last] }) {
@@ -113,18 +121,34 @@ export function createDriver(emit) {
       await handles.get(handle).follow(({ args }) => emit({ type: 'event', handle, args }))
     },
     unsubscribe: (_, { handle }) => handles.get(handle).unsubscribe(),
-    publish: (app, { topic, args, kwargs, retain }) => app.publish(topic, args, { kwargs, retain }),
-    async register(app, { handle, procedure, behavior, invoke }) {
+    publish: (app, { topic, args, kwargs, retain, options, ...keys }) =>
+      app.publish(topic, args, {
+        kwargs,
+        retain,
+        options,
+        id: keys.deduplication_id,
+        excludeMe: keys.exclude_me,
+        discloseMe: keys.disclose_me,
+      }),
+    async register(app, { handle, procedure, behavior, invoke, match, concurrency, options, ...keys }) {
       const run = (invocation) => {
         emit({ type: 'invoked', handle, args: invocation.args })
         return behaviors[behavior](invocation, handle, app)
       }
-      handles.set(handle, await app.register(procedure, run, { invoke }))
+      const all = { invoke, match, concurrency, options, discloseCaller: keys.disclose_caller }
+      handles.set(handle, await app.register(procedure, run, all))
     },
     unregister: (_, { handle }) => handles.get(handle).unregister(),
-    async call(app, { id, procedure, args, kwargs, progress, idempotent }) {
+    async call(app, { id, procedure, args, kwargs, progress, idempotent, ...keys }) {
       const controller = new AbortController()
-      const options = { kwargs, idempotent, signal: controller.signal }
+      const options = {
+        kwargs,
+        idempotent,
+        signal: controller.signal,
+        timeout: milliseconds(keys.timeout),
+        discloseMe: keys.disclose_me,
+        options: keys.options,
+      }
       openCalls.set(id, controller)
       if (!progress) {
         return { value: (await app.call(procedure, args, options)) ?? null }
@@ -136,8 +160,8 @@ export function createDriver(emit) {
       return { progress: values }
     },
     cancel: (_, { call }) => openCalls.get(call).abort(),
-    async start_task(app, { procedure, args, key }) {
-      await startTask(app, procedure, args, { key })
+    async start_task(app, { procedure, args, key, delay }) {
+      await startTask(app, procedure, args, { key, delay: milliseconds(delay) })
     },
     async find_task(app, { handle, procedure }) {
       const { tasks } = await listTasks(app, { procedure })
