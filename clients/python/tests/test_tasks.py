@@ -2,6 +2,7 @@
 
 import asyncio
 import dataclasses
+import queue
 import threading
 
 import pytest
@@ -125,17 +126,21 @@ def test_the_blocking_client(starling, name):
         assert later.cancel().state == 'canceled'
 
 
-async def test_a_task_waits_in_the_router_for_a_free_thread(starling_node, peer, name):
-    has_started, may_return = threading.Event(), threading.Event()
+@pytest.mark.parametrize('is_canceled', [False, True])
+async def test_a_task_waits_in_the_router_for_a_free_thread(starling_node, peer, name, is_canceled):
+    calls, may_return = queue.Queue(), threading.Event()
 
-    def work():
-        has_started.set()
+    def work(*, call: Invocation):
+        calls.put(call)
         return may_return.wait(60)
 
     async with connect(starling_node.url, realm='realm1', limits=Limits(threads=1)) as worker:
         await worker.register(name, work)
-        await peer.start_task(name)
-        assert await asyncio.to_thread(has_started.wait, 60)
+        first = await peer.start_task(name)
+        call = await asyncio.to_thread(calls.get, timeout=60)
+        if is_canceled:
+            await first.cancel()
+            assert await asyncio.to_thread(call.interrupted.wait, 60)
         second = await peer.start_task(name)
         while (status := await second.status()).details.get('waiting', {}).get('reason') != 'workers_busy':
             assert status.state != 'completed'

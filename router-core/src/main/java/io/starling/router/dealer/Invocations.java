@@ -153,6 +153,7 @@ final class Invocations {
       callee.participant.peer.send(new Interrupt(call.invocation, interrupt, null));
     }
     if (interrupt != CancelMode.KILL) {
+      TaskConcurrency.released(call, callee);
       end(call, callee, time(call), false);
     }
   }
@@ -181,6 +182,9 @@ final class Invocations {
   void yielded(Participant participant, Yield message) {
     OfferedCall call = invoked(participant, message.request(), "YIELD");
     if (call == null) {
+      if (!message.options().progress()) {
+        TaskConcurrency.answeredLate(participant, message.request());
+      }
       return;
     }
     Passthru passthru = message.options().passthru();
@@ -198,6 +202,7 @@ final class Invocations {
   void error(Participant participant, Error message) {
     OfferedCall call = invoked(participant, message.request(), "ERROR");
     if (call == null) {
+      TaskConcurrency.answeredLate(participant, message.request());
       return;
     }
     Passthru passthru = message.details().passthru();

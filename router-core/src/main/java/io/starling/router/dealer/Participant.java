@@ -29,6 +29,8 @@ public final class Participant {
   /** Set while the session is a detached callee. */
   @Nullable StrandedCalls stranded;
 
+  @Nullable InterruptedTasks interruptedTasks;
+
   private @Nullable LongMap<PendingCall> calls;
   private @Nullable LongMap<OfferedCall> invocations;
   private @Nullable LongMap<LocalCallee> registrations;

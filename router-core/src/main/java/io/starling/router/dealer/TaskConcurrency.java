@@ -23,8 +23,30 @@ final class TaskConcurrency {
 
   /** Returns whether a call is a task for which the callee has no free slot. */
   static boolean refuses(OfferedCall call, LocalCallee callee) {
-    return call.isOfTask()
-        && callee.options.attributes().get(OPTION) instanceof Long limit
-        && callee.openInvocations() >= limit;
+    if (!call.isOfTask() || !(callee.options.attributes().get(OPTION) instanceof Long limit)) {
+      return false;
+    }
+    InterruptedTasks interrupted = callee.participant.interruptedTasks;
+    return callee.openInvocations()
+            + (interrupted == null ? 0 : interrupted.count(callee.registration))
+        >= limit;
+  }
+
+  /** Keeps the slot of a task that has ended before its callee has answered. */
+  static void released(OfferedCall call, LocalCallee callee) {
+    Participant worker = callee.participant;
+    if (call.isOfTask() && callee.options.attributes().containsKey(OPTION)) {
+      if (worker.interruptedTasks == null) {
+        worker.interruptedTasks = new InterruptedTasks();
+      }
+      worker.interruptedTasks.add(call.invocation, callee.registration);
+    }
+  }
+
+  /** Handles the final answer to an invocation that has already ended. */
+  static void answeredLate(Participant worker, long invocation) {
+    if (worker.interruptedTasks != null) {
+      worker.interruptedTasks.remove(invocation);
+    }
   }
 }
