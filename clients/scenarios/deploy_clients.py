@@ -10,6 +10,7 @@ from autobahn.asyncio.component import Component
 from autobahn.wamp.exception import ApplicationError
 from autobahn.wamp.types import RegisterOptions
 
+from actor import Json
 from driver import Driver
 
 REALM = 'deploy'
@@ -35,15 +36,17 @@ class Client(Protocol):
 class StarlingClient:
     """A client with default settings in a driver process."""
 
-    def __init__(self, driver: Driver) -> None:
+    def __init__(self, driver: Driver, on_notice: Callable[[Json], None] | None = None) -> None:
         self._driver = driver
         self._name = f'client{next(_names)}'
+        if on_notice:
+            driver.listeners[self._name] = on_notice
 
     async def connect(self, urls: Sequence[str]) -> None:
         await self._command('connect', urls=list(urls), realm=REALM, login={'method': 'ticket', 'authid': self._driver.name, 'secret': PASSWORD})
 
-    async def serve(self, procedure: str, invoke: str) -> None:
-        await self._command('register', handle=f'{self._name}/{procedure}', procedure=procedure, behavior='relay', invoke=invoke)
+    async def serve(self, procedure: str, invoke: str, **options: object) -> None:
+        await self._command('register', handle=f'{self._name}/{procedure}', procedure=procedure, behavior='relay', invoke=invoke, **options)
 
     async def echo(self, procedure: str) -> None:
         await self._command('register', handle=f'{self._name}/{procedure}', procedure=procedure, behavior='echo')

@@ -1,11 +1,16 @@
 #!/usr/bin/env python3
-"""Compares small tasks with BullMQ, and measures 100,000 waiting and 500,000 finished tasks in 256 MiB of heap.
+"""Compares small tasks with BullMQ, measures waiting and finished tasks in 256 MiB of heap, and runs jobs through outages.
 
-    dev/run tasks [throughput|memory|finished]
+    dev/run tasks [throughput|memory|finished|outages]
 
 One Node.js process keeps 100 starts in flight, and runs 100 tasks at a time. Both servers sync before they acknowledge, and keep the
-results. It needs Debian's redis-server, and installs BullMQ in a temporary directory.
+results. It needs Debian's redis-server, and installs BullMQ in target/bench.
+
+In `outages`, three nodes and workers in Java, TypeScript and Python meet an outage of their mail service, five deployments, a rolling
+restart and a job that crashes its worker. Only that job may fail, an alarm must name it, and one command must repair it.
+
 The environment variable TASKS sets the number of tasks per round (20000), of waiting tasks (100000) and of finished ones (500000).
+JOBS sets the number of jobs (10000), and OUTAGE the seconds of the outage (60).
 """
 
 import contextlib
@@ -23,7 +28,7 @@ from local_cluster import cpu_seconds, live_heap, print_table
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
 
-from node import Node, run_command
+from node import COMMAND, Node, run_command
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BULLMQ = 'bullmq@5.81.6'
@@ -70,12 +75,14 @@ def load(system: str, address: str, start: int, finish: int, modules: str = '.')
 
 
 def throughput() -> None:
+    modules = ROOT / 'target/bench' / BULLMQ
+    if not (modules / 'package-lock.json').exists():
+        subprocess.run(['npm', 'install', '--silent', '--ignore-scripts', '--prefix', modules, BULLMQ], check=True)
     with tempfile.TemporaryDirectory() as directory, redis(directory) as port, starling('1g') as node:
-        subprocess.run(['npm', 'install', '--silent', '--ignore-scripts', '--prefix', directory, BULLMQ], check=True)
         rates: dict[str, list[float]] = {'starling': [], 'bullmq': []}
         for _ in range(WARM_UP_ROUNDS + ROUNDS):
             for system, address in (('starling', node.url), ('bullmq', port)):
-                rates[system].append(TASKS_PER_ROUND / load(system, address, TASKS_PER_ROUND, TASKS_PER_ROUND, directory))
+                rates[system].append(TASKS_PER_ROUND / load(system, address, TASKS_PER_ROUND, TASKS_PER_ROUND, str(modules)))
     print_table([{
         '': system,
         'tasks per second, median after warm-up': f'{statistics.median(rounds[WARM_UP_ROUNDS:]):,.0f}',
@@ -113,7 +120,13 @@ def finished() -> None:
     print_table([{'': f'{FINISHED:,} finished tasks', 'live heap': f'{heap / 2**20:.0f} MiB', 'bytes per task': f'{(heap - empty) / FINISHED:.0f}'}])
 
 
+def outages() -> None:
+    python = os.environ.get('PYTHON', ROOT / 'dev/e2e/target/python-client/bin/python')
+    environment = {**os.environ, 'STARLING_HOME': str(COMMAND.parents[1]), 'PYTHONDONTWRITEBYTECODE': '1'}
+    subprocess.run([python, ROOT / 'clients/scenarios/task_trial.py'], env=environment, check=True)
+
+
 if __name__ == '__main__':
     subprocess.run([ROOT / 'clients/typescript/pack', ROOT / 'clients/typescript/target'], check=True)
-    for part in sys.argv[1:] or ['throughput', 'memory', 'finished']:
-        {'throughput': throughput, 'memory': memory, 'finished': finished}[part]()
+    for part in sys.argv[1:] or ['throughput', 'memory', 'finished', 'outages']:
+        {'throughput': throughput, 'memory': memory, 'finished': finished, 'outages': outages}[part]()

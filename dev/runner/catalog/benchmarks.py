@@ -103,8 +103,9 @@ TOOLS: list[Tool] = [
         'bench/presence.py', 'Presence with 100,000 members in 10,000 rooms, and with 10,000 in one',
         Smallest('feature-benchmarks', '3', minutes=1, variables='SESSIONS=30', needs=[NODE, LIBRARIES]), needs_jdk=True),
     Script(
-        'bench/tasks.py', 'Small tasks compared with BullMQ, and 100,000 waiting tasks in 256 MiB',
-        Smallest('feature-benchmarks', '', minutes=2, variables='TASKS=200', needs=[NODE, LIBRARIES, NPM, program('redis-server')]), needs_jdk=True),
+        'bench/tasks.py', 'Small tasks compared with BullMQ, 100,000 waiting tasks, and jobs through outages',
+        Smallest('feature-benchmarks', '', minutes=7, variables='TASKS=200', needs=[NODE, LIBRARIES, NPM, PYTHON_CLIENT, program('redis-server')]),
+        needs_jdk=True),
     Script(
         'bench/python_client.py', "The Python client's calls per CPU second, compared with Autobahn|Python",
         Smallest('feature-benchmarks', '128', minutes=1, needs=[NODE, PYTHON_CLIENT])),
