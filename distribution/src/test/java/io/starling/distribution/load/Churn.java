@@ -40,6 +40,7 @@ public final class Churn implements Callable<Void> {
           "simulator.",
           "testing.",
           // The records, and their indexes.
+          "kit.data.Span",
           "store.Actor",
           "store.Cell",
           "store.Context",

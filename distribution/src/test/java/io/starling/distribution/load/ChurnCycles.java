@@ -40,6 +40,8 @@ final class ChurnCycles {
       Map.of(
           "kafka",
           "a rule needs Kafka's client, which runs only in real time",
+          "realm.task",
+          "the cycles delete tasks together with their realm",
           "oauth2.client",
           "a user with a password, which takes long to hash",
           "oauth2.resource_owner",
@@ -160,7 +162,7 @@ final class ChurnCycles {
         device.subscribe("com/state/" + number);
         device.close();
         deleteLater("mqtt.session.delete", Map.of(), "device-" + number);
-      } else { // Only its realm's deletion removes a task at once.
+      } else {
         create("policy.load", ItemKind.JOB_POLICY, "policy.delete", "job");
         app.call("starling.task.start", ItemKind.JOB, List.of(1)).join();
       }
