@@ -122,16 +122,22 @@ public final class Clock {
     return new Clock(Arrays.copyOf(newActors, size), Arrays.copyOf(newHeads, size));
   }
 
-  /** Returns the part that nodes share, where each realm counts how often it was dropped. */
-  Clock shared(Map<String, Integer> incarnations) {
+  /** Returns the part that nodes share, together with the {@link #ofDrops drops} of realms. */
+  Clock shared(Clock drops) {
     NavigableMap<Actor, Long> shared = heads();
     shared.keySet().removeIf(actor -> actor.generation() == Authors.UNSHARED);
+    return of(shared).join(drops);
+  }
+
+  /** Returns a clock in which each realm counts how often it was dropped. It hashes every name. */
+  static Clock ofDrops(Map<String, Integer> incarnations) {
+    NavigableMap<Actor, Long> drops = new TreeMap<>();
     incarnations.forEach(
         (realm, incarnation) -> {
           UUID name = UUID.nameUUIDFromBytes(realm.getBytes(StandardCharsets.UTF_8));
-          shared.merge(new Actor(name, 1), (long) incarnation, Math::max);
+          drops.merge(new Actor(name, 1), (long) incarnation, Math::max);
         });
-    return of(shared);
+    return of(drops);
   }
 
   /** Returns a number that is the same for equal clocks, in all processes. */

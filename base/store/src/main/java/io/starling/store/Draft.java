@@ -29,6 +29,7 @@ final class Draft {
   private final StoreSettings settings;
   private final Authors authors;
   private final Forgetting forgetting;
+  private final View base;
   private final Clock.Builder clock;
   private Index index;
   private Agreement agreement;
@@ -43,6 +44,7 @@ final class Draft {
     this.settings = settings;
     this.authors = authors;
     this.forgetting = forgetting;
+    this.base = view;
     this.clock = new Clock.Builder(view.clock());
     this.index = view.index();
     this.agreement = view.agreement();
@@ -51,7 +53,8 @@ final class Draft {
   }
 
   View view(long lastVersion) {
-    return new View(lastVersion, index, clock.build(), Map.copyOf(incarnations), hlc, agreement);
+    return new View(lastVersion, index, clock.build(), Map.copyOf(incarnations), hlc, agreement)
+        .reusingDropsOf(base);
   }
 
   /** Carries out a transaction of this node. */
@@ -351,7 +354,7 @@ final class Draft {
     if (forgotten.equals(Clock.EMPTY) && settled.equals(Clock.EMPTY)) {
       return Context.over(overwritten);
     }
-    if (!clock.build().shared(incarnations).covers(forgotten.join(settled))) {
+    if (!view(0).sharedClock().covers(forgotten.join(settled))) {
       return Context.over(overwritten).with(forgotten.join(settled));
     }
     return overwritten.isEmpty()

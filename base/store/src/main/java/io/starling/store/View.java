@@ -21,6 +21,7 @@ public final class View {
   private final Map<String, Integer> incarnations;
   private final long hlc;
   private volatile @Nullable Clock sharedClock;
+  private volatile @Nullable Clock drops;
   private volatile @Nullable Agreement agreement;
 
   View(long version, Index index, Clock clock, Map<String, Integer> incarnations, long hlc) {
@@ -115,10 +116,27 @@ public final class View {
   public Clock sharedClock() {
     Clock known = sharedClock;
     if (known == null) {
-      known = clock.shared(incarnations);
+      known = clock.shared(drops());
       sharedClock = known;
     }
     return known;
+  }
+
+  Clock drops() {
+    Clock known = drops;
+    if (known == null) {
+      known = Clock.ofDrops(incarnations);
+      drops = known;
+    }
+    return known;
+  }
+
+  /** Spares a commit that drops no realm the work for all realms that were ever dropped. */
+  View reusingDropsOf(View earlier) {
+    if (incarnations.equals(earlier.incarnations)) {
+      drops = earlier.drops;
+    }
+    return this;
   }
 
   /**

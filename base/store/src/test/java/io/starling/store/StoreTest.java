@@ -219,6 +219,19 @@ class StoreTest {
   }
 
   @Test
+  void onlyADropRecomputesTheClockOfDroppedRealms() throws IOException {
+    open();
+    commit(new Transaction().dropRealm("r"));
+    Clock once = store.view().drops();
+
+    commit(put(ADA, "a"));
+    assertThat(store.view().drops()).isSameAs(once);
+
+    commit(new Transaction().dropRealm("r"));
+    assertThat(store.view().sharedClock().head(once.actors().getFirst())).isEqualTo(2);
+  }
+
+  @Test
   void listenersAreToldBeforeTheTransactionIsAcknowledged() throws IOException {
     open();
     List<Commit> told = new ArrayList<>();
