@@ -74,7 +74,8 @@ final class TaskViews {
       Obstacle obstacle = dispatcher.obstacleOf(state);
       view.put("waiting", Map.of("reason", obstacle.label(), "message", obstacle.message));
     }
-    LastError error = LastError.of(task, context.log());
+    boolean showsError = !phase.isFinal() || phase == Phase.FAILED;
+    LastError error = showsError ? LastError.of(task, context.log()) : null;
     if (error != null) {
       view.put("last_error", error.view(showsOutput));
     }

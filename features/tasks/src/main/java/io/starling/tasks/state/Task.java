@@ -149,7 +149,8 @@ public final class Task {
       add(new Part(update.slot(), update.revision(), size, at));
     }
     if (state.phase().isFinal()) {
-      boolean isCompleted = state.phase() == Phase.COMPLETED;
+      // An unseen result can still lose to a failure, which needs its last error.
+      boolean isCompleted = state.phase() == Phase.COMPLETED && state.isSeen();
       removeParts(
           part ->
               part.slot.equals(Slot.CHECKPOINT)

@@ -53,6 +53,7 @@ class TaskMergeTest {
   private void writeAsRunner(int runner) {
     TaskState state = random.nextInt(5) == 0 ? FIRST.restarted(9, 1) : FIRST;
     write(state, Slot.INPUT);
+    write(state, Slot.LAST_ERROR);
     write(
         (random.nextBoolean() ? state : state.reserved()).running(Lineage.EMPTY, 2),
         Slot.CHECKPOINT);
