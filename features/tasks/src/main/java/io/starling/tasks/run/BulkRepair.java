@@ -63,7 +63,7 @@ final class BulkRepair {
     Map<String, @Nullable Object> result = new LinkedHashMap<>();
     result.put(remedy.participle(), repaired);
     result.put("skipped", skipped);
-    result.put("next", last == null ? null : last.text());
+    result.put("next", last == null ? null : last.redacted().text());
     return Reply.of(result);
   }
 

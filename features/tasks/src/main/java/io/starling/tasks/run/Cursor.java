@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 record Cursor(long createdMicros, UUID id) {
 
   static final Comparator<Cursor> OLDEST_FIRST =
-      Comparator.comparingLong(Cursor::createdMicros).thenComparing(Cursor::id);
+      Comparator.comparingLong(Cursor::createdMicros).thenComparingLong(Cursor::idPrefix);
   static final Comparator<Cursor> NEWEST_FIRST = OLDEST_FIRST.reversed();
 
   private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-(\\w+)");
@@ -51,6 +51,16 @@ record Cursor(long createdMicros, UUID id) {
           WampUris.INVALID_ARGUMENT, "after: expected the value of 'next' from the last page");
     }
     return new Cursor(Long.parseLong(fields.group(1)), TaskIds.parse(fields.group(2)));
+  }
+
+  /** Orders the tasks that two runners have created in the same microsecond. */
+  private long idPrefix() {
+    return id.getMostSignificantBits() >> Integer.SIZE << Integer.SIZE;
+  }
+
+  /** Returns the same position for an operator who must not learn the id of an anonymous task. */
+  Cursor redacted() {
+    return new Cursor(createdMicros, new UUID(idPrefix(), 0));
   }
 
   String text() {

@@ -35,6 +35,7 @@ final class SimulatedNode {
   long clockOffset;
   boolean expectsPeer;
   boolean isFenced;
+  boolean repairsTasks = true;
 
   SimulatedNode(SimulatedCluster cluster, int tag) {
     this.cluster = cluster;
@@ -93,7 +94,14 @@ final class SimulatedNode {
 
   void connect(SimulatedNode other) {
     if (other != this && isUp() && other.isUp() && !process.links.containsValue(other)) {
-      process.links.put(new StubPeer(other.tag, other.process.id, "", "", 0), other);
+      RemoteNode link =
+          new StubPeer(other.tag, other.process.id, "", "", 0) {
+            @Override
+            public boolean repairsTasks() {
+              return other.repairsTasks;
+            }
+          };
+      process.links.put(link, other);
       other.connect(this);
     }
   }

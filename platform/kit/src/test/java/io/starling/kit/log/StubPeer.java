@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** A link to a healthy node. Like a real one, it equals only itself. */
-public final class StubPeer implements RemoteNode {
+public class StubPeer implements RemoteNode {
 
   private final int tag;
   private final UUID process;
