@@ -42,7 +42,9 @@ class TaskCommandTest extends TaskCluster {
     BlockingQueue<Attempt> attempts = work("jobs.open.print");
     attempts.take().fail("jobs.error.paper");
     assertThat(run("task follow shop " + id)).startsWith("1 ").contains("out of paper");
-    assertThat(run("task list shop --state failed")).contains(id).hasLineCount(2);
+    assertThat(run("task list shop --state failed"))
+        .contains(id, "jobs.error.paper")
+        .hasLineCount(2);
     assertThat(run("why task shop " + id)).contains("has failed with jobs.error.paper");
     assertThat(run("task get shop " + id))
         .contains("failed")
@@ -110,6 +112,17 @@ class TaskCommandTest extends TaskCluster {
     assertThat(run("task retry" + these + " --all --state canceled"))
         .isEqualTo("0 {\"retried\":1}\n");
     assertThat(run("why task shop " + other)).contains("is waiting");
+  }
+
+  @Test
+  void aHoldIsShownUntilItIsReleased() {
+    assertThat(run("task hold shop --procedure job.typo")).startsWith("1 ").contains("not_durable");
+    assertThat(run("task hold shop --procedure jobs.held")).startsWith("0 ");
+    assertThat(run("task status shop"))
+        .contains("the tasks of jobs.held are held")
+        .doesNotContain("paused");
+    assertThat(run("task release shop --procedure jobs.held")).startsWith("0 ");
+    assertThat(run("task status shop")).doesNotContain("are held");
   }
 
   @Test

@@ -80,6 +80,40 @@ class TaskAlarmsTest {
     fleet.awaitNoAlarm(FAILED);
   }
 
+  @Test
+  void heldTasksWaitAcrossRestartsUntilTheyAreReleased() throws Exception {
+    start(2);
+    administer("hold", Map.of("procedure", JOB));
+    Object retried = startTask("retried");
+    administer("cancel", Map.of(), retried);
+    restartAll();
+    startWorker();
+    startTask("new");
+    assertThat(administer("retry", Map.of(), retried)).contains("reason=held");
+
+    fleet.awaitAlarm("tasks_blocked shop: .*'starling task release'.*");
+    assertThat(done).isEmpty();
+    administer("release", Map.of());
+    fleet.awaitNoAlarm("tasks_blocked .*");
+    fleet.await("both tasks have run", () -> done.size() == 2);
+  }
+
+  @Test
+  void aNewRealmInheritsNoHold() throws Exception {
+    start(1);
+    administer("hold", Map.of());
+    startTask("old");
+    assertThat(administer("status", Map.of())).contains("state=paused");
+    assertThatThrownBy(() -> administer("release", Map.of("procedure", JOB)))
+        .hasMessageContaining("release them together");
+    fleet.cluster.change("realm.delete", REALM);
+    createRealm();
+    startWorker();
+    startTask("new");
+
+    fleet.await("the task has run", () -> done.contains("new"));
+  }
+
   private void start(int nodes) throws Exception {
     fleet = new Fleet(folder, nodes, new Random(1));
     createRealm();

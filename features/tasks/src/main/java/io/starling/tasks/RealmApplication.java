@@ -56,6 +56,7 @@ final class RealmApplication implements Application {
   private final FeatureContext node;
   private final Router router;
   private final CallPolicies policies;
+  private final TaskHolds holds;
   private final RealmRights grants;
 
   /** The router caches its decisions by the identity of these objects. */
@@ -79,13 +80,15 @@ final class RealmApplication implements Application {
       TaskSettings settings,
       FeatureContext node,
       Router router,
-      CallPolicies policies) {
+      CallPolicies policies,
+      TaskHolds holds) {
     this.clusterName = clusterName;
     this.realm = ClusterNames.realm(clusterName);
     this.settings = settings;
     this.node = node;
     this.router = router;
     this.policies = policies;
+    this.holds = holds;
     this.grants = router.rights(realm);
   }
 
@@ -98,6 +101,11 @@ final class RealmApplication implements Application {
   public @Nullable Duration keep(Uri procedure) {
     TaskPolicy policy = policy(procedure);
     return policy == null || policies.isPaused(realm, procedure) ? null : policy.keep();
+  }
+
+  @Override
+  public boolean isHeld(Uri procedure) {
+    return holds.isHeld(realm, procedure);
   }
 
   @Override

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,10 @@ final class TaskAdministration {
   }
 
   List<AdminProcedure> all() {
+    return Stream.concat(ofRunner().stream(), storage.holds().procedures().stream()).toList();
+  }
+
+  private List<AdminProcedure> ofRunner() {
     return List.of(
         selecting(procedure("list", this::search))
             .keywords(number("limit"), text("after"))
@@ -77,8 +82,13 @@ final class TaskAdministration {
         repairing("cancel_many", Remedy.CANCEL, "POST /realms/{realm}/services/cancel_tasks"),
         repairing("retry_many", Remedy.RETRY, "POST /realms/{realm}/services/retry_tasks"),
         repairing("delete_many", Remedy.DELETE, "POST /realms/{realm}/services/delete_tasks"),
-        procedure("status", _ -> new Request.Summary())
+        AdminProcedure.ofRealm("realm.task.status", this::status)
             .at("GET /realms/{realm}/services/task_status"));
+  }
+
+  private @Nullable Object status(AdminCall call) {
+    storage.holds().warnOfHolds(call);
+    return ask(call.realm().uri(), new Request.Summary());
   }
 
   private static AdminProcedure selecting(AdminProcedure procedure) {
@@ -101,13 +111,23 @@ final class TaskAdministration {
   }
 
   private AdminProcedure repairing(String verb, Remedy remedy, String path) {
-    return selecting(procedure(verb, call -> repair(call, remedy)))
+    return selecting(AdminProcedure.ofRealm("realm.task." + verb, call -> repair(call, remedy)))
         .keywords(flag("all"), text("after"))
         .tells("realm.task." + remedy.participle() + "_many")
         .at(path + SELECTION + "&all&after");
   }
 
-  private static Request repair(AdminCall call, Remedy remedy) {
+  private @Nullable Object repair(AdminCall call, Remedy remedy) {
+    Request request =
+        new Request.Repair(
+            remedy, checkedSelection(call, remedy), ClientFormat.text(call.call(), "after"));
+    call.record("selection", call.call().kwargs());
+    Object result = ask(call.realm().uri(), request);
+    call.record("result", Objects.requireNonNull(result));
+    return result;
+  }
+
+  private static Selection checkedSelection(AdminCall call, Remedy remedy) {
     Selection selection = selectionOf(call);
     for (String condition : List.of("procedure", "state", "owner")) {
       if ("".equals(call.textKeyword(condition))) { // A script's unset variable selects no task.
@@ -124,8 +144,7 @@ final class TaskAdministration {
     if (refusal != null) {
       throw AdminException.invalid(refusal);
     }
-    call.record("selection", call.call().kwargs());
-    return new Request.Repair(remedy, selection, ClientFormat.text(call.call(), "after"));
+    return selection;
   }
 
   private Caller callerOf(ServiceCall call) {

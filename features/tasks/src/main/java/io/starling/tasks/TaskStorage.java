@@ -73,6 +73,7 @@ final class TaskStorage implements StoredData {
   private final TaskSettings settings;
   private final FeatureContext node;
   private final OlderMembers olderMembers;
+  private final TaskHolds holds;
   private final Path folder;
   private final OpenFiles files;
   private final LogThreads threads = new LogThreads(FOLDER);
@@ -96,6 +97,11 @@ final class TaskStorage implements StoredData {
     this.folder = folder;
     this.files = new OpenFiles(folder, OPEN_FILES);
     this.olderMembers = new OlderMembers(node::awaitedMembers);
+    this.holds =
+        new TaskHolds(
+            node.secrets(),
+            olderMembers,
+            (realm, procedure) -> policies().tasks(realm, procedure) != null);
     node.onLink(olderMembers::linked);
   }
 
@@ -126,6 +132,10 @@ final class TaskStorage implements StoredData {
 
   OlderMembers olderMembers() {
     return olderMembers;
+  }
+
+  TaskHolds holds() {
+    return holds;
   }
 
   boolean isStarted() {
@@ -217,7 +227,7 @@ final class TaskStorage implements StoredData {
             realm,
             settings,
             started.of(name),
-            new RealmApplication(name, settings, node, started.router(), policies()),
+            new RealmApplication(name, settings, node, started.router(), policies(), holds),
             resources);
     realms.put(name, tasks);
     resources.thread().execute(() -> started.router().takeUp(realm, System.nanoTime()));

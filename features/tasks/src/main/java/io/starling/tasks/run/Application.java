@@ -42,6 +42,9 @@ public interface Application {
   /** Returns how long a procedure's stored tasks are kept, or null to leave them as they are. */
   @Nullable Duration keep(Uri procedure);
 
+  /** Returns whether an operator keeps the procedure's tasks from running. */
+  boolean isHeld(Uri procedure);
+
   boolean hasWorker(Uri procedure);
 
   Standing standing(Mandate mandate);

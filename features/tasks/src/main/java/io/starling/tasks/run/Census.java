@@ -6,6 +6,7 @@ import io.starling.tasks.state.Mandate;
 import io.starling.tasks.state.Phase;
 import io.starling.tasks.state.Task;
 import io.starling.tasks.state.TaskState;
+import io.starling.wamp.uri.Uri;
 import java.util.EnumMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ public record Census(
     private final Map<Phase, Long> counts = new EnumMap<>(Phase.class);
     private String problem = "";
     private long blockedMillis;
+    private boolean isHeld;
     private long unread;
     private @Nullable TaskState firstUnread;
 
@@ -72,6 +74,9 @@ public record Census(
     }
 
     public Status.State state() {
+      if (isHeld) {
+        return Status.State.PAUSED;
+      }
       if (!problem.isEmpty()) {
         return Status.State.BLOCKED;
       }
@@ -125,6 +130,7 @@ public record Census(
         }
       }
     }
+    rows.forEach((procedure, row) -> row.isHeld = context.application().isHeld(Uri.of(procedure)));
     long bytes = context.table().usage().disk();
     return new Census(
         rows,

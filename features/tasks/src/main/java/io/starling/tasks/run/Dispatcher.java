@@ -97,6 +97,9 @@ final class Dispatcher {
     if (policy == null) {
       return Obstacle.NO_POLICY;
     }
+    if (application.isHeld(procedure)) {
+      return Obstacle.HELD;
+    }
     if (!isAllowed(task.mandate())) {
       return Obstacle.NOT_AUTHORIZED;
     }
@@ -153,7 +156,10 @@ final class Dispatcher {
     }
     for (ProcedureQueue queue = waiting.pollAwake(); queue != null; queue = waiting.pollAwake()) {
       TaskPolicy policy = application.policy(queue.procedure);
-      if (policy != null && application.hasWorker(queue.procedure) && advance(queue, policy)) {
+      if (policy != null
+          && !application.isHeld(queue.procedure)
+          && application.hasWorker(queue.procedure)
+          && advance(queue, policy)) {
         waiting.wake(queue);
       }
     }

@@ -13,6 +13,7 @@ enum Obstacle {
   NOT_AUTHORIZED(
       "the owner may no longer call the procedure; restore the permission, or cancel the task"),
   NO_POLICY("no active call policy makes the procedure durable; load or resume one"),
+  HELD("an operator has held the tasks; 'starling task release' lets them run"),
   NO_ROOM(
       "there is no room for more output; free disk space, or raise tasks.realm-size or"
           + " limits.memory-budget"),
@@ -30,6 +31,10 @@ enum Obstacle {
 
   /** Returns whether the wait can continue until a person acts. */
   boolean isBlocking() {
-    return this == NO_WORKER || this == NOT_AUTHORIZED || this == NO_POLICY || this == NO_ROOM;
+    return this == NO_WORKER
+        || this == NOT_AUTHORIZED
+        || this == NO_POLICY
+        || this == HELD
+        || this == NO_ROOM;
   }
 }

@@ -87,6 +87,11 @@ final class SimulatedApplication implements Application {
   }
 
   @Override
+  public boolean isHeld(Uri procedure) {
+    return false;
+  }
+
+  @Override
   public boolean hasWorker(Uri procedure) {
     return capacity > 0;
   }

@@ -90,18 +90,29 @@ public final class TaskCommand {
           @Nullable Long limit) {
     long wanted = limit == null ? Long.MAX_VALUE : limit;
     try (AdminOptions.Session session = admin.session()) {
-      Rows rows = admin.rows("id", "procedure", "owner", "state", "attempt", "created");
+      Rows rows =
+          admin.rows("id", "procedure", "owner", "state", "attempt", "created", "last_error");
       Object next = null;
       do {
         Map<String, Object> keywords =
             filter.keywords("limit", Math.min(PAGE_SIZE, wanted - rows.count()), "after", next);
         Map<?, ?> page = object(session.call("realm.task.list", List.of(realm), keywords));
-        rows.add((List<?>) requireNonNull(page.get("tasks")));
+        List<?> tasks = (List<?>) requireNonNull(page.get("tasks"));
+        rows.add(admin.isJson() ? tasks : tasks.stream().map(TaskCommand::tableRow).toList());
         next = page.get("next");
       } while (next != null && rows.count() < wanted && !terminal.isUnread());
       rows.end();
     }
     return ExitCode.DONE;
+  }
+
+  /** A table has room only for the URI of an error. */
+  private static Map<?, ?> tableRow(@Nullable Object task) {
+    Map<Object, @Nullable Object> row = new LinkedHashMap<>(object(task));
+    if (row.get("last_error") instanceof Map<?, ?> error) {
+      row.put("last_error", error.get("uri"));
+    }
+    return row;
   }
 
   @Command(name = "get", description = "Shows a task's state, without payloads.")
@@ -197,6 +208,35 @@ public final class TaskCommand {
     return task.areMany()
         ? task.repairAll(admin, "realm.task.delete_many", "deleted")
         : admin.run("realm.task.delete", task.args());
+  }
+
+  @Command(
+      name = "hold",
+      description =
+          "Holds the execution of tasks. New tasks are still accepted, and running attempts"
+              + " finish.")
+  int hold(
+      @Mixin AdminOptions admin,
+      @Parameters(paramLabel = "REALM") String realm,
+      @Option(
+              names = "--procedure",
+              paramLabel = "URI",
+              description = "Only this procedure's tasks.")
+          @Nullable String procedure) {
+    return admin.run("realm.task.hold", List.of(realm), AdminOptions.given("procedure", procedure));
+  }
+
+  @Command(name = "release", description = "Lets held tasks run again.")
+  int release(
+      @Mixin AdminOptions admin,
+      @Parameters(paramLabel = "REALM") String realm,
+      @Option(
+              names = "--procedure",
+              paramLabel = "URI",
+              description = "Only this procedure's tasks.")
+          @Nullable String procedure) {
+    return admin.run(
+        "realm.task.release", List.of(realm), AdminOptions.given("procedure", procedure));
   }
 
   static Map<?, ?> object(@Nullable Object value) {
