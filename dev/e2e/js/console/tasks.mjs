@@ -1,4 +1,4 @@
-// The administrator finds a waiting task, cancels it, and retries it.
+// The administrator finds a waiting task, cancels and retries it, holds its procedure, and deletes it.
 import { administer, awaitConverged, c, join, MARKUP, REALM, until } from './cluster.mjs';
 import { inspect } from './pages.mjs';
 
@@ -27,4 +27,14 @@ export async function repairTask(night, caller) {
   await night.sees('first page');
   await inspect(night, 'task');
   leave();
+
+  await night.choose('Tasks');
+  await night.change('Hold');
+  await night.sees(`The tasks of ${EXPORT} are held`);
+  await until('the task starts', () => caller.call('starling.task.start', [EXPORT], { key: 'june' }));
+  await night.change('Delete finished tasks');
+  await night.sees('1 task deleted.');
+  await night.change('Cancel unfinished tasks');
+  await night.sees('1 task canceled.');
+  await night.change('Release all', {}, 'Release');
 }

@@ -2,12 +2,13 @@ import { useRef, useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, LIVE, useLoad } from '../load'
 import type { Payload } from '../model'
-import { Act } from '../parts/change'
-import { Choice, Text } from '../parts/fields'
+import { Act, Change, Opener } from '../parts/change'
+import { Choice, Text, Time } from '../parts/fields'
 import { usePause } from '../parts/list'
 import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
 import { PayloadViewer, Preview } from '../parts/payload'
 import { Table } from '../parts/table'
+import { conditionsOf, type TaskFilter, TaskRepair } from '../parts/task-repair'
 import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
 import { go, showing, to, useNoted } from '../route'
@@ -19,6 +20,7 @@ const MOODS: Record<string, Mood> = {
   completed: 'good',
   flowing: 'good',
   waiting: 'warning',
+  paused: 'warning',
   failed: 'bad',
   blocked: 'bad',
 }
@@ -40,6 +42,7 @@ interface Task {
   waiting?: { message: string }
   result?: Payload
   error?: Payload & { uri: string }
+  last_error?: { uri: string; message?: string }
   conflict?: true
 }
 
@@ -53,37 +56,20 @@ const StateTag = ({ state }: { state: string }) => <Tag mood={MOODS[state] ?? 'p
 
 export function Tasks({ realm }: { realm: string }) {
   const totals = useLoad(() => ask<Totals[]>('realm.task.status', [realm]), [realm], LIVE)
-  const [procedure, setProcedure] = useNoted('procedure')
-  const [state, setState] = useNoted('state')
-  const [owner, setOwner] = useNoted('owner')
-  const [id, setId] = useState('')
-  const filter = { procedure, state, owner: usePause(owner) }
-  const open = (text: string) =>
-    /^[0-9a-f]{32}$/.test(text) ? go(to('realms', realm, 'tasks', text)) : setId(text)
+  // The node warns of each hold, even if no task waits for it.
+  const hasHolds = !!totals.value?.warnings.length
   return (
     <>
-      <Heading text="Tasks" about="Stored calls, which outlive their caller, their worker and their node." />
+      <Heading text="Tasks" about="Stored calls, which outlive their caller, their worker and their node.">
+        {!!totals.value?.value.length && <Hold realm={realm} verb="Hold" onDone={totals.reload} />}
+        {hasHolds && <Hold realm={realm} verb="Release" onDone={totals.reload} />}
+      </Heading>
       <Of loaded={totals}>
         {({ value, warnings }) => (
           <>
             <Remarks of={warnings} />
-            <Procedures realm={realm} totals={value} />
-            {value.length > 0 && (
-              <Section title="Newest tasks">
-                <div class="tools">
-                  <Choice
-                    label="Procedure"
-                    of={[['', 'All'], ...value.map((row) => row.procedure)]}
-                    value={procedure}
-                    onChoose={setProcedure}
-                  />
-                  <Choice label="State" of={[['', 'All'], ...STATES]} value={state} onChoose={setState} />
-                  <Text label="Owner" value={owner} onInput={setOwner} isOptional />
-                  <Text label="Open by id" value={id} onInput={(text) => open(text.trim())} isOptional />
-                </div>
-                <TaskList key={JSON.stringify(filter)} realm={realm} filter={filter} />
-              </Section>
-            )}
+            <Procedures realm={realm} totals={value} onChange={totals.reload} />
+            {value.length > 0 && <Search realm={realm} totals={value} onChange={totals.reload} />}
           </>
         )}
       </Of>
@@ -91,7 +77,93 @@ export function Tasks({ realm }: { realm: string }) {
   )
 }
 
-function Procedures({ realm, totals }: { realm: string; totals: Totals[] }) {
+const HOLD_EFFECTS = {
+  Hold: 'New tasks are accepted, but no attempt starts. Running attempts finish, and deadlines still apply.',
+  Release: 'The waiting tasks start.',
+}
+
+function Hold({
+  realm,
+  procedure,
+  verb,
+  onDone,
+}: {
+  realm: string
+  procedure?: string
+  verb: keyof typeof HOLD_EFFECTS
+  onDone: () => void
+}) {
+  const does = `realm.task.${verb.toLowerCase()}`
+  return (
+    <Opener key={verb} label={procedure ? verb : `${verb} all`} does={does}>
+      {(close) => (
+        <Change
+          title={`${verb} all tasks of ${procedure ?? realm}?`}
+          verb={verb}
+          difference={<p>{HOLD_EFFECTS[verb]}</p>}
+          apply={() => ask(does, [realm], { procedure })}
+          onDone={() => onDone()}
+          close={close}
+        />
+      )}
+    </Opener>
+  )
+}
+
+interface RealmTotals {
+  realm: string
+  totals: Totals[]
+  onChange: () => void
+}
+
+function Search({ realm, totals, onChange }: RealmTotals) {
+  const [procedure, setProcedure] = useNoted('procedure')
+  const [state, setState] = useNoted('state')
+  const [owner, setOwner] = useNoted('owner')
+  const [since, setSince] = useNoted('since')
+  const [until, setUntil] = useNoted('until')
+  const [id, setId] = useState('')
+  const [outcomes, setOutcomes] = useState<string[]>([])
+  const unread = state === 'unread'
+  const filter = { procedure, state: unread ? '' : state, owner: usePause(owner), since, until, unread }
+  const open = (text: string) =>
+    /^[0-9a-f]{32}$/.test(text) ? go(to('realms', realm, 'tasks', text)) : setId(text)
+  const onDone = (outcome: string) => {
+    setOutcomes([...outcomes, outcome])
+    onChange()
+  }
+  return (
+    <Section title="Newest tasks">
+      <div class="tools">
+        <Choice
+          label="Procedure"
+          of={[['', 'All'], ...totals.map((row) => row.procedure)]}
+          value={procedure}
+          onChoose={setProcedure}
+        />
+        <Choice
+          label="State"
+          of={[['', 'All'], ...STATES, ['unread', 'failed, unread']]}
+          value={state}
+          onChoose={setState}
+        />
+        <Text label="Owner" value={owner} onInput={setOwner} isOptional />
+        <Time label="Since" value={since} onInput={setSince} />
+        <Time label="Before" value={until} onInput={setUntil} />
+        <Text label="Open by id" value={id} onInput={(text) => open(text.trim())} isOptional />
+        <TaskRepair realm={realm} filter={filter} onDone={onDone} />
+      </div>
+      {outcomes.length > 0 && (
+        <p class="note good" role="status">
+          {outcomes.at(-1)}
+        </p>
+      )}
+      <TaskList key={JSON.stringify([filter, outcomes.length])} realm={realm} filter={filter} />
+    </Section>
+  )
+}
+
+function Procedures({ realm, totals, onChange }: RealmTotals) {
   return (
     <Table
       rows={totals}
@@ -118,18 +190,30 @@ function Procedures({ realm, totals }: { realm: string; totals: Totals[] }) {
               0
             ),
         })),
+        {
+          title: 'Execution',
+          isTight: true,
+          cell: ({ procedure, state }) => (
+            <Hold
+              realm={realm}
+              procedure={procedure}
+              verb={state === 'paused' ? 'Release' : 'Hold'}
+              onDone={onChange}
+            />
+          ),
+        },
       ]}
     />
   )
 }
 
-function TaskList({ realm, filter }: { realm: string; filter: Record<string, string> }) {
+function TaskList({ realm, filter }: { realm: string; filter: TaskFilter }) {
   const [cursors, setCursors] = useState<string[]>([])
   const after = cursors.at(-1)
   const page = useLoad(
     () =>
       call<{ tasks: Task[]; next: string | null }>('realm.task.list', [realm], {
-        ...filter,
+        ...conditionsOf(filter),
         after,
         limit: ROWS,
       }),
@@ -153,6 +237,7 @@ function TaskList({ realm, filter }: { realm: string; filter: Record<string, str
               { title: 'Procedure', cell: (task) => <Uri of={task.procedure} /> },
               { title: 'Owner', cell: (task) => task.owner },
               { title: 'State', cell: (task) => <StateTag state={task.state} /> },
+              { title: 'Last error', isMinor: true, cell: (task) => <LastError of={task} /> },
               { title: 'Attempt', isNumber: true, isMinor: true, cell: (task) => task.attempt },
               { title: 'Created', isTight: true, cell: (task) => when(Date.parse(task.created)) },
             ]}
@@ -174,6 +259,14 @@ function TaskList({ realm, filter }: { realm: string; filter: Record<string, str
     </Of>
   )
 }
+
+const LastError = ({ of: { last_error } }: { of: Task }) =>
+  last_error && (
+    <>
+      <Uri of={last_error.uri} />
+      <div class="quiet words">{last_error.message}</div>
+    </>
+  )
 
 const shortId = (id: string) => id.slice(0, 8)
 
@@ -204,6 +297,18 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
             <p>Its worker is interrupted. Work that is already done is not undone.</p>
           </Act>
         )}
+        {loaded.value && !isUnfinished(loaded.value) && (
+          <Act
+            {...action}
+            label="Delete"
+            does="realm.task.delete"
+            title="Delete this task?"
+            isDanger
+            onDone={() => go(to('realms', realm, 'tasks'))}
+          >
+            <p>Clients can no longer read the task, and its key starts a new task. This cannot be undone.</p>
+          </Act>
+        )}
       </Heading>
       <Of loaded={loaded}>
         {(task) => (
@@ -214,6 +319,12 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
               of={[
                 ['State', <StateTag state={task.state} />],
                 ['Error', task.error && <Uri of={task.error.uri} />],
+                [
+                  'Last error',
+                  task.last_error && task.last_error.uri !== task.error?.uri ? (
+                    <LastError of={task} />
+                  ) : undefined,
+                ],
                 ['Procedure', <Uri of={task.procedure} />],
                 ['Owner', task.owner],
                 ['Attempt', task.attempt],

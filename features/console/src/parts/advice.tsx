@@ -14,6 +14,12 @@ const question =
   (title: string, name: string): Page =>
   (realm) => [title, showing(to('why', name), { realm })]
 
+/** For the arguments `REALM --procedure URI --unread`. */
+const failedTasks: Page = (realm, [named = realm, , procedure = '']) => [
+  'Failed tasks',
+  showing(to('realms', named, 'tasks'), { procedure, state: 'unread' }),
+]
+
 const PAGES: Record<string, Page> = {
   'alarm list': () => ['Alarms', to('alarms')],
   'bridge status': () => ['Bridges', to('bridges')],
@@ -39,6 +45,12 @@ const PAGES: Record<string, Page> = {
   'session list': inRealm('Sessions', 'sessions'),
   'source add': inRealm('Sources', 'sources'),
   'subscription list': inRealm('Subscriptions', 'subscriptions'),
+  'task inspect': (realm, [named = realm, id = '']) => [
+    `Task ${id.slice(0, 8)}`,
+    to('realms', named, 'tasks', id),
+  ],
+  'task list': failedTasks,
+  'task retry': failedTasks,
   top: question('Who floods?', 'floods'),
   trace: question('Live trace', 'trace'),
   'user add': inRealm('Users', 'users'),
