@@ -148,9 +148,11 @@ function Search({ realm, totals, onChange }: RealmTotals) {
           onChoose={setState}
         />
         <Text label="Owner" value={owner} onInput={setOwner} isOptional />
+        <Text label="Open by id" value={id} onInput={(text) => open(text.trim())} isOptional />
+      </div>
+      <div class="tools">
         <Time label="Since" value={since} onInput={setSince} />
         <Time label="Before" value={until} onInput={setUntil} />
-        <Text label="Open by id" value={id} onInput={(text) => open(text.trim())} isOptional />
         <TaskRepair realm={realm} filter={filter} onDone={onDone} />
       </div>
       {outcomes.length > 0 && (
