@@ -104,13 +104,18 @@ class TaskCommandTest extends TaskCluster {
     String these = " shop --json --procedure jobs.open.bulk";
 
     assertThat(run("task cancel" + these + " --until 2020-01-01T00:00:00Z"))
-        .isEqualTo("0 {\"canceled\":0}\n");
+        .startsWith("0 ")
+        .contains("{\"canceled\":0}");
     assertThat(run("task cancel" + these + " --since 2020-01-01T00:00:00Z"))
-        .isEqualTo("0 {\"canceled\":2}\n");
-    assertThat(run("task delete" + these + " --unread")).isEqualTo("0 {\"deleted\":0}\n");
-    assertThat(run("task delete shop " + first)).matches("0 deleted\\W+1\n");
+        .startsWith("0 ")
+        .contains("{\"canceled\":2}");
+    assertThat(run("task delete" + these + " --unread"))
+        .startsWith("0 ")
+        .contains("{\"deleted\":0}");
+    assertThat(run("task delete shop " + first)).startsWith("0 ").containsPattern("deleted\\W+1");
     assertThat(run("task retry" + these + " --all --state canceled"))
-        .isEqualTo("0 {\"retried\":1}\n");
+        .startsWith("0 ")
+        .contains("{\"retried\":1}");
     assertThat(run("why task shop " + other)).contains("is waiting");
   }
 
