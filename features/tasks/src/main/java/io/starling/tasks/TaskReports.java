@@ -121,7 +121,7 @@ final class TaskReports {
     return String.format(
         Locale.ROOT,
         "%s. Run 'starling task %s' to find the cause. Then run 'starling task retry %s' to retry,"
-            + " or 'starling task delete %s' to give up",
+            + " or run 'starling task delete %s' to give up",
         row.unread() == 1
             ? "a task has failed, and no client has read its error"
             : row.unread() + " tasks have failed, and no client has read their errors",
