@@ -102,6 +102,18 @@ class DeliveryRemediesTest extends AlarmScenarios {
   }
 
   @Test
+  void aWorkerIsStartedForBlockedTasks() throws Exception {
+    Host host = start(1);
+    createRealm();
+    change("policy.load", ItemKind.JOB_POLICY);
+    join(host).call("starling.task.start", ItemKind.JOB).join();
+    fleet.awaitAlarm("tasks_blocked .*start a worker.*");
+
+    startWorker();
+    awaitHealth();
+  }
+
+  @Test
   void anEjectedCalleeIsRestarted() throws Exception {
     Host host = start(1);
     createRealm();

@@ -37,6 +37,7 @@ class AlarmsPageTest {
   private static final Path PAGE = Path.of("../docs/alarms.md");
   private static final Pattern RULE = Pattern.compile("- alert: (\\w+)\\n(?: {8}.*\\n)+");
   private static final Pattern ALARM = Pattern.compile("starling_alarm\\{name=\"(\\w+)\"");
+  private static final Pattern REMEDY = Pattern.compile("(?m)^(\\w+): (\\S+)(?:\\.|::)(\\w+)$");
 
   private static final Map<String, Condition> conditions = new TreeMap<>();
 
@@ -126,6 +127,31 @@ class AlarmsPageTest {
         assertThat(conditions.get(name).severity()).as(name).isEqualTo(Condition.Severity.CRITICAL);
         checkCauses(Stream.concat(chain.stream(), Stream.of(name)).toList());
       }
+    }
+  }
+
+  @Test
+  void eachConditionHasATestOfItsRemedy() {
+    List<MatchResult> listed =
+        REMEDY
+            .matcher(Sources.read(Path.of("src/test/resources/alarm-remedies.txt")))
+            .results()
+            .toList();
+    assertThat(listed)
+        .as("alarm-remedies.txt")
+        .map(line -> line.group(1))
+        .hasSameElementsAs(conditions.keySet());
+
+    List<Path> tests = Sources.tests();
+    for (MatchResult line : listed) {
+      String test = line.group(2);
+      Stream<Path> files =
+          test.contains("/")
+              ? Stream.of(Path.of("..", test))
+              : tests.stream().filter(file -> file.endsWith(test + ".java"));
+      assertThat(files)
+          .as(line.group())
+          .anyMatch(file -> Sources.read(file).contains(" " + line.group(3) + "("));
     }
   }
 
