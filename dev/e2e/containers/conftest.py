@@ -15,7 +15,10 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'wire'))
 from podman import DEADLINE, IMAGE, ROOT, TREE, build_image, podman  # noqa: E402 (needs the path above)
 
 # The files of this machine are too many to be copied to /run and /tmp, as podman would.
-SYSTEMD = ('--systemd=always', *(f'--mount=type=tmpfs,destination={folder},notmpcopyup' for folder in ('/run', '/tmp')))
+# Root needs two capabilities that it has on a real machine. Without SYS_ADMIN, systemd silently skips the unit's sandbox.
+# Without SYS_PTRACE, an upgrade cannot read the running node's environment.
+SYSTEMD = ('--systemd=always', '--cap-add=SYS_ADMIN,SYS_PTRACE',
+           *(f'--mount=type=tmpfs,destination={folder},notmpcopyup' for folder in ('/run', '/tmp')))
 # Most tests do not let the package create its class caches. With the tree's, and without the optimizing JIT, a node starts with a third of the CPU time.
 # The JVM accepts a cache only if the jars have their original modification times.
 QUICK_START = '''[Service]

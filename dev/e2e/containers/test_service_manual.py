@@ -29,6 +29,8 @@ def shell(machine, quick_start):
 def restart_with(shell, configuration, drop_in=''):
     shell(f'printf %s {shlex.quote(configuration)} >{CONFIGURATION}; printf %s {shlex.quote(drop_in)} >{DROP_INS}/override.conf')
     shell('systemctl daemon-reload; systemctl restart starling')
+    root = shell('findmnt --task $(systemctl show --property=MainPID --value starling) --noheadings --output=VFS-OPTIONS /')
+    assert root.startswith('ro'), 'systemd has not applied the sandbox'
 
 
 def await_scheduled_backup(shell, folder):
