@@ -73,6 +73,8 @@ public final class ReadinessScenarios implements Callable<Void> {
   }
 
   private void replace(Host host) throws Exception {
-    fleet.awaitReady(fleet.startEmpty(fleet.kill(host).number()));
+    Host empty = fleet.startEmpty(fleet.kill(host).number());
+    items.writeAt(empty, EnumSet.of(ItemKind.HISTORY, ItemKind.MQTT)); // It serves at once.
+    fleet.awaitReady(empty);
   }
 }

@@ -53,9 +53,12 @@ final class DataMonitor {
   private final GuardedWork ticks = new GuardedWork("starling-data-monitor");
 
   private volatile boolean isReady;
-  private volatile boolean hasJoined;
   private volatile boolean wasStranded;
   private volatile boolean mayBeCutOff;
+
+  /** Whether the cluster had not noted a link to another member when this monitor started. */
+  private boolean repeatsJoin;
+
   private boolean hadContact;
   private @Nullable View view;
   private DataReport latest = DataReport.EMPTY;
@@ -89,16 +92,15 @@ final class DataMonitor {
       if (wasStranded) {
         LOG.atWarn().log(ExistingCluster.WAITING);
       }
-    } else if (disk.isNew() && cluster.isStranded()) {
+    } else if (isStranded()) {
       wasStranded = true;
-      if (cluster.members().size() == 1) { // The members are more current.
-        LOG.atWarn()
-            .log(
-                "this node has an empty data directory, and is not ready until it reaches a node in"
-                    + " cluster.join; to start a new cluster, add this node's own address to that"
-                    + " list");
-      }
+      LOG.atWarn()
+          .log(
+              "this node has an empty data directory, and is not ready until it reaches a node in"
+                  + " cluster.join; to start a new cluster, add this node's own address to that"
+                  + " list");
     }
+    repeatsJoin = wasStranded || (!existing.isRequired() && disk.isNew() && cluster.isStranded());
     tick();
     Thread.ofVirtual().name("starling-data-monitor").start(this::run);
   }
@@ -108,16 +110,16 @@ final class DataMonitor {
     return isReady;
   }
 
-  /** Returns false while a node with an empty disk is still looking for its cluster. */
-  boolean hasJoined() {
-    return hasJoined;
-  }
-
   ClusterContact contact() {
-    if (!isReady && (wasStranded || (disk.isNew() && cluster.isStranded()))) {
+    if (!isReady && (wasStranded || isStranded())) {
       return ClusterContact.AWAITED;
     }
     return mayBeCutOff ? ClusterContact.POSSIBLE : ClusterContact.SETTLED;
+  }
+
+  /** The cluster updates its own verdict only a moment after the first link has delivered. */
+  private boolean isStranded() {
+    return disk.isNew() && cluster.isStranded() && !cluster.hasCaughtUp();
   }
 
   void stop() {
@@ -206,7 +208,7 @@ final class DataMonitor {
 
   private void check(View now) {
     boolean mayRepair = now.allowsRepair || (!isReady && wait.needsRepair(latest));
-    hasJoined = isReady || !wasStranded || joinsLate(now);
+    boolean hasJoined = isReady || !repeatsJoin || joinsLate(now);
     alarms.setAwaitsCluster(existing.isRequired() && !hasJoined);
     boolean isShort =
         !latest.underReplicated().isEmpty()

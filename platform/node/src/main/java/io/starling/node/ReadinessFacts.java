@@ -1,6 +1,7 @@
 package io.starling.node;
 
 import io.starling.cluster.ClusterNode;
+import io.starling.kit.data.ClusterContact;
 import io.starling.node.data.Readiness;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,8 @@ record ReadinessFacts(
 
   @Override
   public boolean hasReachedCluster() {
-    return (cluster == null || cluster.isReady()) && (monitor == null || monitor.hasJoined());
+    return (cluster == null || cluster.isReady())
+        && (monitor == null || monitor.contact() != ClusterContact.AWAITED);
   }
 
   @Override
