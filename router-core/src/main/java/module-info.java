@@ -7,9 +7,9 @@ module io.starling.router {
   requires static transitive org.jspecify;
   requires transitive io.starling.settings;
   requires transitive io.starling.wamp;
+  requires transitive org.slf4j;
   requires io.netty.common;
   requires org.jctools.core.jdk11;
-  requires org.slf4j;
 
   exports io.starling.router;
   exports io.starling.router.diagnostics.traffic;
