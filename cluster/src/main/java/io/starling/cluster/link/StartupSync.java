@@ -81,8 +81,7 @@ final class StartupSync {
   /**
    * Looks again and again until it is clear how this node stands.
    *
-   * @param show draws the picture of the cluster: whoever has waited in vain finds there what is
-   *     wrong
+   * @param show publishes the state of the links, which the waiting thread reads next
    */
   void begin(Runnable show) {
     if (members.isExcluded()) {
@@ -97,6 +96,7 @@ final class StartupSync {
     // A failed attempt also ends the search at an address, so the search alone is not enough.
     boolean hasAllLinks = isSearched && members.reflectsLinks() && members.outOfReach().isEmpty();
     if (isAlone || (isLinked && hasAllLinks && missing.isEmpty())) {
+      show.run();
       end(true);
       return;
     }

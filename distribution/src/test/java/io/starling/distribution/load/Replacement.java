@@ -321,6 +321,8 @@ public final class Replacement implements Callable<Void> {
     items.writeAt(origin);
     fleet.awaitReady(fleet.add());
     fleet.kill(replica);
+    Thread.sleep(
+        Duration.ofSeconds(6)); // Two failures at once would look like a network partition.
     items.writeAt(origin);
     fleet.kill(origin);
     fleet.awaitAlarm("data_unreachable history.*");

@@ -55,10 +55,6 @@ final class DataMonitor {
   private volatile boolean isReady;
   private volatile boolean wasStranded;
   private volatile boolean mayBeCutOff;
-
-  /** Whether the cluster had not noted a link to another member when this monitor started. */
-  private boolean repeatsJoin;
-
   private boolean hadContact;
   private @Nullable View view;
   private DataReport latest = DataReport.EMPTY;
@@ -100,7 +96,6 @@ final class DataMonitor {
                   + " cluster.join; to start a new cluster, add this node's own address to that"
                   + " list");
     }
-    repeatsJoin = wasStranded || (!existing.isRequired() && disk.isNew() && cluster.isStranded());
     tick();
     Thread.ofVirtual().name("starling-data-monitor").start(this::run);
   }
@@ -117,9 +112,8 @@ final class DataMonitor {
     return mayBeCutOff ? ClusterContact.POSSIBLE : ClusterContact.SETTLED;
   }
 
-  /** The cluster updates its own verdict only a moment after the first link has delivered. */
   private boolean isStranded() {
-    return disk.isNew() && cluster.isStranded() && !cluster.hasCaughtUp();
+    return disk.isNew() && cluster.isStranded();
   }
 
   void stop() {
@@ -208,7 +202,7 @@ final class DataMonitor {
 
   private void check(View now) {
     boolean mayRepair = now.allowsRepair || (!isReady && wait.needsRepair(latest));
-    boolean hasJoined = isReady || !repeatsJoin || joinsLate(now);
+    boolean hasJoined = isReady || !wasStranded || joinsLate(now);
     alarms.setAwaitsCluster(existing.isRequired() && !hasJoined);
     boolean isShort =
         !latest.underReplicated().isEmpty()
