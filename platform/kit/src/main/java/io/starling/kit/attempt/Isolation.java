@@ -17,6 +17,9 @@ public final class Isolation<J> {
   /** The job that has started last, if no other job was running then. */
   private @Nullable J alone;
 
+  /** Creates one without running attempts. */
+  public Isolation() {}
+
   /** Returns whether a job with this tally can start now. */
   public boolean admits(Tally tally) {
     return running == 0 || !(hasSuspect || tally.isSuspect());
