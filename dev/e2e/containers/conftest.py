@@ -58,6 +58,7 @@ def machine(packages):
 
     run('until systemctl is-active sysinit.target; do sleep 0.1; done; rm -f /usr/sbin/policy-rc.d')
     run('rm -f /var/lib/man-db/auto-update')  # Otherwise each run of dpkg indexes all manual pages of this machine.
+    run('mount --make-shared /run')  # As on a real machine. Otherwise a service's credentials do not reach it.
     yield run
     podman('rm', '--force', '--time=0', name, check=False)
 
