@@ -1,5 +1,6 @@
 package io.starling.tasks;
 
+import io.starling.documents.json.Json;
 import io.starling.kit.attempt.Verdict;
 import io.starling.router.port.CallOutcome.Failure;
 import io.starling.router.port.TaskProgress;
@@ -86,10 +87,22 @@ final class WorkerAnswers implements Consumer<Message> {
     return new Signal.Failed(
         verdict,
         error,
-        !failure.args().isEmpty() && failure.args().getFirst() instanceof String text ? text : "",
+        messageOf(failure),
         verdict.isTransient() && verdict.cause() != Verdict.Cause.REJECTION
             ? new byte[0]
             : Payloads.pack(payload));
+  }
+
+  /** Returns the first argument if that is a string, and otherwise all arguments as JSON. */
+  private static String messageOf(Failure failure) {
+    if (failure.args().isEmpty()) {
+      return failure.kwargs().isEmpty() ? "" : Json.write(failure.kwargs());
+    }
+    if (failure.args().getFirst() instanceof String text) {
+      return text;
+    }
+    return Json.write(failure.args())
+        + (failure.kwargs().isEmpty() ? "" : " " + Json.write(failure.kwargs()));
   }
 
   @SuppressWarnings("NullAway") // The reader's types do not say that values can be null.

@@ -217,6 +217,12 @@ class TasksTest {
                 operator.call("realm.task.get", Map.of(), "shop", id),
                 operator.call("realm.task.retry", Map.of(), "shop", id)))
         .allSatisfy(view -> assertThat(view.toString()).contains(uri).doesNotContain("private"));
+    jobs.take()
+        .result()
+        .completeExceptionally(
+            new WampException(uri, List.of(Map.of("code", 550)), Map.of("after", "1h")));
+    await().until(() -> alice.get(id).toString().contains("[{\"code\":550}]"));
+    operator.call("realm.task.retry", Map.of(), "shop", id);
     jobs.take().result().complete("sent");
     assertThat(alice.awaitState(id, "completed")).doesNotContainKey("last_error");
   }
