@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
+import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
+import io.starling.router.port.Authenticator.Attempt;
 import io.starling.testing.FullTier;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -128,6 +131,22 @@ class TaskCommandTest extends TaskCluster {
         .doesNotContain("paused");
     assertThat(run("task release shop --procedure jobs.held")).startsWith("0 ");
     assertThat(run("task status shop")).doesNotContain("are held");
+  }
+
+  @Test
+  void aFilterThatHttpWouldIgnoreIsRefused() {
+    HttpAdmin http =
+        HttpAdmin.basic(a.node().listeners(), null, "bootstrap", a.node().bootstrapToken());
+    for (String verb : List.of("cancel", "retry", "delete", "hold", "release")) {
+      String path = "/realms/shop/services/" + verb + "_tasks?procedure=jobs.none";
+      assertThat(http.tells("POST", path + "&ownr=ann", null))
+          .startsWith("400 ")
+          .contains("'ownr'");
+      assertThat(http.tells("POST", path, Map.of("owner", "ann")))
+          .startsWith("400 ")
+          .contains("no body");
+      assertThat(http.tells("POST", path, null)).startsWith("20");
+    }
   }
 
   @Test

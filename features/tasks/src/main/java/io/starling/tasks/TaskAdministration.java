@@ -113,6 +113,7 @@ final class TaskAdministration {
   private AdminProcedure repairing(String verb, Remedy remedy, String path) {
     return selecting(AdminProcedure.ofRealm("realm.task." + verb, call -> repair(call, remedy)))
         .keywords(flag("all"), text("after"))
+        .filteredByQuery()
         .tells("realm.task." + remedy.participle() + "_many")
         .at(path + SELECTION + "&all&after");
   }

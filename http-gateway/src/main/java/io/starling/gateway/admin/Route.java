@@ -54,6 +54,9 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
     if (procedure == null) {
       return named(request.document(memory));
     }
+    if (procedure.takesOnlyQuery()) {
+      refuseOtherInput(request);
+    }
     List<@Nullable Object> args = new ArrayList<>();
     Iterator<Map.Entry<String, String>> segments = named.entrySet().iterator();
     if (procedure.scope().namesRealm() && named.containsKey("realm")) {
@@ -83,6 +86,18 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
       }
     }
     return new Asked(Uri.of("starling." + procedure.name()), args, kwargs);
+  }
+
+  private void refuseOtherInput(Request request) {
+    String known = "; the query can have: " + String.join(", ", path.query());
+    for (String name : request.query().keySet()) {
+      if (!path.query().contains(name)) {
+        throw ApiError.invalid("unknown query parameter '" + name + "'" + known);
+      }
+    }
+    if (!List.of("", "{}").contains(request.text().strip())) {
+      throw ApiError.invalid("this request takes no body" + known);
+    }
   }
 
   /** Returns the arguments that the path does not have: from the body, or from the query. */

@@ -65,6 +65,7 @@ public final class AdminProcedure {
   private boolean isReplicated;
   private boolean showsPayloads;
   private boolean actsAsUsers;
+  private boolean takesOnlyQuery;
 
   private AdminProcedure(String name, Scope scope, Work work, Argument... arguments) {
     this.name = name;
@@ -153,6 +154,20 @@ public final class AdminProcedure {
   public AdminProcedure at(String path, String key, String collection) {
     paths.add(HttpPath.of(path, key, collection));
     return this;
+  }
+
+  /**
+   * Says that its keywords limit what it changes. An HTTP request with a body or an unknown query
+   * parameter is refused, because an ignored filter would select too much.
+   */
+  public AdminProcedure filteredByQuery() {
+    takesOnlyQuery = true;
+    return this;
+  }
+
+  /** Returns whether it is {@link #filteredByQuery}. */
+  public boolean takesOnlyQuery() {
+    return takesOnlyQuery;
   }
 
   /** Says that it returns payloads, so callers also need the grant to see those. */
