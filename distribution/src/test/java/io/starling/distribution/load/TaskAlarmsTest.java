@@ -55,6 +55,7 @@ class TaskAlarmsTest {
     administer("inspect", Map.of(), abandoned);
 
     fleet.awaitAlarm(FAILED);
+    assertThat(fleet.hasAlarm("durable_data_lost.*")).isFalse();
     restartAll();
     fleet.awaitAlarm(
         FAILED + "a task has failed.*'starling task inspect shop " + abandoned + "'.*");
@@ -122,7 +123,18 @@ class TaskAlarmsTest {
   private void createRealm() throws InterruptedException {
     fleet.cluster.change("realm.create", Deployment.realm(Application.USER));
     fleet.cluster.change("grant.create", REALM, Deployment.grant(Application.USER, "wamp.call"));
-    fleet.cluster.change("policy.load", REALM, Map.of("name", "job", "uri", JOB, "durable", true));
+    fleet.cluster.change(
+        "policy.load",
+        REALM,
+        Map.of(
+            "name",
+            "job",
+            "uri",
+            JOB,
+            "durable",
+            true,
+            "tasks",
+            Map.of("retry_errors", true, "attempts", 1)));
     client = join();
   }
 

@@ -2,16 +2,19 @@ package io.starling.tasks.run;
 
 import io.starling.kit.report.LossCause;
 
-/** The causes with which tasks are counted as lost. */
+/**
+ * The causes with which tasks are counted as lost. A failed task is still stored and can be
+ * retried, so it raises {@code tasks_failed} instead of the alarm for lost data.
+ */
 final class TaskLosses {
 
   static final LossCause ATTEMPTS =
-      LossCause.durable(
+      LossCause.live(
           "attempts_exhausted",
           "tasks failed because they used all their attempts",
           "repair the workers, and retry the failed tasks");
   static final LossCause DEADLINE =
-      LossCause.durable(
+      LossCause.live(
           "deadline_exceeded",
           "tasks failed because they did not end before their deadline",
           "add workers or raise the policy's tasks.deadline, and retry the failed tasks");
