@@ -124,7 +124,9 @@ class TaskCommandTest extends TaskCluster {
 
   @Test
   void aHoldIsShownUntilItIsReleased() {
-    assertThat(run("task hold shop --procedure job.typo")).startsWith("1 ").contains("not_durable");
+    assertThat(run("task hold shop --procedure job.typo"))
+        .startsWith("1 ")
+        .contains("invalid_argument", "no active call policy");
     assertThat(run("task hold shop --procedure jobs.held")).startsWith("0 ");
     assertThat(run("task status shop"))
         .contains("the tasks of jobs.held are held")

@@ -110,7 +110,7 @@ final class TaskHolds {
     }
     if (!id.equals(ALL) && !of(realm).contains(id)) {
       if (!isDurable.test(realm, Uri.of(id))) {
-        throw new AdminException("not_durable", "no active call policy makes " + id + " durable");
+        throw AdminException.invalid("no active call policy makes " + id + " durable");
       }
       if (of(realm).size() >= HOLDS_MAX) {
         throw new AdminException(
