@@ -87,7 +87,7 @@ public final class LocalLogs implements AutoCloseable {
   private volatile @Nullable Map<ReplicaName, LocalLog> replicas;
   private volatile long generation;
   private boolean isPrepared;
-  private boolean isClosed;
+  private volatile boolean isClosed;
 
   /** An own sequence that was not in doubt when a failed write closed it. */
   private long trustedSequence;
@@ -341,6 +341,10 @@ public final class LocalLogs implements AutoCloseable {
     if (isClosed) {
       throw new IOException(closedReason());
     }
+  }
+
+  boolean isClosed() {
+    return isClosed;
   }
 
   String closedReason() {

@@ -297,7 +297,7 @@ final class LogWriter<T> implements Replicator.Listener {
 
   private void failed(Throwable cause) {
     String reason = FailureText.of(cause);
-    if (failure == null && !isClosed) {
+    if (failure == null && !isClosed && !local.isClosed()) {
       context.report(
           LOG,
           Level.ERROR,
