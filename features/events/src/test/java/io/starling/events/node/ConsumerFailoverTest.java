@@ -34,6 +34,7 @@ class ConsumerFailoverTest {
           grants:
             - {permissions: [wamp.publish, wamp.subscribe, wamp.call, wamp.register], uri: com., match: prefix, roles: all}
             - {permissions: [wamp.call], uri: starling.consumer., match: prefix, roles: [ann]}
+            - {permissions: [wamp.call], uri: wamp.session.kill, roles: [ann]}
           sources: [{usernames: all, authmethod: wampcra, cidr: 0.0.0.0/0}]
       """;
 
@@ -45,7 +46,7 @@ class ConsumerFailoverTest {
     return ((Map<?, ?>) client.call("starling.consumer.get", "billing").join().value()).get(field);
   }
 
-  /** Starts a worker that disconnects during its first call; returns that call's attempt. */
+  /** Starts a worker that is killed during its first call; returns that call's attempt. */
   private static Object crashOnNextEvent(TestNode node) {
     CompletableFuture<Object> attempt = new CompletableFuture<>();
     try (WampClient worker = join(node)) {
@@ -57,6 +58,8 @@ class ConsumerFailoverTest {
                 return new CompletableFuture<>();
               })
           .join();
+      await().until(attempt::isDone);
+      join(node).call("wamp.session.kill", worker.session().orElseThrow().id()).join();
       return attempt.join();
     }
   }
@@ -95,7 +98,7 @@ class ConsumerFailoverTest {
       }
 
       assertThat(crashOnNextEvent(other)).isEqualTo(2L);
-      assertThat(deadLetter.join()).isEqualTo(7L);
+      assertThat(deadLetter).succeedsWithin(PATIENCE).isEqualTo(7L);
     }
   }
 }
