@@ -87,7 +87,10 @@ public final class Clock {
 
   /** Returns what was seen by either. */
   public Clock join(Clock other) {
-    return combine(other, Math::max);
+    if (covers(other)) {
+      return this;
+    }
+    return other.covers(this) ? other : combine(other, Math::max);
   }
 
   /** Returns the part of this clock that another has not, with the heads as they are here. */
@@ -119,7 +122,9 @@ public final class Clock {
         newHeads[size++] = head;
       }
     }
-    return new Clock(Arrays.copyOf(newActors, size), Arrays.copyOf(newHeads, size));
+    return size == newActors.length
+        ? new Clock(newActors, newHeads)
+        : new Clock(Arrays.copyOf(newActors, size), Arrays.copyOf(newHeads, size));
   }
 
   /** Returns the part that nodes share, together with the {@link #ofDrops drops} of realms. */

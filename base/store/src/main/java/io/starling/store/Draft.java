@@ -2,6 +2,7 @@ package io.starling.store;
 
 import io.starling.store.Commit.Change;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -53,7 +54,7 @@ final class Draft {
   }
 
   View view(long lastVersion) {
-    return new View(lastVersion, index, clock.build(), Map.copyOf(incarnations), hlc, agreement)
+    return new View(lastVersion, index, clock.build(), incarnations, hlc, agreement)
         .reusingDropsOf(base);
   }
 
@@ -437,8 +438,9 @@ final class Draft {
     if (incarnation <= incarnation(realm)) {
       return;
     }
-    incarnations = new HashMap<>(incarnations);
-    incarnations.put(realm, incarnation);
+    Map<String, Integer> raised = new HashMap<>(incarnations);
+    raised.put(realm, incarnation);
+    incarnations = Collections.unmodifiableMap(raised);
     Iterator<Entry> entries = index.from(new Key(realm, "", ""));
     while (entries.hasNext()) {
       Entry entry = entries.next();
