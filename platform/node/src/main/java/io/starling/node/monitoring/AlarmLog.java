@@ -1,6 +1,7 @@
 package io.starling.node.monitoring;
 
 import io.starling.router.loop.SimilarLines;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,7 +72,10 @@ public final class AlarmLog {
 
   /** Bug reports include the message, but not its arguments. */
   private void warn(Alarm alarm) {
-    line(Level.WARN, "raised", alarm).log("{}", alarm.text());
+    // The time keeps the log from omitting an alarm that has returned as a repetition.
+    line(Level.WARN, "raised", alarm)
+        .addKeyValue("since", alarm.raisedAt().truncatedTo(ChronoUnit.SECONDS))
+        .log("{}", alarm.text());
   }
 
   private LoggingEventBuilder line(Level level, String change, Alarm alarm) {
