@@ -34,7 +34,8 @@ final class MemberRemoval {
       LossCause.durable(
           "node_removed",
           "a node that held their only replica was removed with --force",
-          "start missing nodes first, and remove nodes without --force");
+          "if its disk still exists, start that node with node.rejoin; remove nodes without"
+              + " --force");
 
   private static final LossCause UNKNOWN =
       LossCause.durable(
