@@ -186,8 +186,12 @@ class Client:
                 pass
         self.connection.close()
 
-    def observe(self, marker: str) -> Observation:
+    def observe(self, marker: str, expected: Observation | None) -> Observation:
         """Reads up to a marker message, finishes all exchanges, and returns what has arrived."""
+        # MQTT orders only one publisher's messages of one QoS, so the marker can overtake a message.
+        with contextlib.suppress(TimeoutError):
+            while expected and any(len(self._seen.messages.get(topic, ())) < len(wanted) for topic, wanted in expected.messages.items()):
+                self.receive()
         while marker not in self._seen.messages or self._unreleased:
             self.receive()
         self.connection.send(packets.PINGREQ_PACKET)
@@ -213,7 +217,7 @@ class Run:
             + b''.join(self._conductor.request(Subscribe(f'{script.prefix}/{name}', 0)) for name in ('will/+', 'last')))
         self._conductor.await_answers(3)
 
-    def play(self, step: Step) -> dict[int, Observation]:
+    def play(self, step: Step, expected: dict[int, Observation]) -> dict[int, Observation]:
         replaced = self._online.get(step.client) if step.connect else None
         client = Client(self._address, self._script.levels[step.client]) if step.connect else self._online[step.client]
         self._online[step.client] = client
@@ -233,7 +237,7 @@ class Run:
             client.await_answers(bool(step.connect) + sum(each.qos if isinstance(each, Message) else 1 for each in requests))
         if replaced:
             replaced.await_end()
-        return self._observe()
+        return self._observe(expected)
 
     def _connect(self, client: Client, index: int, connect: Connect) -> bytes:
         return client.encoder.connect(f'{self._script.prefix}-{index}', clean=connect.clean, persistent=connect.persistent, will=connect.will)
@@ -241,11 +245,11 @@ class Run:
     def _marker(self, client: int) -> str:
         return f'{self._script.prefix}/marker/{client}'
 
-    def _observe(self) -> dict[int, Observation]:
+    def _observe(self, expected: dict[int, Observation]) -> dict[int, Observation]:
         self._conductor.connection.send(b''.join(self._conductor.request(Message(self._marker(index), '', 1)) for index in self._online))
         for _ in self._online:
             self._conductor.receive()
-        return {index: client.observe(self._marker(index)) for index, client in self._online.items()}
+        return {index: client.observe(self._marker(index), expected.get(index)) for index, client in self._online.items()}
 
     def close(self) -> None:
         for client in (self._conductor, *self._online.values()):
@@ -258,7 +262,8 @@ def compare(starling: Address, mosquitto: Address, seed: int) -> int:
     compared = 0
     with contextlib.closing(Run(starling, script)) as ours, contextlib.closing(Run(mosquitto, script)) as theirs:
         for number, step in enumerate(script.steps):
-            got, expected = ours.play(step), theirs.play(step)
+            expected = theirs.play(step, {})
+            got = ours.play(step, expected)
             for client, wanted in expected.items():
                 if got[client] != wanted:
                     history = '\n'.join(map(str, script.steps[:number + 1]))
