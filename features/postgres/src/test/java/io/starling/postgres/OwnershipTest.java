@@ -274,7 +274,17 @@ class OwnershipTest {
       root.call("starling.postgres.delete", "app").join();
       root.call("starling.postgres.load", "{name: app, realm: shop, table: outbox}").join();
       await().until(() -> database.run("SELECT id FROM outbox").isEmpty());
-      root.call("starling.postgres.pause", "app").join();
+    }
+  }
+
+  @Test
+  void aNodeReservesTheTableOfAPausedOutbox(@TempDir Path folder) throws IOException {
+    database.run("INSERT INTO outbox (topic) VALUES ('com.a')");
+    try (TestNode node = start(folder)) {
+      await().until(() -> database.run("SELECT id FROM outbox").isEmpty());
+
+      node.administrator().call("starling.postgres.pause", "app").join();
+
       await()
           .until(() -> database.run("SELECT lease_until FROM outbox_owner").contains("infinity"));
     }
