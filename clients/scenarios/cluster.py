@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from node import Node
+from harness.node import Node
 
 REALM = 'scenarios'
 STABLE_NODE = 'c'

@@ -1,14 +1,10 @@
 """Turns each pair of a scenario and a driver into a test. All selected pairs are played before the first test reports its outcome."""
 
-import pathlib
 import signal
-import sys
 
 import pytest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'dev/e2e/wire'))
-
-import runner  # noqa: E402 (it needs the path above)
+import runner
 
 # SIGTERM then stops the nodes and drivers too.
 signal.signal(signal.SIGTERM, signal.default_int_handler)

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from deploy_clients import PASSWORD, REALM
-from node import Node, await_converged, run_command
+from harness.node import Node, await_converged, run_command
 
 NODE_NAMES = ('a', 'b', 'c')
 

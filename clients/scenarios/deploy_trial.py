@@ -12,14 +12,12 @@ import sys
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'dev/e2e/wire'))
-
 from autobahn.wamp.exception import ApplicationError
 
 from deploy_clients import WORK, AutobahnClient, Client, StarlingClient
 from deploy_cluster import load_policies, start_nodes
 from driver import Driver
-from node import Node
+from harness.node import Node
 from runner import DRIVERS
 
 OURS = ('java', 'node', 'python')

@@ -14,7 +14,7 @@ from typing import Any
 from actor import Actor, Json, Notices, matches
 from cluster import REALM, STABLE_NODE, issue_token
 from driver import Driver
-from node import Node
+from harness.node import Node
 from peer import Peer
 from proxy import FaultProxy
 

@@ -11,7 +11,7 @@ import yaml
 from actor import Json
 from cluster import running_cluster
 from driver import Driver
-from node import Node
+from harness.node import Node
 from play import Play
 
 _HERE = pathlib.Path(__file__).resolve().parent

@@ -7,14 +7,10 @@ import functools
 import json
 import logging
 import os
-import pathlib
 import signal
-import sys
 import time
 from collections.abc import Awaitable, Callable, Iterable
 from typing import Literal
-
-sys.path += [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ('dev/e2e/wire', 'clients/python/src')]
 
 import starling_wamp
 from starling_wamp import logins
@@ -23,7 +19,7 @@ from actor import Json
 from deploy_clients import PASSWORD, REALM, StarlingClient
 from deploy_cluster import administer, load_policies, start_nodes
 from driver import Driver
-from node import Node
+from harness.node import Node
 from runner import DRIVERS
 
 JOBS = int(os.environ.get('JOBS', 10_000))

@@ -18,16 +18,13 @@ import tempfile
 from collections.abc import Iterator
 from typing import NamedTuple
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
 import durable_nats
 import logins
+from harness import cpu
+from harness.node import Node
+from harness.polling import until
 from load_result import read_run
 from local_cluster import print_table
-
-import cpu
-from node import Node
-from polling import until
 
 HERE = pathlib.Path(__file__).resolve().parent
 SOCKET_IO_PACKAGES = ['socket.io@4.8.4', 'bufferutil@4.3.0']

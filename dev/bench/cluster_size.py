@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Shows how the cost of idling and of each change to a cluster grows with its size.
 
     dev/run cluster-size [NODES...]      10 and 40 by default
@@ -23,13 +22,10 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/cluster')]
-
+from e2e.cluster.load.cluster import MASTER_REALM, ROLES, expect
+from harness.node import Node
+from harness.wire import EVENT, HELLO, INVOCATION, RESULT, WELCOME, YIELD, RawSocket, Session
 from local_cluster import LocalCluster, cpu_seconds, enter_namespace, print_table
-
-from load.cluster import MASTER_REALM, ROLES, expect
-from node import Node
-from wire import EVENT, HELLO, INVOCATION, RESULT, WELCOME, YIELD, RawSocket, Session
 
 CAN_PARTITION = 'STARLING_BENCH_CAN_PARTITION'
 """Is set inside the namespace, where every user appears to be root."""

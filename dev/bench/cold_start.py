@@ -17,20 +17,16 @@ import shutil
 import socket
 import statistics
 import subprocess
-import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
-
 from durable import HISTORIES, ORDERS, REALM, arrivals
 from durable_load import PAYLOAD_BYTES, cpu_seconds
+from harness.mqtt_packets import connect, subscribe
+from harness.node import Node
+from harness.wire import CALL, INVOCATION, MSGPACK, PUBLISH, PUBLISHED, REGISTER, REGISTERED, RESULT, YIELD, RawSocket, Session
 from mqtt_restart import ACCEPTED_AND_SUBSCRIBED, realm
-
-from mqtt_packets import connect, subscribe
-from node import Node
-from wire import CALL, INVOCATION, MSGPACK, PUBLISH, PUBLISHED, REGISTER, REGISTERED, RESULT, YIELD, RawSocket, Session
 
 REALMS = json.dumps([{'uri': REALM, 'security_enabled': False, 'event_history': HISTORIES}])
 BATCHES_PER_SECOND = 100

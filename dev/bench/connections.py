@@ -19,13 +19,10 @@ import time
 from collections.abc import Callable
 from typing import NoReturn
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
 import logins
+from harness.node import Node
+from harness.polling import until
 from local_cluster import LocalCluster, cpu_seconds, enter_namespace, live_heap, print_table
-
-from node import Node
-from polling import until
 
 ROOM_SIZE = 10
 CONNECTIONS_PER_PROCESS = 19_500

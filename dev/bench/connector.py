@@ -8,15 +8,12 @@ time excludes its JIT compiler. Needs a packaged tree: STARLING_HOME, or the res
 import asyncio
 import json
 import os
-import pathlib
 import statistics
 import sys
 from collections.abc import Awaitable, Callable
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-import cpu  # noqa: E402 (the path is set above)
-from node import Node, run_command  # noqa: E402
+from harness import cpu
+from harness.node import Node, run_command
 
 CONNECTIONS = 64
 ROUNDS = 6

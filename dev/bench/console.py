@@ -1,7 +1,7 @@
 """Measures what the console costs a node.
 
-    python3 dev/bench/console.py lists [ROWS [SESSIONS]]
-    python3 dev/bench/console.py overview [SECONDS]
+    dev/run console lists [ROWS [SESSIONS]]
+    dev/run console overview [SECONDS]
 
 `lists` fills a realm with 100,000 users and registrations and 15,000 sessions, and tells how long a page of 50 rows takes. The clients are
 on another node than the one that is asked.
@@ -21,12 +21,10 @@ import sys
 import time
 import urllib.request
 
+from harness.node import Node
+from harness.wire import REGISTER, REGISTERED, RawSocket, Session
+
 E2E = pathlib.Path(__file__).resolve().parents[1] / 'e2e'
-sys.path.append(str(E2E / 'wire'))
-
-from daemon import Daemon  # noqa: E402 (its place is known now)
-from wire import REGISTER, REGISTERED, RawSocket, Session  # noqa: E402
-
 USER, PASSWORD = 'night', 'calm and dark'
 REALM = 'realm1'
 
@@ -41,7 +39,7 @@ def call(node, procedure, *args, login=f'{USER}:{PASSWORD}', **kwargs):
 
 
 def start(stack, name, **settings):
-    node = stack.enter_context(Daemon(
+    node = stack.enter_context(Node(
         node__name=name, cluster__name='bench', cluster__secret='of the console, measured', listeners__cluster__bind='127.0.0.1:0',
         limits__connections_per_address=0, **settings))
     if 'cluster__join' not in settings:

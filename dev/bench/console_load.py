@@ -1,6 +1,6 @@
 """Measures what an open overview of the console costs a node at full load.
 
-    python3 dev/bench/console_load.py [ROUNDS [OVERVIEWS]]
+    dev/run console-load [ROUNDS [OVERVIEWS]]
 
 `starling bench rpc` calls as fast as the node answers. What one overview adds to this is less than the noise, so the requests of 100 are made,
 evenly spread. Each of 40 rounds takes the node's processor time for a call during two seconds with them and two without.
@@ -16,7 +16,7 @@ import time
 import urllib.request
 
 from console import REALM, call, processor_seconds, start
-from daemon import COMMAND
+from harness.node import COMMAND
 
 # What an overview asks for, each once in so many seconds.
 ASKED = 'alarm.list', 'cluster.overview', 'cluster.status', 'cluster.members'

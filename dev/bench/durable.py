@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Measures durable events on packaged nodes, compared with NATS JetStream, and prints the ratios of one run.
 
 One publisher keeps 64 publications of 256 bytes in flight. All figures are medians of the rounds after a warm-up, and CPU time is the
@@ -12,7 +11,6 @@ import itertools
 import json
 import math
 import os
-import pathlib
 import statistics
 import sys
 import tempfile
@@ -20,13 +18,10 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
-
 import durable_nats
 from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, cpu_seconds, measure, pump
-
-from load.cluster import MASTER_REALM, Host, expect
-from wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, RESULT, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
+from e2e.cluster.load.cluster import MASTER_REALM, Host, expect
+from harness.wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, RESULT, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
 
 REALM, ORDERS, DEVICES, NEWS = 'shop', 'com.example.orders', 'com.example.device.', 'com.example.news'
 HISTORIES = [{'uri': ORDERS, 'durable': True, 'size': '64GiB'}, {'uri': DEVICES, 'match': 'prefix', 'durable': True, 'size': '64GiB'}]

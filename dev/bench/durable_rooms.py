@@ -15,14 +15,11 @@ import subprocess
 import sys
 from typing import NamedTuple
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
-
 from durable import cluster, pids
+from e2e.cluster.load.cluster import Host
+from harness import cpu
+from harness.node import await_converged
 from load_result import read_run
-
-import cpu
-from load.cluster import Host
-from node import await_converged
 
 REALM, STORED = 'realm1', 'bench.stored.'
 KINDS = {

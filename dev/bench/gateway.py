@@ -1,8 +1,8 @@
 """Measures what requests to the HTTP API gateway cost, beside Debian's nginx.
 
-    python3 dev/bench/gateway.py cost          CPU time per request: files, calls, forwarded requests
-    python3 dev/bench/gateway.py paths         the same with 10 and with 10,000 paths, and requests while these are replaced
-    python3 dev/bench/gateway.py million       memory over a million calls by 1,000 users
+    dev/run gateway cost          CPU time per request: files, calls, forwarded requests
+    dev/run gateway paths         the same with 10 and with 10,000 paths, and requests while these are replaced
+    dev/run gateway million       memory over a million calls by 1,000 users
 
 Needs wrk and nginx, and for `million` jcmd of JAVA_HOME or /usr. The CPU time is that of the server's process, divided by the answers that wrk
 has counted. REPETITIONS (5) runs of DURATION (5) seconds with 64 connections take turns; medians are printed.

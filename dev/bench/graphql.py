@@ -17,9 +17,7 @@ import subprocess
 import sys
 import urllib.request
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-from node import COMMAND, Node, run_command
+from harness.node import COMMAND, Node, run_command
 
 ROUNDS = 5
 WARM_UP = 2

@@ -14,27 +14,22 @@ import itertools
 import json
 import multiprocessing
 import os
-import pathlib
 import resource
 import socket
 import statistics
 import subprocess
-import sys
 import time
 import uuid
 from collections.abc import Callable, Iterator
-
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
 
 import durable_nats
 from cold_start import device_logins
 from durable import HISTORIES, ORDERS, REALM, publish, read_back
 from durable_load import PAYLOAD_BYTES
+from e2e.cluster.load.cluster import Host
+from harness.node import COMMAND
+from harness.wire import CALL, EVENT, INVOCATION, MSGPACK, PUBLISH, RESULT, YIELD, RawSocket, Session
 from mqtt_restart import realm
-
-from load.cluster import Host
-from node import COMMAND
-from wire import CALL, EVENT, INVOCATION, MSGPACK, PUBLISH, RESULT, YIELD, RawSocket, Session
 
 PROBED_REALM, URI = 'probe', 'com.example.probe'
 PAYLOAD = 'x' * PAYLOAD_BYTES

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Shows how throughput grows with the number of nodes, if each node has a fixed share of a core.
 
     dev/run linear-scaling [--share CORES] [NODES...]      0.1 cores, and 1, 2, 4 and 8 nodes by default
@@ -17,10 +16,9 @@ import threading
 import time
 from collections.abc import Iterator
 
+from harness.node import Node
+from harness.wire import RawSocket, Session
 from local_cluster import LocalCluster, cpu_seconds, print_table
-
-from node import Node
-from wire import RawSocket, Session
 
 CALLERS_PER_NODE = 4
 BATCH = 250

@@ -11,7 +11,6 @@ The environment variables VALUES and DELIVERIES (both 100000) set the size of th
 import contextlib
 import json
 import os
-import pathlib
 import signal
 import statistics
 import sys
@@ -19,11 +18,9 @@ import time
 from collections.abc import Sequence
 from typing import Any
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-import cpu
-from node import Node
-from wire import EVENT, PUBLISH, Session, WebSocket
+from harness import cpu
+from harness.node import Node
+from harness.wire import EVENT, PUBLISH, Session, WebSocket
 
 VALUES = int(os.environ.get('VALUES', 100_000))
 BURST = 1_000

@@ -3,7 +3,6 @@
 import concurrent.futures
 import contextlib
 import os
-import pathlib
 import secrets
 import signal
 import subprocess
@@ -11,10 +10,8 @@ import sys
 import time
 from collections.abc import Mapping
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire')]
-
-from node import Node
-from toolchain import jdk
+from harness.node import Node
+from harness.toolchain import jdk
 
 JAVA_OPTIONS = '-Xmx192m -XX:TieredStopAtLevel=1'
 CONCURRENT_STARTS = 4

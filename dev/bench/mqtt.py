@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures MQTT: CPU time per delivered message compared with Mosquitto, and heap per idle connection.
 
     dev/run mqtt [SECONDS]
@@ -18,11 +17,9 @@ import socket
 import subprocess
 import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-from mqtt_packets import connect, subscribe
-from node import Node, run_command
-from toolchain import jdk
+from harness.mqtt_packets import connect, subscribe
+from harness.node import Node, run_command
+from harness.toolchain import jdk
 
 IDLE_CONNECTIONS = 5000
 CASES = [(1, 1), (0, 1), (1, 100), (0, 100)]

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures how long a fleet of MQTT devices needs to come back after its node was killed.
 
     dev/run mqtt-restart [DEVICES]
@@ -17,10 +16,8 @@ import resource
 import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-from mqtt_packets import connect, subscribe
-from node import Node, run_command
+from harness.mqtt_packets import connect, subscribe
+from harness.node import Node, run_command
 
 GOAL_SECONDS = 60
 OUTDATED_DEVICES = 100

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures persistent MQTT sessions: their throughput compared with Mosquitto, and the cost of sleeping sessions.
 
     dev/run mqtt-sessions [rate | SESSIONS]
@@ -11,7 +10,6 @@ SESSIONS creates that many sleeping sessions on three nodes. Without an argument
 
 import contextlib
 import os
-import pathlib
 import socket
 import statistics
 import struct
@@ -19,11 +17,9 @@ import sys
 import time
 from collections.abc import Callable
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
+from harness.mqtt_packets import connect, resume, subscribe
+from harness.node import Node
 from mqtt import live_heap, start_mosquitto, ticks_by_thread
-from mqtt_packets import connect, resume, subscribe
-from node import Node
 
 MESSAGES, READERS, WINDOW, PAYLOAD_BYTES = 50_000, 100, 256, 256
 WARM_UP_ROUNDS, ROUNDS = 5, 3

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Shows how long five nodes that are short of CPU time take to heal a network partition. Fails if one takes more than 10 s.
 
 Each node runs in its own network namespace, and a control group limits its CPU time. Both need root. The partition separates two nodes
@@ -11,22 +10,18 @@ import concurrent.futures
 import contextlib
 import json
 import os
-import pathlib
 import sys
 import threading
 import time
 from collections.abc import Iterator
 from typing import Any
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/network')]
-
 from cluster_size import POLL_SECONDS, REALM, administer, administrator, await_all_up, await_view, client, has_user
+from e2e.cluster.load.cluster import MASTER_REALM
+from e2e.network.hosts import CLUSTER_PORT, Host, Network
+from harness.wire import RESULT, YIELD
 from linear_scaling import Pair, limited
 from local_cluster import LocalCluster, cpu_seconds, print_table
-
-from hosts import CLUSTER_PORT, Host, Network
-from load.cluster import MASTER_REALM
-from wire import RESULT, YIELD
 
 SIDES = ['a', 'b'], ['c', 'd', 'e']
 PARTITION_SECONDS = 10, 150

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures presence on three nodes: 100,000 members in 10,000 rooms, and 10,000 members in one room.
 
     dev/run presence [WATCHERS]
@@ -12,18 +11,14 @@ import asyncio
 import collections
 import json
 import os
-import pathlib
 import resource
 import sys
 import time
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from harness.node import Node
 from local_cluster import LocalCluster, cpu_seconds, live_heap, print_table
-
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-from node import Node
 
 SESSIONS = int(os.environ.get('SESSIONS', 10_000))
 ROOMS_PER_SESSION = 10

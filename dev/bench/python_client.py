@@ -15,11 +15,9 @@ import sys
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable
 
+from harness.node import Node
+
 REPOSITORY = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(REPOSITORY / 'dev/e2e/wire'), str(REPOSITORY / 'clients/python/src')]
-
-from node import Node  # noqa: E402 (the path is set above)
-
 ROUNDS = 5
 PROCEDURE = 'com.example.add'
 
@@ -76,6 +74,7 @@ async def measure(library: str, url: str, calls: int, in_flight: int) -> float:
 
 def compare(calls: int) -> None:
     python = os.environ.get('PYTHON', str(REPOSITORY / 'dev/e2e/target/python-client/bin/python'))
+    os.environ['PYTHONPATH'] += f'{os.pathsep}{REPOSITORY}/clients/python/src'
     with Node() as node:
         for in_flight in 1, 64:
             rates: dict[str, list[float]] = {library: [] for library in LIBRARIES}

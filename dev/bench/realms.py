@@ -1,6 +1,6 @@
 """Measures what many realms cost an idle node: time to ready, live heap and memory.
 
-    python3 dev/bench/realms.py [REALMS...]
+    dev/run realms [REALMS...]
 
 Each number of realms is a variant, by default 1 and 10000. Each realm has a user with a password, a group, two grants and a source; `starling apply`
 makes them. Then the node is started again with the same data directory, and measured. Live heap is what a class histogram counts, behind a full

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Empties the disks of three packaged nodes in turn, guided only by /ready, and checks that all durable events remain.
 
 Each node has 256 MiB of heap. For each disk, it prints the time until /ready, the time that cp and sync take for the lost events folder,
@@ -8,7 +7,6 @@ and the latency of calls on another node. The data is in TMPDIR. The nodes come 
 import argparse
 import contextlib
 import os
-import pathlib
 import shutil
 import statistics
 import subprocess
@@ -18,12 +16,9 @@ import urllib.error
 import urllib.request
 from collections.abc import Callable
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
-
 from durable import ORDERS, cluster, join, publish, read_back
-
-from load.cluster import Host
-from wire import RESULT
+from e2e.cluster.load.cluster import Host
+from harness.wire import RESULT
 
 EVENT_BYTES = 100_000
 DEADLINE = 1800

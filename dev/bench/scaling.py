@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Shows what ten times the histories, consumers, followers and traces cost a packaged node, and what a large backup costs.
 
 Each kind gets a new node, and a new realm for a warm-up, for the small number and for the large number. Every item has its own topic.
@@ -14,18 +13,14 @@ import os
 import pathlib
 import resource
 import subprocess
-import sys
 import time
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
-
 from durable_load import cpu_seconds
-
-from load.cluster import MASTER_REALM, Host, expect
-from node import run_command
-from wire import EVENT, INVOCATION, MSGPACK, PUBLISH, PUBLISHED, RESULT, YIELD, RawSocket, Session
+from e2e.cluster.load.cluster import MASTER_REALM, Host, expect
+from harness.node import run_command
+from harness.wire import EVENT, INVOCATION, MSGPACK, PUBLISH, PUBLISHED, RESULT, YIELD, RawSocket, Session
 
 JCMD = str(pathlib.Path(os.environ['JAVA_HOME'], 'bin/jcmd')) if 'JAVA_HOME' in os.environ else 'jcmd'
 PREFIX = 'com.example.'

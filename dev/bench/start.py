@@ -1,6 +1,6 @@
 """Measures how long the packaged node takes from its start to ready, and what memory it then has.
 
-    python3 dev/bench/start.py [RUNS [JVM_OPTIONS...]]
+    dev/run start [RUNS [JVM_OPTIONS...]]
 
 Each set of options, such as "-XX:+UseSerialGC -Xms32m", is a variant; without any they are: as packaged, and without the AOT cache. The
 variants take turns. Ready is when the ready file is there; it is looked for every millisecond. Memory is VmRSS two seconds later.

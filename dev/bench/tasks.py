@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Compares small tasks with BullMQ, measures waiting and finished tasks in 256 MiB of heap, and runs jobs through outages.
 
     dev/run tasks [throughput|memory|finished|outages]
@@ -24,11 +23,8 @@ import tempfile
 import time
 from collections.abc import Iterator
 
+from harness.node import COMMAND, Node, run_command
 from local_cluster import cpu_seconds, live_heap, print_table
-
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-from node import COMMAND, Node, run_command
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BULLMQ = 'bullmq@5.81.6'
@@ -123,6 +119,7 @@ def finished() -> None:
 def outages() -> None:
     python = os.environ.get('PYTHON', ROOT / 'dev/e2e/target/python-client/bin/python')
     environment = {**os.environ, 'STARLING_HOME': str(COMMAND.parents[1]), 'PYTHONDONTWRITEBYTECODE': '1'}
+    environment['PYTHONPATH'] += f'{os.pathsep}{ROOT}/clients/python/src'
     subprocess.run([python, ROOT / 'clients/scenarios/task_trial.py'], env=environment, check=True)
 
 

@@ -14,10 +14,8 @@ import statistics
 import sys
 from typing import Any
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-from node import Node, run_command
-from wire import EVENT, PUBLISH, RawSocket, Session
+from harness.node import Node, run_command
+from harness.wire import EVENT, PUBLISH, RawSocket, Session
 
 ROUNDS = 5
 WARM_UP = 2

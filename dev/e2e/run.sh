@@ -270,7 +270,7 @@ run_network() {
   [[ $(id -u) == 0 ]] || { missing network "not root"; return; }
   "$python" -c 'import autobahn, cbor2, pytest' 2>/dev/null || { missing network "no Autobahn for $python"; return; }
   local reason
-  reason=$(cd "$here/network" && PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=../wire "$python" hosts.py) || { missing network "$reason"; return; }
+  reason=$(cd "$root/dev" && "$python" -B -m e2e.network.hosts) || { missing network "$reason"; return; }
   run_pytest
 }
 

@@ -49,6 +49,7 @@ class Script:
         """Replaces this process, so that signals reach the tool and its exit code reaches the caller."""
         if self.needs_jdk:
             self._use_jdk()
+        os.environ['PYTHONPATH'] = os.pathsep.join(filter(None, [str(ROOT / 'dev'), os.environ.get('PYTHONPATH')]))
         command = [str(self.path), *arguments]
         if self._is_python():
             command.insert(0, PYTHON)

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs a release's programs against today's node, and today's clients against that release's node.
 
 The release's programs are its own end-to-end suites, its example and its packaged clients. The first run builds the release in
@@ -19,11 +18,9 @@ import tempfile
 import tomllib
 from collections.abc import Sequence
 
+from e2e import report
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / 'dev/e2e'))
-
-import report  # noqa: E402 (it needs the path above)
-
 TREE = 'distribution/target/starling'
 CLIENT_SUITES = ('client-python', 'client-typescript', 'scenarios')
 PACKAGING_SUITES = ('chart', 'docker', 'kubernetes', 'containers', 'packages', 'site')  # They test files of their own commit, and not a node.
@@ -72,9 +69,9 @@ def run(direction: Direction, suite: str, results: pathlib.Path) -> None:
         for entry in (direction.programs / TREE).iterdir():
             if entry.name != 'bin':
                 (home / entry.name).symlink_to(entry)
-        # With CI, a suite that lacks a program fails instead of being skipped.
-        subprocess.run([direction.programs / 'dev/e2e/run.sh', suite], env={**os.environ, 'STARLING_HOME': folder, 'CI': 'true'},
-                       stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=False)
+        # With CI, a suite that lacks a program fails instead of being skipped. Without PYTHONPATH, it imports only its own harness.
+        environment = {**os.environ, 'STARLING_HOME': folder, 'CI': 'true', 'PYTHONPATH': ''}
+        subprocess.run([direction.programs / 'dev/e2e/run.sh', suite], env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=False)
     shutil.rmtree(results, ignore_errors=True)
     shutil.move(direction.programs / 'dev/e2e/target/results', results)
 

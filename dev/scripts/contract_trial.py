@@ -20,12 +20,10 @@ import tarfile
 from collections.abc import Callable
 from typing import Any
 
+from harness.node import COMMAND, Node, run_command
+from harness.wire import RESULT, RawSocket, Session
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / 'dev/e2e/wire'))
-
-from node import COMMAND, Node, run_command  # noqa: E402 (the path is set above)
-from wire import RESULT, RawSocket, Session  # noqa: E402
-
 TOOLS = ROOT / 'dev/e2e/target'
 TREE = COMMAND.parents[1]
 PYTHON = TOOLS / 'python-client/bin/python'
@@ -73,7 +71,7 @@ SERVICE = """
 import asyncio
 import sys
 
-import shop
+from e2e.rabbitmq import shop
 import starling_wamp
 
 

@@ -19,13 +19,10 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
 from contract_trial import JDK, LANGUAGES, PYTHON, TOOLS, build, class_path, generate, prepare
+from harness.node import Node, run_command
+from harness.wire import RESULT, RawSocket, Session
 from library_models import Model, versions
-
-from node import Node, run_command
-from wire import RESULT, RawSocket, Session
 
 LIBRARIES = ['pydantic', 'zod', 'typebox']
 PACKAGES = ['zod@4.6.7', '@sinclair/typebox@0.34']

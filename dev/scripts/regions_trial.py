@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Runs a cluster in three zones that are 80 and 150 ms apart in each direction, with up to 20% jitter and 0.5% packet loss.
 
 Each node runs in its own network namespace, which needs root. The nodes are spread over the zones in turn. Once per second, a client of
@@ -12,7 +11,6 @@ import collections
 import concurrent.futures
 import contextlib
 import json
-import pathlib
 import signal
 import statistics
 import sys
@@ -21,11 +19,9 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / 'e2e' / folder) for folder in ('wire', 'network')]
-
-from hosts import CLUSTER_PORT, REALM, Host, Network, command
-from line import Line
-from wire import INVOCATION, PUBLISH, PUBLISHED, RESULT, YIELD, RawSocket, Session
+from e2e.network.hosts import CLUSTER_PORT, REALM, Host, Network, command
+from e2e.network.line import Line
+from harness.wire import INVOCATION, PUBLISH, PUBLISHED, RESULT, YIELD, RawSocket, Session
 
 ZONES = 'eu', 'us', 'asia'
 DELAYS = [[0, 0.08, 0.15], [0.08, 0, 0.15], [0.15, 0.15, 0]]

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Replaces, renames, adds, restarts and removes packaged nodes under light traffic, guided only by /ready and safe-to-stop.
 
 No acknowledged user, durable event, retained event, MQTT message or event in the Kafka spool may be lost. It needs kcat. The nodes come
@@ -19,13 +18,11 @@ import tempfile
 import threading
 import time
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('e2e/wire', 'e2e/cluster')]
-
-import kafka_broker
-import stored_items
-from load.cluster import MASTER_REALM, Host
-from polling import until
-from wire import Closed, Session, WebSocket, http_get
+from e2e.cluster import stored_items
+from e2e.cluster.load.cluster import MASTER_REALM, Host
+from harness import kafka_broker
+from harness.polling import until
+from harness.wire import Closed, Session, WebSocket, http_get
 
 STEPS = ('replace', 'rename', 'restart', 'add', 'remove', 'spool')
 DEADLINE = 600  # A removed node's replicas are rebuilt after five minutes.

@@ -3,12 +3,9 @@
 import asyncio
 import itertools
 import json
-import pathlib
 import sys
 from collections.abc import AsyncIterator, Awaitable, Callable
 from typing import Any
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'src'))
 
 import starling_wamp
 from starling_wamp import logins

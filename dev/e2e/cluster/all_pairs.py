@@ -6,7 +6,7 @@ import itertools
 from collections.abc import Mapping
 from typing import Any
 
-from polling import until
+from harness.polling import until
 
 DURABLE_TOPIC = 'com.example.orders'
 TOPIC = 'com.example.numbers'

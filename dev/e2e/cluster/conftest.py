@@ -2,19 +2,13 @@
 
 import concurrent.futures
 import pathlib
-import signal
 import subprocess
-import sys
 
 import pytest
 
+from e2e.cluster.nodes import Home, HomeNode, cluster_port
+
 _suites = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(_suites / folder) for folder in ('wire', 'python', 'network', 'pages')]
-
-from nodes import Home, Node, cluster_port  # noqa: E402 (its place is known now)
-
-# Told to stop (dev/e2e/run.sh does so after a while), the daemons that the tests started are stopped as well.
-signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
 def pytest_collection_modifyitems(items):
@@ -43,11 +37,11 @@ def nodes(home, tool_server):
     port = cluster_port()
     first = f'localhost:{port}'
     servers = {f'agents__servers__{name}__url': f'{tool_server}/{path}' for name, path in (('sdk', 'mcp'), ('older', 'older'))}
-    third = Node(home, 'c', first, agents__servers__sdk__realm='realm1', agents__servers__older__realm='realm1', **servers)
-    nodes = {'b': Node(home, 'b', first), 'c': third, 'a': Node(home, 'a')}
+    third = HomeNode(home, 'c', first, agents__servers__sdk__realm='realm1', agents__servers__older__realm='realm1', **servers)
+    nodes = {'b': HomeNode(home, 'b', first), 'c': third, 'a': HomeNode(home, 'a')}
     try:
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(Node.start, nodes.values()))
+            list(pool.map(HomeNode.start, nodes.values()))
         assert nodes['a'].address('cluster')[1] == port, 'somebody else has taken the ports'
         yield nodes
     finally:

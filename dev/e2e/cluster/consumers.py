@@ -9,8 +9,8 @@ import sys
 import threading
 import time
 
-from daemon import COMMAND
-from toolchain import java
+from harness.node import COMMAND
+from harness.toolchain import java
 
 SUITES = pathlib.Path(__file__).resolve().parents[1]
 REALM, TOPIC, PROCEDURE = 'orders', 'com.example.orders', 'com.example.on_order'

@@ -20,13 +20,11 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
+from e2e.cluster.nodes import Home, HomeNode, cluster_port
+from harness.toolchain import jdk
+from harness.wire import PUBLISH, PUBLISHED, RawSocket, Session, http_get
+
 SUITES = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(SUITES / 'wire')]
-
-from nodes import Home, Node, cluster_port  # noqa: E402 (its place is known now)
-from toolchain import jdk  # noqa: E402
-from wire import PUBLISH, PUBLISHED, RawSocket, Session, http_get  # noqa: E402
-
 REALM, ORDERS, FAILED, REMINDERS = 'shop', 'com.shop.orders', 'com.shop.failed', 'com.shop.reminders'
 HISTORIES = ', '.join(f'{{uri: {topic}, durable: true, events: 5000000}}' for topic in (ORDERS, FAILED, REMINDERS))
 REALMS = f'[{{uri: {REALM}, security_enabled: false, event_history: [{HISTORIES}]}}]'
@@ -54,11 +52,11 @@ class Shop:
         self.home = Home()
         stack.callback(self.home.remove)
         first = f'localhost:{cluster_port()}'
-        self.nodes: dict[str, Any] = {name: Node(self.home, name, None if name == 'a' else first, realms=REALMS) for name in 'abc'}
+        self.nodes: dict[str, Any] = {name: HomeNode(self.home, name, None if name == 'a' else first, realms=REALMS) for name in 'abc'}
         for node in self.nodes.values():
             stack.callback(node.__exit__)
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(Node.start, self.nodes.values()))
+            list(pool.map(HomeNode.start, self.nodes.values()))
         self.asked = 'a'
 
     def run(self, *arguments: str) -> Any:

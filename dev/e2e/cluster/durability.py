@@ -5,11 +5,11 @@ import contextlib
 import os
 import re
 
-from daemon import Daemon
-from hosts import CLUSTER_PORT
-from toolchain import SMALL_NODE
-from traffic import ATTEMPT
-from wire import AUTHENTICATE, CHALLENGE, ERROR, EVENT, HELLO, PUBLISH, PUBLISHED, RESULT, ROLES, WELCOME, RawSocket, Session, http_get
+from harness.node import Node
+from e2e.network.hosts import CLUSTER_PORT
+from harness.toolchain import SMALL_NODE
+from e2e.cluster.traffic import ATTEMPT
+from harness.wire import AUTHENTICATE, CHALLENGE, ERROR, EVENT, HELLO, PUBLISH, PUBLISHED, RESULT, ROLES, WELCOME, RawSocket, Session, http_get
 
 REALM, TOPIC = 'orders', 'com.example.orders'
 USER, PASSWORD = 'shop', 'open sesame'
@@ -19,7 +19,7 @@ REALMS = f"""[{{uri: {REALM}, authmethods: [ticket], event_history: [{{uri: {TOP
 PAGE = 1_000
 
 
-class Server(Daemon):
+class Server(Node):
     """One of the nodes on some machines."""
 
     def __init__(self, machine, machines):

@@ -1,4 +1,4 @@
-"""NATS servers with JetStream in place of the nodes of ``durability``, so that ``dev/scripts/durability`` compares the two."""
+"""NATS servers with JetStream in place of the nodes of ``durability``, so that ``dev/run durability`` compares the two."""
 
 import contextlib
 import json
@@ -7,7 +7,7 @@ import socket
 import subprocess
 import time
 
-from traffic import ATTEMPT, BROKEN
+from e2e.cluster.traffic import ATTEMPT, BROKEN
 
 COMMAND = os.environ.get('NATS_SERVER', 'nats-server')
 STREAM, SUBJECT = 'ORDERS', 'com.example.orders'

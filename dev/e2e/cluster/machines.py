@@ -8,7 +8,7 @@ import os
 import shutil
 import struct
 
-from hosts import FILLER, Network, command
+from e2e.network.hosts import FILLER, Network, command
 
 CLONE_NEWNET = 0x4000_0000
 EXT4_SHUTDOWN, WITHOUT_FLUSHING = 0x8004_587D, 2

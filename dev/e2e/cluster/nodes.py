@@ -6,7 +6,7 @@ import shutil
 import socket
 import tempfile
 
-from daemon import COMMAND, Daemon, run_command
+from harness.node import COMMAND, Node, run_command
 
 FIRST_CLUSTER_PORT = 18086
 PORTS_OF_A_NODE = range(-6, 1)  # 18080 to 18086, or the same by a multiple of 100 higher
@@ -42,7 +42,7 @@ class Home:
         shutil.rmtree(self.path, ignore_errors=True)
 
 
-class Node(Daemon):
+class HomeNode(Node):
     """``starling start --node NAME [--join HOST:PORT] [--set KEY=VALUE...]``"""
 
     def __init__(self, home, name, join=None, **settings):

@@ -4,8 +4,8 @@ import concurrent.futures
 import contextlib
 import time
 
-from daemon import Daemon, run_command
-from wire import AUTHENTICATE, CHALLENGE, HELLO, RESULT, WELCOME, RawSocket, Session
+from harness.node import Node, run_command
+from harness.wire import AUTHENTICATE, CHALLENGE, HELLO, RESULT, WELCOME, RawSocket, Session
 
 PASSWORD = 'open sesame'
 PATIENCE = 60
@@ -42,14 +42,14 @@ def cluster(names, **settings):
         for node in others:
             node.settings['cluster.join'] = first.ready['listeners']['cluster']
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(Daemon.start, others))
+            list(pool.map(Node.start, others))
         yield nodes
     finally:
         for node in nodes.values():
             node.__exit__()
 
 
-class OperatedNode(Daemon):
+class OperatedNode(Node):
 
     def join(self, realm, user, password=PASSWORD, **connection):
         session = Session(RawSocket(self.address('raw-tcp'), **connection), join=False)

@@ -7,15 +7,12 @@ network namespace, which listen on the default ports, run this file there:
 """
 
 import contextlib
-import pathlib
 import sys
 from collections.abc import Collection, Iterator
 from typing import Any
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('wire', 'mqtt')]
-
-import packets
-from wire import EVENT, SUBSCRIBE, Session, WebSocket
+from e2e.mqtt import packets
+from harness.wire import EVENT, SUBSCRIBE, Session, WebSocket
 
 PREFIX = 'com.item.'
 REALM = {'uri': 'realm1', 'security_enabled': False, 'event_history': [{'uri': PREFIX, 'match': 'prefix', 'durable': True}]}

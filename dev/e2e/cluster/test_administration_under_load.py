@@ -2,10 +2,10 @@
 
 import pytest
 
-from load import trial
-from load.operations import OPERATIONS
+from e2e.cluster.load import trial
+from e2e.cluster.load.operations import OPERATIONS
 
-# Each of these waits for an orderly stop. dev/scripts/administration-under-load runs them.
+# Each of these waits for an orderly stop. dev/run administration-under-load runs them.
 SLOW = {'skew_clock', 'stop_node'}
 
 

@@ -4,10 +4,10 @@ import json
 import pathlib
 import subprocess
 
-import asyncio_session as autobahn  # before anything else of Autobahn: it chooses the framework
+from e2e.python import asyncio_session as autobahn  # before anything else of Autobahn: it chooses the framework
 import pytest
 from test_cluster import answer, joined
-from toolchain import java
+from harness.toolchain import java
 
 pytestmark = pytest.mark.usefixtures('applications')
 SUITES = pathlib.Path(__file__).resolve().parents[1]

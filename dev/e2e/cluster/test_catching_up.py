@@ -8,9 +8,9 @@ import threading
 
 import pytest
 
-from daemon import Daemon
-from snippets import find
-from wire import RawSocket, Session
+from harness.node import Node
+from harness.snippets import find
+from harness.wire import RawSocket, Session
 
 PROGRAM = pathlib.Path(__file__).resolve().parents[1] / 'js/cluster/catch-up.mjs'
 REALMS = '[{uri: shop, security_enabled: false, event_history: [{uri: com.shop.orders, durable: true}]}]'
@@ -21,7 +21,7 @@ DEADLINE = 120
 @pytest.fixture(scope='module')
 def shop():
     """The address of a node that has some orders, and a function that publishes the next one and returns its number."""
-    with Daemon(realms=REALMS) as daemon, Session(RawSocket(daemon.address('raw-tcp')), 'shop') as session:
+    with Node(realms=REALMS) as daemon, Session(RawSocket(daemon.address('raw-tcp')), 'shop') as session:
         numbers = itertools.count(1)
 
         def publish():

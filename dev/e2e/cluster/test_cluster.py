@@ -5,10 +5,10 @@ import contextlib
 import itertools
 import json
 
-import asyncio_session as autobahn  # before anything else of Autobahn: it chooses the framework
+from e2e.python import asyncio_session as autobahn  # before anything else of Autobahn: it chooses the framework
 import pytest
 from autobahn.wamp.exception import ApplicationError
-from peer import Inbox, Peer, uri
+from e2e.python.peer import Inbox, Peer, uri
 
 pytestmark = pytest.mark.usefixtures('applications')
 DEADLINE = 60

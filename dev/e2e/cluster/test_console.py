@@ -10,7 +10,7 @@ import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from daemon import Daemon
+from harness.node import Node
 
 TESTS = pathlib.Path(__file__).resolve().parents[1] / 'js/console/console.test.mjs'
 
@@ -24,7 +24,7 @@ def cluster():
         silent = f'127.0.0.1:{nobody.getsockname()[1]}'
 
         def node(name, **settings):
-            made = Daemon(
+            made = Node(
                 node__name=name, cluster__name='shop', cluster__secret='of the test of the console', listeners__cluster__bind='127.0.0.1:0',
                 cluster__link__silence='1m',  # No node is to count as lost only because the machine is busy.
                 kafka__clients__default__brokers=silent, security__pbkdf_iterations=5000, outbound__allow='127.0.0.1/32', **settings)
@@ -34,7 +34,7 @@ def cluster():
         first = node('a', listeners__mqtt__type='mqtt', listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='com.shop').start()
         others = [node(name, cluster__join=first.ready['listeners']['cluster']) for name in 'bc']
         with ThreadPoolExecutor() as pool:
-            list(pool.map(Daemon.start, others))
+            list(pool.map(Node.start, others))
         yield {'STARLING_E2E_CLUSTER': json.dumps({
             'nodes': [each.ready['listeners'] for each in (first, *others)],
             'pids': [each.process.pid for each in (first, *others)],

@@ -6,9 +6,9 @@ import time
 
 import pytest
 
-from consumers import CUSTOMERS, PROCEDURE, REALM, REALMS, TOPIC, WORKERS, Workers
-from nodes import Home, Node, cluster_port
-from wire import PUBLISH, PUBLISHED, RawSocket, Session
+from e2e.cluster.consumers import CUSTOMERS, PROCEDURE, REALM, REALMS, TOPIC, WORKERS, Workers
+from e2e.cluster.nodes import Home, HomeNode, cluster_port
+from harness.wire import PUBLISH, PUBLISHED, RawSocket, Session
 
 EVENTS = 10_000
 SEED = 1
@@ -28,11 +28,11 @@ def publish(node, numbers):
 def test_each_event_is_done_whoever_is_killed():
     home, port = Home(), cluster_port()
     first = f'localhost:{port}'
-    nodes = [Node(home, 'a', realms=REALMS), *(Node(home, name, first, realms=REALMS) for name in 'bc')]
+    nodes = [HomeNode(home, 'a', realms=REALMS), *(HomeNode(home, name, first, realms=REALMS) for name in 'bc')]
     workers = None
     try:
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(Node.start, nodes))
+            list(pool.map(HomeNode.start, nodes))
         created = home.run('consumer', 'create', REALM, 'billing', TOPIC, PROCEDURE, '--key', '{{event.kwargs.customer}}', '--node', 'a', '--json')
         assert created.returncode == 0, created.stderr
         driver = next(node for node in nodes if node.name == json.loads(created.stdout)['node'])

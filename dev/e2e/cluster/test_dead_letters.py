@@ -4,7 +4,7 @@ import contextlib
 
 import pytest
 
-from dead_letters import Shop, repair_failed_orders
+from e2e.cluster.dead_letters import Shop, repair_failed_orders
 
 
 @pytest.mark.long

@@ -1,4 +1,4 @@
-"""What was acknowledged outlives faults of nodes and of their disks. dev/scripts/durability does this for longer, and with more kinds."""
+"""What was acknowledged outlives faults of nodes and of their disks. dev/run durability does this for longer, and with more kinds."""
 
 import os
 import pathlib
@@ -7,9 +7,9 @@ import subprocess
 
 import pytest
 
-from hosts import unavailable
+from e2e.network.hosts import unavailable
 
-SCRIPT = pathlib.Path(__file__).resolve().parents[3] / 'dev/scripts/durability'
+RUN = pathlib.Path(__file__).resolve().parents[2] / 'run'
 FAULTS = ['blackout', 'kill', 'truncate']
 
 
@@ -18,7 +18,7 @@ def test_acknowledged_events_outlive_power_cuts_kills_and_damage():
         pytest.skip('no disks can be made here')
     if reason := unavailable():
         pytest.skip(reason)
-    command = [SCRIPT, str(len(FAULTS)), '--seed', '1', '--faults', *FAULTS]
+    command = [RUN, 'durability', str(len(FAULTS)), '--seed', '1', '--faults', *FAULTS]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as trial:
         try:
             told = trial.communicate()[0]

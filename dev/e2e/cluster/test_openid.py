@@ -9,7 +9,7 @@ import subprocess
 
 import pytest
 
-from node import Node
+from harness.node import Node
 
 TESTS = pathlib.Path(__file__).resolve().parents[1] / 'js/openid/openid.test.mjs'
 CLIENT_SECRET = 'a secret with + and %'

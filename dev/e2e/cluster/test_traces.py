@@ -11,9 +11,9 @@ import threading
 
 import pytest
 
-from collector import Collector
-from operated import cluster, until
-from wire import http_get
+from e2e.cluster.collector import Collector
+from e2e.cluster.operated import cluster, until
+from harness.wire import http_get
 
 HERE = pathlib.Path(__file__).resolve().parent
 TRACE, CLICK = '0af7651916cd43dd8448eb211c80319c', 'b7ad6b7169203331'

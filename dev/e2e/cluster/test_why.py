@@ -8,9 +8,9 @@ import urllib.request
 
 import pytest
 
-from node import await_converged
-from operated import PASSWORD, ask, cluster, comes_true, until
-from wire import CALL, ERROR, INVOCATION, MSGPACK, PUBLISH, REGISTER, RESULT, SUBSCRIBE, YIELD, Closed
+from harness.node import await_converged
+from e2e.cluster.operated import PASSWORD, ask, cluster, comes_true, until
+from harness.wire import CALL, ERROR, INVOCATION, MSGPACK, PUBLISH, REGISTER, RESULT, SUBSCRIBE, YIELD, Closed
 
 MASTER, SHOP, QUIET, TIGHT, ASKING = 'starling.master', 'com.shop', 'com.quiet', 'com.tight', 'com.asking'
 GUARDED, SITE = 'com.guarded', 'com.site'

@@ -6,7 +6,7 @@ import random
 import threading
 import time
 
-from wire import Closed
+from harness.wire import Closed
 
 ATTEMPT = 3  # seconds that a server has to answer
 BROKEN = (Closed, OSError, AssertionError)  # what a client sees of a server in trouble

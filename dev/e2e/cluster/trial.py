@@ -12,13 +12,11 @@ import sys
 import tempfile
 import time
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('wire', 'network')]
-
-import durability  # noqa: E402 (its place is known now)
-import faults  # noqa: E402
-import jetstream  # noqa: E402
-from machines import Machine, Switch  # noqa: E402
-from traffic import BROKEN, Follower, Publisher, Reading  # noqa: E402
+from e2e.cluster import durability
+from e2e.cluster import faults
+from e2e.cluster import jetstream
+from e2e.cluster.machines import Machine, Switch
+from e2e.cluster.traffic import BROKEN, Follower, Publisher, Reading
 
 SYSTEMS = {'starling': durability, 'nats': jetstream}
 RECOVERY = 90  # seconds that servers have to work again
@@ -26,7 +24,7 @@ AUDIT = 25  # faults after which all is read again
 
 
 def arguments():
-    parser = argparse.ArgumentParser('dev/scripts/durability', description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
+    parser = argparse.ArgumentParser('dev/run durability', description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
     parser.add_argument('times', nargs='?', type=int, default=200, help='how many faults')
     parser.add_argument('system', nargs='?', choices=SYSTEMS, default='starling', help='nats runs NATS_SERVER, or the command nats-server')
     parser.add_argument('--faults', nargs='+', choices=faults.ALL, default=faults.USUAL, help='their kinds, which take turns')

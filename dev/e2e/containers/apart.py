@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 import tempfile
 
-from podman import DEADLINE
+from e2e.containers.podman import DEADLINE
 
 
 class Apart:

@@ -1,18 +1,13 @@
 """The image and the packages, which are built once for all tests, and a machine with systemd."""
 
 import os
-import pathlib
 import shlex
-import signal
 import subprocess
-import sys
 import uuid
 
 import pytest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'wire'))
-
-from podman import DEADLINE, IMAGE, ROOT, TREE, build_image, podman  # noqa: E402 (needs the path above)
+from e2e.containers.podman import DEADLINE, IMAGE, ROOT, TREE, build_image, podman
 
 # The files of this machine are too many to be copied to /run and /tmp, as podman would.
 # Root needs two capabilities that it has on a real machine. Without SYS_ADMIN, systemd silently skips the unit's sandbox.
@@ -25,9 +20,6 @@ QUICK_START = '''[Service]
 ExecStartPre=+sh -c 'cp --attributes-only --preserve=timestamps /built/*.jar /usr/lib/starling/lib'
 Environment="STARLING_JAVA_OPTS=-XX:TieredStopAtLevel=1 -XX:AOTCache=/built/node.aot"
 '''
-
-# Told to stop (dev/e2e/run.sh does so after a while), the containers that the tests started are removed as well.
-signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
 @pytest.fixture(scope='session')

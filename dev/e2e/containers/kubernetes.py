@@ -5,8 +5,8 @@ import shutil
 import subprocess
 import time
 
-from apart import Apart
-from podman import DEADLINE, ROOT, podman
+from e2e.containers.apart import Apart
+from e2e.containers.podman import DEADLINE, ROOT, podman
 
 TOOLS = ROOT / 'dev/e2e/target'
 ADDRESS = '10.200.0.1'

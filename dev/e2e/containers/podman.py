@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 import uuid
 
-from polling import until
+from harness.polling import until
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]

@@ -8,7 +8,7 @@ import subprocess
 
 import pytest
 import yaml
-from podman import DEADLINE, ROOT
+from e2e.containers.podman import DEADLINE, ROOT
 
 CHART = ROOT / 'distribution/helm/starling'
 GOLDEN = ROOT / 'distribution/helm/golden'

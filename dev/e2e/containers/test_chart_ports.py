@@ -7,7 +7,7 @@ import subprocess
 import pytest
 import yaml
 
-from podman import DEADLINE
+from e2e.containers.podman import DEADLINE
 from test_chart import CHART, STARLING, helm
 
 TLS = {'development-certificate': True}

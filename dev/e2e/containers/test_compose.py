@@ -4,7 +4,6 @@ import asyncio
 import contextlib
 import json
 import os
-import pathlib
 import re
 import subprocess
 import sys
@@ -12,12 +11,10 @@ import uuid
 
 import pytest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'python'))
-
-import asyncio_session as autobahn  # noqa: E402 (before anything else of Autobahn: it chooses the framework)
-from peer import Peer, uri  # noqa: E402
-from podman import DEADLINE, QUICK_START, ROOT, Container, podman  # noqa: E402
-from polling import until  # noqa: E402
+from e2e.python import asyncio_session as autobahn  # before anything else of Autobahn: it chooses the framework
+from e2e.python.peer import Peer, uri
+from e2e.containers.podman import DEADLINE, QUICK_START, ROOT, Container, podman
+from harness.polling import until
 
 pytestmark = pytest.mark.usefixtures('image')
 SECRET = 'STARLING__CLUSTER__SECRET=for-the-network-of-this-test'

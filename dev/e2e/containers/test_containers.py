@@ -4,7 +4,7 @@ import json
 import re
 
 import pytest
-from podman import IMAGE, QUICK_START, ROOT, Container, podman
+from e2e.containers.podman import IMAGE, QUICK_START, ROOT, Container, podman
 
 pytestmark = pytest.mark.usefixtures('image')
 

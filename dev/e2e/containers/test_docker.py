@@ -6,10 +6,10 @@ import shutil
 import time
 
 import pytest
-from apart import Apart
-from manual import example
-from podman import DEADLINE, IMAGE, ROOT, podman, starling_command
-from polling import until
+from e2e.containers.apart import Apart
+from e2e.containers.manual import example
+from e2e.containers.podman import DEADLINE, IMAGE, ROOT, podman, starling_command
+from harness.polling import until
 
 DOCKER = ROOT / 'dev/e2e/target/docker/usr'
 COMPOSE = ROOT / 'dev/e2e/target/docker-compose/bin/docker-compose'

@@ -3,7 +3,7 @@
 import os
 import subprocess
 
-from podman import DEADLINE, ROOT
+from e2e.containers.podman import DEADLINE, ROOT
 
 WITHOUT_CACHE = {**os.environ, 'STARLING_CLASS_CACHE': 'no'}
 

@@ -8,8 +8,8 @@ import pathlib
 import shutil
 
 import pytest
-from kubernetes import Kubernetes
-from podman import ROOT, starling_command
+from e2e.containers.kubernetes import Kubernetes
+from e2e.containers.podman import ROOT, starling_command
 
 CHART = ROOT / 'distribution/helm/starling'
 HELM = shutil.which('helm') or ROOT / 'dev/e2e/target/helm/bin/helm'

@@ -7,15 +7,13 @@ from collections.abc import Iterator
 
 import pytest
 
-from kubernetes import Kubernetes
-from podman import DEADLINE, ROOT
-from polling import until
+from e2e.cluster import stored_items
+from e2e.containers.kubernetes import Kubernetes
+from e2e.containers.podman import DEADLINE, ROOT
+from harness.polling import until
 from test_kubernetes import CHART, HELM, starling
 
-sys.path.append(str(ROOT / 'dev/e2e/cluster'))
-
-import stored_items
-
+STORED_ITEMS = ('env', f'PYTHONPATH={ROOT}/dev', sys.executable, '-m', 'e2e.cluster.stored_items')
 ITEMS_PER_POD = 20
 
 
@@ -34,7 +32,7 @@ class Release:
 
     def write_at_each_pod(self) -> None:
         for pod in self.pods().values():
-            self.kubernetes.run(sys.executable, stored_items.__file__, 'write', pod['podIP'], self.items, self.items + ITEMS_PER_POD)
+            self.kubernetes.run(*STORED_ITEMS, 'write', pod['podIP'], self.items, self.items + ITEMS_PER_POD)
             self.items += ITEMS_PER_POD
 
     def await_container(self, pod: str, text: str) -> None:
@@ -87,5 +85,5 @@ def test_scaling_and_replacing_every_volume_loses_nothing(release: Release) -> N
         release.replace_volume(pod)
 
     assert release.items == (1 + 5 + 2 + 3 * 3) * ITEMS_PER_POD
-    kubernetes.run(sys.executable, stored_items.__file__, 'check', release.pods()['prod-0']['podIP'], 0, release.items)
+    kubernetes.run(*STORED_ITEMS, 'check', release.pods()['prod-0']['podIP'], 0, release.items)
     assert 'com.kept' in starling(kubernetes, 'prod-2', 'realm', 'list')

@@ -10,9 +10,9 @@ import urllib.request
 
 import pytest
 import yaml
-from daemon import Daemon
-from podman import DEADLINE, ROOT
-from polling import until
+from harness.node import Node
+from e2e.containers.podman import DEADLINE, ROOT
+from harness.polling import until
 
 MONITORING = ROOT / 'docker/monitoring'
 RULES = MONITORING / 'rules/starling.yml'
@@ -44,7 +44,7 @@ def prometheus(tmp_path_factory):
         'id': 'watched',
         'subscriptions': [{'match': {'realm': 'realm1', 'topic': 'com.out'}, 'action': {'topic': 'out'}}],
         'consumers': [{'topics': ['in'], 'action': {'realm': 'realm1', 'topic': 'com.in'}}]}))
-    with broker, Daemon(
+    with broker, Node(
             cluster__name='watched', cluster__secret='only-for-this-one-test', listeners__cluster__bind='127.0.0.1:0',
             kafka__clients__default__brokers=f'127.0.0.1:{broker.getsockname()[1]}', kafka__rules=str(folder / 'rules.json')) as node:
         (folder / 'prometheus.yml').write_text(json.dumps({

@@ -10,7 +10,7 @@ import tarfile
 import tempfile
 
 import pytest
-from podman import DEADLINE, ROOT, TREE, starling_command
+from e2e.containers.podman import DEADLINE, ROOT, TREE, starling_command
 
 PACKAGES = ROOT / 'distribution/packages'
 CONFIGURATION = '/etc/starling/starling.yaml'

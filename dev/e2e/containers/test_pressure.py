@@ -9,9 +9,9 @@ import time
 import urllib.request
 
 import pytest
-from podman import DEADLINE, QUICK_START, Container, podman
-from polling import until
-from wire import ABORT, HELLO, ROLES, SUBSCRIBE, SUBSCRIBED, WELCOME, Closed, RawSocket, Session
+from e2e.containers.podman import DEADLINE, QUICK_START, Container, podman
+from harness.polling import until
+from harness.wire import ABORT, HELLO, ROLES, SUBSCRIBE, SUBSCRIBED, WELCOME, Closed, RawSocket, Session
 
 pytestmark = pytest.mark.usefixtures('image')
 LOGIN = ('--realm', 'realm1', '--authid', 'app', '--secret-file', '/data/first-password')

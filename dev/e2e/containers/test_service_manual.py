@@ -4,9 +4,9 @@ import shlex
 
 import pytest
 
-from manual import example
-from podman import DEADLINE
-from polling import until
+from e2e.containers.manual import example
+from e2e.containers.podman import DEADLINE
+from harness.polling import until
 
 CONFIGURATION = '/etc/starling/starling.yaml'
 DROP_INS = '/etc/systemd/system/starling.service.d'

@@ -2,16 +2,13 @@
 
 import os
 import subprocess
-import sys
 import time
 
 import pytest
-from podman import DEADLINE, HERE, IMAGE, ROOT, TREE
+from e2e.containers.podman import DEADLINE, HERE, IMAGE, ROOT, TREE
 
-sys.path.append(str(ROOT / 'dev/e2e/pages'))
-
-from snippets import find  # noqa: E402 (its place is known now)
-from toolchain import SHORT_LIVED, java, jdk  # noqa: E402
+from harness.snippets import find
+from harness.toolchain import SHORT_LIVED, java, jdk
 
 LIBRARIES = f'{TREE}/lib/*:{ROOT}/dev/e2e/target/testcontainers/*'
 CONTAINER = ROOT / 'clients/java-testkit/src/main/java/io/starling/testkit/StarlingContainer.java'

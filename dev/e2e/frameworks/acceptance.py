@@ -20,7 +20,7 @@ from typing import Any
 from starling_wamp import Event, blocking
 from starling_wamp.testing import Proxy
 
-from polling import until
+from harness.polling import until
 
 PROJECTS = pathlib.Path(__file__).resolve().parent / 'projects'
 DEADLINE = 120

@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from acceptance import PROJECTS, accept, get_stock
-from toolchain import java, jdk
+from harness.toolchain import java, jdk
 
 PROJECT = PROJECTS / 'spring-boot'
 

@@ -8,9 +8,7 @@ import sys
 
 import pytest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'wire'))
-
-from daemon import Daemon  # noqa: E402 (its place is known now)
+from harness.node import Node
 
 CONFIGURATION = '''
 security: {{pbkdf-iterations: 4096}}
@@ -70,7 +68,7 @@ class Market:
 
 @pytest.fixture(scope='session')
 def market():
-    with Daemon(CONFIGURATION) as daemon:
+    with Node(CONFIGURATION) as daemon:
         opened = Market(daemon)
         with subprocess.Popen([sys.executable, HERE / 'market.py', opened.url.replace('http', 'ws') + '/ws'], stdout=subprocess.PIPE, text=True) as service:
             try:

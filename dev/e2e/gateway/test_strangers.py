@@ -9,7 +9,7 @@ import threading
 
 import pytest
 
-from conftest import CONFIGURATION, HERE, Daemon
+from conftest import CONFIGURATION, HERE, Node
 
 BROWSER = pathlib.Path(__file__).resolve().parents[1] / 'js/gateway/stranger.mjs'
 API = {'id': 'any', 'realm_uri': 'realm1', 'versions': {'1': {'base_path': '/', 'paths': {'/call': {
@@ -36,7 +36,7 @@ def lured(page, tries, login=None):
 def test_in_development_mode_a_stranger_calls_and_reads_nothing(page, tmp_path):
     specification = tmp_path / 'api.json'
     specification.write_text(json.dumps(API), encoding='utf-8')
-    with Daemon(gateway__specifications=f'["{specification}"]') as daemon:
+    with Node(gateway__specifications=f'["{specification}"]') as daemon:
         clients, office = (daemon.address(listener)[1] for listener in ('http', 'admin-http'))
         call = f'http://localhost:{clients}/call'
         refused = [(way, call) for way in ('fetch', 'post', 'frame', 'form', 'search', 'link')]
@@ -50,7 +50,7 @@ def test_in_development_mode_a_stranger_calls_and_reads_nothing(page, tmp_path):
 
 
 def test_a_stranger_does_not_administer_with_the_login_that_the_browser_remembers(page):
-    with Daemon(CONFIGURATION) as daemon:
+    with Node(CONFIGURATION) as daemon:
         host, port = daemon.address('admin-http')
         admin = f'http://{host}:{port}'
         token = (daemon.data / 'bootstrap-token').read_text(encoding='utf-8').strip()

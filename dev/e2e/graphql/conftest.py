@@ -2,20 +2,12 @@
 
 import json
 import os
-import pathlib
-import signal
-import sys
 import time
 
 import pytest
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('wire', 'pages')]
-
-from node import POLL_SECONDS, Node, await_converged  # noqa: E402 (the path is set above)
-from wire import CALL, HELLO, RESULT, WELCOME, RawSocket, Session, http_get  # noqa: E402
-
-# If the suite is terminated, its fixtures still stop what they have started.
-signal.signal(signal.SIGTERM, signal.default_int_handler)
+from harness.node import POLL_SECONDS, Node, await_converged
+from harness.wire import CALL, HELLO, RESULT, WELCOME, RawSocket, Session, http_get
 
 DEADLINE = 60
 ADMINISTERED = {

@@ -6,7 +6,7 @@ import time
 import pytest
 
 from conftest import DEADLINE, POLL_SECONDS, SCHEMA, Member
-from wire import PUBLISH, PUBLISHED, RawSocket, Session, WebSocket
+from harness.wire import PUBLISH, PUBLISHED, RawSocket, Session, WebSocket
 
 TEXT = 'x' * 3_000_000
 LIVE = """

@@ -4,9 +4,8 @@ import contextlib
 import datetime
 import pathlib
 
-from snippets import all_snippets
-from terminal import READY, Terminal
-from test_edge_page import free_range
+from harness.snippets import all_snippets
+from harness.terminal import READY, Terminal, free_range
 
 PACKAGES = pathlib.Path(__file__).resolve().parents[1] / 'js/node_modules'
 

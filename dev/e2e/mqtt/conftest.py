@@ -2,19 +2,12 @@
 
 import contextlib
 import pathlib
-import signal
 import subprocess
-import sys
 from collections.abc import Iterator
 
 import pytest
 
-_suites = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(_suites / folder) for folder in ('wire', 'pages')]
-
-from node import Node, run_command  # noqa: E402 (needs the path)
-
-signal.signal(signal.SIGTERM, signal.default_int_handler)
+from harness.node import Node, run_command
 
 CONFIG = """
 cluster: {{name: mqtt, secret: a-secret-of-the-mqtt-suite-0123456789}}

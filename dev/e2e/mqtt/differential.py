@@ -10,18 +10,14 @@ import pathlib
 import random
 import socket
 import subprocess
-import sys
 import tempfile
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
-import packets
-from packets import Connection, Encoder, Message, Reply
-
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'wire'))
-
-from node import POLL_SECONDS, Node
+from e2e.mqtt import packets
+from e2e.mqtt.packets import Connection, Encoder, Message, Reply
+from harness.node import POLL_SECONDS, Node
 
 CLIENTS = 4
 STEPS = 40

@@ -5,24 +5,20 @@ import collections
 import concurrent.futures
 import contextlib
 import os
-import pathlib
 import random
 import shutil
 import signal
-import sys
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('wire', 'network', 'cluster')]
-
 import paho.mqtt.client as paho
 
-from hosts import CLUSTER_PORT
-from machines import Switch
-from node import Node
-from toolchain import SMALL_NODE
-from wire import http_get
+from e2e.cluster.machines import Switch
+from e2e.network.hosts import CLUSTER_PORT
+from harness.node import Node
+from harness.toolchain import SMALL_NODE
+from harness.wire import http_get
 
 FAULTS = ['kill', 'freeze', 'partition', 'wipe', 'kill-all']
 NAMES = 'abcdefgh'

@@ -8,8 +8,8 @@ import subprocess
 
 import pytest
 
-from differential import running_mosquitto
-from mqtt_packets import connect
+from e2e.mqtt.differential import running_mosquitto
+from harness.mqtt_packets import connect
 from test_clients import DEADLINE, Paho, mosquitto
 
 TOPICS = ['site/1/pump2/a', 'site/1/pump1/a', 'site/1/pump1/secret', 'site/1/pump1/secret/b', 'site/2/pump1', 'site/2/pump1/end']

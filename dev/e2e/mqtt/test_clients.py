@@ -10,11 +10,11 @@ import pytest
 from paho.mqtt.packettypes import PacketTypes
 from paho.mqtt.properties import Properties
 
-import wire
-from node import run_command
-from snippets import find
-from terminal import READY, Terminal, free_ports
-from toolchain import java
+from harness import wire
+from harness.node import run_command
+from harness.snippets import find
+from harness.terminal import READY, Terminal, free_ports
+from harness.toolchain import java
 
 HERE = pathlib.Path(__file__).resolve().parent
 DEADLINE = 60

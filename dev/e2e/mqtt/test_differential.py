@@ -2,9 +2,8 @@
 
 import contextlib
 
-import differential
-import packets
-from packets import Message
+from e2e.mqtt import differential, packets
+from e2e.mqtt.packets import Message
 
 
 def test_clients_get_the_same_as_from_mosquitto(node):

@@ -2,8 +2,8 @@
 
 import pytest
 
-import fleet_trial
-from hosts import unavailable
+from e2e.mqtt import fleet_trial
+from e2e.network.hosts import unavailable
 
 
 @pytest.mark.long

@@ -7,8 +7,8 @@ import time
 import nacl.signing
 import pytest
 
-import wire
-from node import run_command
+from harness import wire
+from harness.node import run_command
 from test_clients import Paho, mosquitto
 
 ISSUER_KEY = nacl.signing.SigningKey(bytes(range(32)))

@@ -10,7 +10,7 @@ import urllib.request
 import paho.mqtt.client as paho
 import pytest
 
-from node import POLL_SECONDS
+from harness.node import POLL_SECONDS
 from test_clients import DEADLINE, mosquitto
 from test_logins import administer
 

@@ -1,7 +1,7 @@
 """Persistent sessions and groups in a backup."""
 
 import test_sessions
-from node import Node, run_command
+from harness.node import Node, run_command
 from test_sessions import client, http
 
 sleeping_pump = test_sessions.sleeping_pump  # the same fixture

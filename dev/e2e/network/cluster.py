@@ -3,10 +3,10 @@
 import asyncio
 import contextlib
 
-from work import LOST, Work, administration, answer, joined  # before anything else of Autobahn: it chooses the framework
+from e2e.network.work import LOST, Work, administration, answer, joined  # before anything else of Autobahn: it chooses the framework
 from autobahn.wamp.types import SubscribeOptions
-from hosts import REALM
-from node import await_converged
+from e2e.network.hosts import REALM
+from harness.node import await_converged
 
 AGREEMENT_DEADLINE = 180
 

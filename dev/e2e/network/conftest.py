@@ -2,22 +2,14 @@
 
 import concurrent.futures
 import os
-import pathlib
-import signal
-import sys
 
 import pytest
 
-_suites = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(_suites / folder) for folder in ('wire', 'python', 'restart')]
+from e2e.python.asyncio_session import run  # before anything else of Autobahn: it chooses the framework
+from e2e.network.cluster import Cluster, converged
+from e2e.network.hosts import CLUSTER_PORT, Host, Network
+from e2e.network.work import make_operator
 
-from asyncio_session import run  # noqa: E402 (its place is known now; and before anything else of Autobahn: it chooses the framework)
-from cluster import Cluster, converged  # noqa: E402
-from hosts import CLUSTER_PORT, Host, Network  # noqa: E402
-from work import make_operator  # noqa: E402
-
-# Told to stop (dev/e2e/run.sh does so after a while), the daemons and namespaces that the tests made are removed as well.
-signal.signal(signal.SIGTERM, signal.default_int_handler)
 NAMES = ['a', 'b', 'c']
 CLIENT_PAUSE = 0 if 'STARLING_TROUBLE_SECONDS' in os.environ else 0.05  # Without it, clients use all CPU while a test waits.
 

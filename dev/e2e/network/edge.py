@@ -4,12 +4,12 @@ import contextlib
 import statistics
 import time
 
-from sites import DURABLE, SHARED_REALM, ask, ask_each, heap_megabytes, processor_seconds, sites, until
-from hosts import REALM
-from line import Line
+from e2e.network.sites import DURABLE, SHARED_REALM, ask, ask_each, heap_megabytes, processor_seconds, sites, until
+from e2e.network.hosts import REALM
+from e2e.network.line import Line
 from nacl.signing import SigningKey
-from streams import BURST, Stream, client, publish
-from wire import ERROR, EVENT, INVOCATION, RESULT, YIELD
+from e2e.network.streams import BURST, Stream, client, publish
+from harness.wire import ERROR, EVENT, INVOCATION, RESULT, YIELD
 
 ROUND_TRIP, LOSS = 0.08, 0.002
 RATE = 1000

@@ -7,7 +7,7 @@ import shutil
 import subprocess
 import sys
 
-from daemon import Daemon
+from harness.node import Node
 
 CLUSTER_PORT = 18086
 REALM = 'e2e.network'
@@ -103,7 +103,7 @@ class Network:
             command(*self.inside(host), 'iptables', '--wait', '-F', 'INPUT')
 
 
-class Host(Daemon):
+class Host(Node):
     """A node on a host of its own. Its clients come through a Unix socket, which no network is between."""
 
     def __init__(self, network, name, others):

@@ -7,11 +7,11 @@ import os
 import pathlib
 import time
 
-from work import LOST, administration, answer, make_operator  # before anything else of Autobahn: it chooses the framework
-from asyncio_session import run
-from cluster import AGREEMENT_DEADLINE, converged
-from hosts import CLUSTER_PORT, REALM, Host, Network, command
-from toolchain import jdk
+from e2e.network.work import LOST, administration, answer, make_operator  # before anything else of Autobahn: it chooses the framework
+from e2e.python.asyncio_session import run
+from e2e.network.cluster import AGREEMENT_DEADLINE, converged
+from e2e.network.hosts import CLUSTER_PORT, REALM, Host, Network, command
+from harness.toolchain import jdk
 
 HTTP_PORT = 18080
 DURABLE = 'durable.'  # what topics on disk begin with

@@ -4,10 +4,10 @@ import concurrent.futures
 import threading
 import time
 
-from hosts import REALM
-from sites import DURABLE, until
-from wire import EVENT, MSGPACK, PING, PONG, PUBLISH, PUBLISHED, RawSocket, Session
-from work import ANSWER_DEADLINE
+from e2e.network.hosts import REALM
+from e2e.network.sites import DURABLE, until
+from harness.wire import EVENT, MSGPACK, PING, PONG, PUBLISH, PUBLISHED, RawSocket, Session
+from e2e.network.work import ANSWER_DEADLINE
 
 FILLING = 'x' * 64
 TICK = 0.02

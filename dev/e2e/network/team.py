@@ -2,8 +2,8 @@
 
 import itertools
 
-from work import PASSWORD, administration, answer, joined  # before anything else of Autobahn: it chooses the framework
-from cluster import converged
+from e2e.network.work import PASSWORD, administration, answer, joined  # before anything else of Autobahn: it chooses the framework
+from e2e.network.cluster import converged
 
 REALM = 'com.example.team'
 # Each part of a split cluster adds its own of these. They have the same alias, and a group that the other part deletes.

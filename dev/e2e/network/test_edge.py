@@ -1,8 +1,8 @@
-"""Two clusters with a bridge over a slow line that loses packets. dev/scripts/edge-trial does the same for longer."""
+"""Two clusters with a bridge over a slow line that loses packets. dev/run edge-trial does the same for longer."""
 
 import pytest
 
-from edge import Plant
+from e2e.network.edge import Plant
 
 
 @pytest.fixture(scope='module')

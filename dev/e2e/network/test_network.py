@@ -14,14 +14,14 @@ import subprocess
 import time
 
 import pytest
-from asyncio_session import run  # before anything else of Autobahn: it chooses the framework
+from e2e.python.asyncio_session import run  # before anything else of Autobahn: it chooses the framework
 from autobahn.wamp.exception import ApplicationError
-from cluster import eventually
-from daemon import COMMAND
-from hosts import Host
-from wire import RESULT, RawSocket, Session
-from week import Week
-from work import MASTER, PASSWORD, administration, answer, joined
+from e2e.network.cluster import eventually
+from harness.node import COMMAND
+from e2e.network.hosts import Host
+from harness.wire import RESULT, RawSocket, Session
+from e2e.network.week import Week
+from e2e.network.work import MASTER, PASSWORD, administration, answer, joined
 
 LINK_BREAKS = 5  # seconds of silence
 DEAD_CLIENT_DEADLINE = 120  # seconds; the kernel would send again and again for a quarter of an hour
@@ -99,7 +99,7 @@ def test_a_client_that_vanishes_while_it_is_sent_events_is_found_and_one_that_do
 
 
 def test_what_a_split_leaves_can_be_saved_and_restored(cluster, seconds):
-    """A day of dev/scripts/bad-week, which has the others."""
+    """A day of dev/run bad-week, which has the others."""
     async def case():
         week = Week(cluster)
         await week.team.found()

@@ -2,11 +2,11 @@
 
 import contextlib
 
-from asyncio_session import run  # before anything else of Autobahn: it chooses the framework
+from e2e.python.asyncio_session import run  # before anything else of Autobahn: it chooses the framework
 from autobahn.wamp.exception import ApplicationError
-from cluster import eventually
-from hosts import REALM
-from work import administration, answer, joined
+from e2e.network.cluster import eventually
+from e2e.network.hosts import REALM
+from e2e.network.work import administration, answer, joined
 
 
 def part(network, one, other):

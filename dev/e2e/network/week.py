@@ -6,13 +6,13 @@ import contextlib
 import shutil
 import signal
 
-from work import ANSWER_DEADLINE, ANYBODY, PASSWORD, administration, answer, make_operator  # before anything else of Autobahn
+from e2e.network.work import ANSWER_DEADLINE, ANYBODY, PASSWORD, administration, answer, make_operator  # before anything else of Autobahn
 from autobahn.wamp.exception import ApplicationError
-import team
-from cluster import eventually
-from crowd import LIBRARIES, Crowd
-from daemon import run_command
-from hosts import Host
+from e2e.network import team
+from e2e.network.cluster import eventually
+from e2e.restart.crowd import LIBRARIES, Crowd
+from harness.node import run_command
+from e2e.network.hosts import Host
 
 SILENCE = 10  # seconds after which nodes have given up a link
 BACK_WITHIN = 120  # The machine may be busy.

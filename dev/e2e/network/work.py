@@ -6,13 +6,13 @@ import contextlib
 import itertools
 import time
 
-from asyncio_session import RawSocketProtocol  # before anything else of Autobahn: it chooses the framework
+from e2e.python.asyncio_session import RawSocketProtocol  # before anything else of Autobahn: it chooses the framework
 from autobahn.asyncio.rawsocket import WampRawSocketClientFactory
 from autobahn.asyncio.wamp import ApplicationSession
 from autobahn.wamp.exception import ApplicationError, TransportLost
 from autobahn.wamp.serializer import CBORSerializer
 from autobahn.wamp.types import CallOptions, ComponentConfig, PublishOptions, RegisterOptions, SubscribeOptions
-from hosts import REALM
+from e2e.network.hosts import REALM
 
 MASTER = 'starling.master'
 ANSWER_DEADLINE = 60  # No call may take longer, whatever happens to the node of its callee.

@@ -7,11 +7,11 @@ import shutil
 import subprocess
 
 import pytest
+
+from harness.snippets import ROOT
 from runner.catalog import TOOLS
 from runner.java_tests import JavaTests
 from runner.script import Script
-
-from snippets import ROOT
 
 RUN = ROOT / 'dev/run'
 SCRIPTS = [tool for tool in TOOLS.values() if isinstance(tool, Script)]

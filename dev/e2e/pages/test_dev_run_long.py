@@ -7,13 +7,13 @@ import shutil
 import subprocess
 
 import pytest
+
+from harness.snippets import ROOT
 from runner.catalog import TOOLS
 from runner.long import process
 from runner.long.execution import run_steps
 from runner.long.parts import PARTS, STEPS, SUITES, with_providers
 from runner.long.step import PART_MINUTES_MAX, Prerequisite, Step
-
-from snippets import ROOT
 
 DEADLINE = 60
 

@@ -2,17 +2,10 @@
 
 import pytest
 
-from snippets import find
-from terminal import READY, is_free
+from harness.snippets import find
+from harness.terminal import READY, free_range
 
 PAGE = 'docs/edge.md'
-
-
-def free_range():
-    """The first port of a range that is free for the listeners of one node."""
-    for first in range(21000, 32000, 20):
-        if all(is_free(port) for port in range(first, first + 10)):
-            yield first
 
 
 @pytest.mark.long

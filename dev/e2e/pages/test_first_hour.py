@@ -4,8 +4,8 @@ import base64
 import json
 import urllib.request
 
-from snippets import all_snippets, find
-from terminal import PASSWORD, READY, is_free
+from harness.snippets import all_snippets, find
+from harness.terminal import PASSWORD, READY, is_free
 
 
 def create_administrator_in_the_console(terminal):

@@ -1,12 +1,10 @@
 """The benchmarks refuse a run whose figures would mislead."""
 
 import json
-import pathlib
-import runpy
 
 import pytest
 
-read_run = runpy.run_path(str(pathlib.Path(__file__).resolve().parents[2] / 'bench/load_result.py'))['read_run']
+from bench.load_result import read_run
 
 CLEAN = {'label': 'calls', 'cpu_us_per_msg': 2.5, 'lost': 0, 'errors': 0, 'failures': 0}
 COUNTS = ['lost', 'errors', 'failures']

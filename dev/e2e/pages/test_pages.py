@@ -8,11 +8,11 @@ import re
 import textwrap
 import urllib.request
 
-import kafka_broker
+from harness import kafka_broker
 import pytest
 
-from snippets import ROOT, all_snippets, find
-from terminal import READY, Terminal, free_ports, is_free
+from harness.snippets import ROOT, all_snippets, find
+from harness.terminal import READY, Terminal, free_ports, is_free
 
 PACKAGES = f'env NODE_PATH={ROOT}/dev/e2e/js/node_modules'
 OLDER_NODE = os.environ.get('STARLING_E2E_OLDER_NODE', 'node')

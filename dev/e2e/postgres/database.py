@@ -9,9 +9,9 @@ import subprocess
 import tempfile
 from typing import Any, Self
 
-from node import run_command
-from polling import until
-from terminal import free_ports
+from harness.node import run_command
+from harness.polling import until
+from harness.terminal import free_ports
 
 PROGRAMS = max(pathlib.Path('/usr/lib/postgresql').glob('*/bin/initdb')).parent
 PASSWORD = 'open-sesame'

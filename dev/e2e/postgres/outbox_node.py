@@ -3,9 +3,9 @@
 import json
 from typing import Any
 
-from node import Node
-from polling import until
-from wire import CALL, HELLO, RESULT, WELCOME, RawSocket, Session
+from harness.node import Node
+from harness.polling import until
+from harness.wire import CALL, HELLO, RESULT, WELCOME, RawSocket, Session
 
 DEADLINE = 120
 REALMS = [

@@ -6,9 +6,9 @@ import threading
 
 import pytest
 
-from node import run_command
-from outbox_node import OutboxNode
-from polling import until
+from e2e.postgres.outbox_node import OutboxNode
+from harness.node import run_command
+from harness.polling import until
 
 PARTNERS = ['bridge', 'collector', 'database', 'kafka', 'peer', 'rabbitmq', 'webhook']
 

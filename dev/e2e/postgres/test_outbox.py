@@ -4,12 +4,11 @@ import contextlib
 
 import pytest
 
-from node import await_converged
-from outbox_node import DEADLINE, OutboxNode
-from polling import until
-from snippets import find
-from terminal import READY, Terminal
-from test_edge_page import free_range
+from e2e.postgres.outbox_node import DEADLINE, OutboxNode
+from harness.node import await_converged
+from harness.polling import until
+from harness.snippets import find
+from harness.terminal import READY, Terminal, free_range
 
 WRITER = r"""
 \set pause random(0, 60)

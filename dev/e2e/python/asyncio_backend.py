@@ -2,11 +2,11 @@
 
 import asyncio
 
-from asyncio_session import CANCELLED, SERIALIZERS, RawSocketProtocol, defer, open_websocket, run, session_for, wait
+from e2e.python.asyncio_session import CANCELLED, SERIALIZERS, RawSocketProtocol, defer, open_websocket, run, session_for, wait
 
 from autobahn.asyncio.rawsocket import WampRawSocketClientFactory
 
-from endpoints import RAW_TCP, RAW_UNIX, WEBSOCKET
+from e2e.python.endpoints import RAW_TCP, RAW_UNIX, WEBSOCKET
 
 __all__ = ['CANCELLED', 'NAME', 'defer', 'open', 'run', 'wait']
 NAME = 'autobahn-python-asyncio'

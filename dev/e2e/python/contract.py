@@ -13,7 +13,7 @@ import unittest
 from autobahn.wamp.exception import ApplicationError
 from autobahn.wamp.types import CallResult
 
-from peer import DEADLINE, Inbox, Peer, uri
+from e2e.python.peer import DEADLINE, Inbox, Peer, uri
 
 CASES = []
 CASE_DEADLINE = 5 * DEADLINE  # Autobahn can take a minute for ten thousand calls on a busy machine.

@@ -2,9 +2,9 @@
 
 import pytest
 
-import asyncio_backend as backend
-from contract import CASES, run_case
-from endpoints import SERIALIZERS, TRANSPORTS
+from e2e.python import asyncio_backend as backend
+from e2e.python.contract import CASES, run_case
+from e2e.python.endpoints import SERIALIZERS, TRANSPORTS
 
 
 @pytest.mark.parametrize('case', CASES, ids=lambda case: case.__name__)

@@ -1,22 +1,19 @@
 """Autobahn on asyncio shows a client certificate, to a daemon of its own."""
 
 import asyncio
-import pathlib
 import ssl
 import subprocess
-import sys
 
 import pytest
 import txaio
 
 txaio.use_asyncio()
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'wire'))
 
 from autobahn.asyncio.wamp import ApplicationSession  # noqa: E402 (txaio chooses first)
 from autobahn.asyncio.websocket import WampWebSocketClientFactory  # noqa: E402
 from autobahn.wamp.serializer import CBORSerializer  # noqa: E402
 from autobahn.wamp.types import ComponentConfig  # noqa: E402
-from daemon import Daemon  # noqa: E402
+from harness.node import Node  # noqa: E402
 
 DEADLINE = 60
 CONFIG = """
@@ -71,7 +68,7 @@ def trusted(tmp_path_factory):
 
 @pytest.fixture(scope='module')
 def daemon(trusted):
-    with Daemon(config=CONFIG.replace('AUTHORITY', str(trusted[2]))) as running:
+    with Node(config=CONFIG.replace('AUTHORITY', str(trusted[2]))) as running:
         yield running
 
 

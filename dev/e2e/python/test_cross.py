@@ -6,10 +6,10 @@ import pytest
 from autobahn.wamp.exception import ApplicationError
 from autobahn.wamp.types import CallResult
 
-import asyncio_backend as backend
-from contract import SAMPLE, assert_same
-from endpoints import SERIALIZERS, TRANSPORTS
-from peer import Peer, uri
+from e2e.python import asyncio_backend as backend
+from e2e.python.contract import SAMPLE, assert_same
+from e2e.python.endpoints import SERIALIZERS, TRANSPORTS
+from e2e.python.peer import Peer, uri
 
 SIDES = [(transport, serializer) for transport in TRANSPORTS for serializer in SERIALIZERS]
 PAIRS = [

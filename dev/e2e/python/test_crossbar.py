@@ -2,14 +2,11 @@
 
 import asyncio
 import base64
-import pathlib
-import sys
 
 import pytest
 import txaio
 
 txaio.use_asyncio()
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'wire'))
 
 from autobahn.asyncio.wamp import ApplicationSession  # noqa: E402 (txaio chooses first)
 from autobahn.asyncio.websocket import WampWebSocketClientFactory  # noqa: E402
@@ -20,7 +17,7 @@ from autobahn.wamp.exception import ApplicationError  # noqa: E402
 from autobahn.wamp.serializer import CBORSerializer, JsonSerializer, MsgPackSerializer  # noqa: E402
 from autobahn.wamp.types import ComponentConfig, PublishOptions, RegisterOptions, SubscribeOptions  # noqa: E402
 
-from node import Node  # noqa: E402
+from harness.node import Node  # noqa: E402
 
 DEADLINE = 60
 SIGNING_KEY = CryptosignKey.from_bytes(bytes([7] * 32))

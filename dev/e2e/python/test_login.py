@@ -20,7 +20,7 @@ from autobahn.wamp.serializer import CBORSerializer, JsonSerializer, MsgPackSeri
 from autobahn.wamp.types import ComponentConfig  # noqa: E402
 from nacl.signing import SigningKey  # noqa: E402
 
-from endpoints import WEBSOCKET, WEBSOCKET_URL  # noqa: E402
+from e2e.python.endpoints import WEBSOCKET, WEBSOCKET_URL  # noqa: E402
 
 REALM = 'accept.login'
 DEADLINE = 60

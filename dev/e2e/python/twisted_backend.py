@@ -21,7 +21,7 @@ from twisted.internet import reactor  # noqa: E402
 from twisted.internet.defer import CancelledError, Deferred  # noqa: E402
 from twisted.internet.endpoints import TCP4ClientEndpoint, UNIXClientEndpoint  # noqa: E402
 
-from endpoints import RAW_TCP, RAW_UNIX, WEBSOCKET, WEBSOCKET_URL  # noqa: E402
+from e2e.python.endpoints import RAW_TCP, RAW_UNIX, WEBSOCKET, WEBSOCKET_URL  # noqa: E402
 
 NAME = 'autobahn-python-twisted'
 CANCELLED = (asyncio.CancelledError, CancelledError)

@@ -1,18 +1,10 @@
 """One broker and one node for the whole suite."""
 
-import pathlib
-import signal
-import sys
 
 import pytest
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ('wire', 'pages')]
-
-from broker import Broker  # noqa: E402 (the path is set above)
-from shop import Shop  # noqa: E402
-
-# If the suite is terminated, its fixtures still stop what they have started.
-signal.signal(signal.SIGTERM, signal.default_int_handler)
+from e2e.rabbitmq.broker import Broker
+from e2e.rabbitmq.shop import Shop
 
 
 @pytest.fixture(scope='session')

@@ -11,10 +11,10 @@ import subprocess
 import time
 from collections.abc import Callable, Iterator
 
-import cpu
-from broker import Broker
-from node import COMMAND
-from shop import Shop
+from e2e.rabbitmq.broker import Broker
+from e2e.rabbitmq.shop import Shop
+from harness import cpu
+from harness.node import COMMAND
 
 ROUNDS = 6
 WARM_UP = 3

@@ -3,9 +3,9 @@
 import json
 from typing import Any
 
-from broker import DEADLINE, Broker, until
-from node import Node
-from wire import CALL, EVENT, HELLO, PUBLISH, PUBLISHED, RESULT, WELCOME, RawSocket, Session
+from e2e.rabbitmq.broker import DEADLINE, Broker, until
+from harness.node import Node
+from harness.wire import CALL, EVENT, HELLO, PUBLISH, PUBLISHED, RESULT, WELCOME, RawSocket, Session
 
 REALMS = [
     {'uri': 'starling.master', 'authmethods': ['trust'], 'users': [{'username': 'root'}],

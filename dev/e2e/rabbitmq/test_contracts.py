@@ -5,7 +5,7 @@ import json
 import pika
 import pytest
 
-from broker import DEADLINE, until
+from e2e.rabbitmq.broker import DEADLINE, until
 from test_losses import load, pause, send
 
 

@@ -4,8 +4,8 @@ import json
 
 import pika
 
-from broker import DEADLINE, until
-from shop import messages
+from e2e.rabbitmq.broker import DEADLINE, until
+from e2e.rabbitmq.shop import messages
 
 
 def load(shop, name, **keys):

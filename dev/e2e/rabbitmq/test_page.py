@@ -2,10 +2,9 @@
 
 import contextlib
 
-from broker import until
-from snippets import find
-from terminal import READY, Terminal
-from test_edge_page import free_range
+from e2e.rabbitmq.broker import until
+from harness.snippets import find
+from harness.terminal import READY, Terminal, free_range
 
 PAGE = 'docs/rabbitmq.md'
 

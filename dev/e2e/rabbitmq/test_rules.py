@@ -5,9 +5,9 @@ import json
 import pika
 import pytest
 
-from broker import DEADLINE, MESSAGE_SIZE, until
-from shop import RefusedError, Shop, messages
-from wire import PUBLISH
+from e2e.rabbitmq.broker import DEADLINE, MESSAGE_SIZE, until
+from e2e.rabbitmq.shop import RefusedError, Shop, messages
+from harness.wire import PUBLISH
 
 TRACE = '00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01'
 

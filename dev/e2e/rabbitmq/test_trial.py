@@ -2,7 +2,7 @@
 
 import pytest
 
-import trial
+from e2e.rabbitmq import trial
 
 
 @pytest.mark.long

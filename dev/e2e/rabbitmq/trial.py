@@ -7,9 +7,9 @@ from typing import Any
 
 import pika
 
-from broker import Broker, until
-from node import await_converged
-from shop import Shop, messages
+from e2e.rabbitmq.broker import Broker, until
+from e2e.rabbitmq.shop import Shop, messages
+from harness.node import await_converged
 
 RULE = {
     'name': 'trial',

@@ -5,8 +5,8 @@ import subprocess
 import sys
 import time
 
-from daemon import COMMAND
-from toolchain import jdk
+from harness.node import COMMAND
+from harness.toolchain import jdk
 
 SUITES = pathlib.Path(__file__).resolve().parents[1]
 LIBRARIES = {

@@ -7,9 +7,8 @@ import subprocess
 import sys
 import threading
 
-from daemon import Daemon
-from test_restart import SUITES, restart
-from wire import (
+from harness.node import Node
+from harness.wire import (
     AUTHENTICATE,
     CHALLENGE,
     EVENT,
@@ -19,6 +18,7 @@ from wire import (
     RawSocket,
     Session,
 )
+from test_restart import SUITES, restart
 
 DEADLINE = 60
 
@@ -88,7 +88,7 @@ def stored_invoices(daemon):
 
 
 def test_each_recipe_continues_after_a_reconnect():
-    with Daemon(realms=SHOP, security__pbkdf_iterations=5000) as daemon, contextlib.ExitStack() as running:
+    with Node(realms=SHOP, security__pbkdf_iterations=5000) as daemon, contextlib.ExitStack() as running:
         publish(daemon, 1)
         clients = []
         for name in CLIENTS:
@@ -101,7 +101,7 @@ def test_each_recipe_continues_after_a_reconnect():
 
         for client in clients:  # So that they certainly miss the next orders.
             client.process.send_signal(signal.SIGSTOP)
-        restart(daemon, Daemon.kill)
+        restart(daemon, Node.kill)
         publish(daemon, 3, 4)
         for client in clients:
             client.process.send_signal(signal.SIGCONT)

@@ -11,9 +11,9 @@ import time
 
 import pytest
 
-from daemon import COMMAND, Daemon
-from toolchain import java
-from wire import INVOCATION, YIELD, Closed, RawSocket, Session
+from harness.node import COMMAND, Node
+from harness.toolchain import java
+from harness.wire import INVOCATION, YIELD, Closed, RawSocket, Session
 
 SUITES = pathlib.Path(__file__).resolve().parents[1]
 TREE = COMMAND.parents[1]
@@ -85,9 +85,9 @@ def wait_until_sent_away(daemon):
         time.sleep(0.1)
 
 
-@pytest.mark.parametrize('end', [Daemon.terminate, pytest.param(Daemon.kill, marks=pytest.mark.long)], ids=['SIGTERM', 'SIGKILL'])
+@pytest.mark.parametrize('end', [Node.terminate, pytest.param(Node.kill, marks=pytest.mark.long)], ids=['SIGTERM', 'SIGKILL'])
 def test_clients_come_back_to_a_node_that_was_stopped(end):
-    with Daemon() as daemon:
+    with Node() as daemon:
         url = f"ws://{daemon.ready['listeners']['http']}/ws"
         clients = [Client(name, url) for name in CLIENTS]
         try:
@@ -101,7 +101,7 @@ def test_clients_come_back_to_a_node_that_was_stopped(end):
                 client.expect_joined(BACK_WITHIN + outage)  # With exponential backoff, a pause can be as long as the outage.
             for client in clients:
                 counts = client.expect_answers(client.counts()['answered'], BACK_WITHIN)
-                if end is Daemon.terminate:  # whom nobody could answer, some libraries leave waiting
+                if end is Node.terminate:  # whom nobody could answer, some libraries leave waiting
                     assert counts['open'] <= BUSY + HANGING, f'{client.name}: calls of the first session stayed open: {counts}'
         finally:
             for client in clients:
@@ -127,12 +127,12 @@ class Doorkeeper:
 @pytest.mark.parametrize('name', CLIENTS)
 @pytest.mark.long
 def test_clients_come_back_before_the_service_that_lets_them_in(name):
-    with Daemon(realms=DECIDED) as daemon:
+    with Node(realms=DECIDED) as daemon:
         Doorkeeper(daemon)
         client = Client(name, f"ws://{daemon.ready['listeners']['http']}/ws")
         try:
             client.expect_joined(60)
-            restart(daemon, Daemon.kill)
+            restart(daemon, Node.kill)
             wait_until_sent_away(daemon)
             Doorkeeper(daemon)
             client.expect_joined(4 * BACK_WITHIN)  # their pauses have grown by now

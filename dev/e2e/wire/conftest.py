@@ -3,18 +3,14 @@
 import itertools
 import json
 import os
-import signal
 
 import pytest
 
-from daemon import Daemon
-from flavours import FLAVOURS
-from wire import CODECS, JSON, RawSocket, Session
+from harness.node import Node
+from e2e.wire.flavours import FLAVOURS
+from harness.wire import CODECS, JSON, RawSocket, Session
 
 _numbers = itertools.count(1)
-
-# Told to stop (dev/e2e/run.sh does so after a while), the daemons that the tests started are stopped as well.
-signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
 class SharedDaemon:
@@ -24,7 +20,7 @@ class SharedDaemon:
         with open(ready_file, encoding='utf-8') as ready:
             self.ready = json.load(ready)
 
-    address = Daemon.address
+    address = Node.address
 
 
 @pytest.fixture(scope='session')
@@ -33,7 +29,7 @@ def daemon():
     if ready_file:
         yield SharedDaemon(ready_file)
         return
-    with Daemon() as started:
+    with Node() as started:
         yield started
 
 

@@ -1,6 +1,6 @@
 """The transports and serializers on which tests of WAMP itself repeat."""
 
-from wire import CODECS, MSGPACK, RawSocket, WebSocket
+from harness.wire import CODECS, MSGPACK, RawSocket, WebSocket
 
 
 class Flavour:

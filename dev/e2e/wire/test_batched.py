@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from wire import (
+from harness.wire import (
     BINARY, CALL, CBOR, ERROR, EVENT, GOODBYE, HELLO, JSON, MSGPACK, PUBLISH, PUBLISHED, ROLES, SUBSCRIBE, SUBSCRIBED, TEXT, WELCOME, Closed, Session,
     WebSocket)
 

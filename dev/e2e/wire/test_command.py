@@ -10,9 +10,9 @@ import time
 
 import pytest
 
-from daemon import Daemon, run_command
-from flavours import FLAVOURS
-from wire import CALL, EVENT, GOODBYE, INVOCATION, Closed, RawSocket, Session, Stream, WebSocket, http_get
+from harness.node import Node, run_command
+from e2e.wire.flavours import FLAVOURS
+from harness.wire import CALL, EVENT, GOODBYE, INVOCATION, Closed, RawSocket, Session, Stream, WebSocket, http_get
 
 TRANSPORT = 'process'
 SERIALIZER = '-'
@@ -22,7 +22,7 @@ SERIALIZER = '-'
 
 
 def test_ready_file_names_the_process_and_open_listeners():
-    with Daemon() as daemon:
+    with Node() as daemon:
         assert daemon.ready['pid'] == daemon.process.pid
         assert {'http', 'admin-http', 'raw-tcp', 'raw-unix'} <= daemon.ready['listeners'].keys()
         for listener, address in daemon.ready['listeners'].items():
@@ -37,9 +37,9 @@ def test_ready_file_names_the_process_and_open_listeners():
 @pytest.mark.long
 def test_several_daemons_side_by_side():
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        daemons = [Daemon(), Daemon()]
+        daemons = [Node(), Node()]
         try:
-            list(pool.map(Daemon.start, daemons))
+            list(pool.map(Node.start, daemons))
             for daemon in daemons:
                 with RawSocket(daemon.address('raw-tcp')) as connection:
                     Session(connection).alive()
@@ -53,9 +53,9 @@ def test_a_node_finds_the_others_when_their_name_is_known_a_moment_late(tmp_path
     hosts.write_text('')
     forever.write_text('networkaddress.cache.negative.ttl=-1\n')  # Java remembers for ten seconds that a name is unknown; here, time is not to matter.
     cluster = {'cluster__name': 'late', 'cluster__secret': 'only-for-this-one-test', 'listeners__cluster__bind': '127.0.0.1:0'}
-    with Daemon(**cluster) as first, concurrent.futures.ThreadPoolExecutor() as pool:
+    with Node(**cluster) as first, concurrent.futures.ThreadPoolExecutor() as pool:
         port = first.address('cluster')[1]
-        late = Daemon(**cluster, node__name='late', cluster__join=f'first.example:{port}', cluster__wait='1m')
+        late = Node(**cluster, node__name='late', cluster__join=f'first.example:{port}', cluster__wait='1m')
         late.environment = {**os.environ, 'STARLING_JAVA_OPTS': f'-Djdk.net.hosts.file={hosts} -Djava.security.properties={forever}'}
         try:
             started = pool.submit(late.start)
@@ -72,7 +72,7 @@ def test_a_node_finds_the_others_when_their_name_is_known_a_moment_late(tmp_path
 def test_port_in_use_ends_with_code_1():
     with socket.create_server(('127.0.0.1', 0)) as taken:
         port = taken.getsockname()[1]
-        daemon = Daemon(listeners__raw_tcp__bind=f'127.0.0.1:{port}')
+        daemon = Node(listeners__raw_tcp__bind=f'127.0.0.1:{port}')
         with pytest.raises(AssertionError, match='ended with 1'):
             daemon.start()
         assert str(port) in daemon.log()
@@ -108,7 +108,7 @@ def test_version_and_help():
 
 
 def test_health_and_metrics():
-    with Daemon() as daemon:
+    with Node() as daemon:
         admin = daemon.address('admin-http')
         for path in ('/ping', '/live', '/serving', '/ready'):
             assert http_get(admin, path)[0] == 200, path
@@ -137,7 +137,7 @@ def assert_ended(daemon, signal_number):
 @SIGNALS
 def test_signal_answers_open_calls_and_ends_without_goodbye(signal_number):
     """Client libraries come back after a connection that breaks, but not after GOODBYE."""
-    with Daemon() as daemon:
+    with Node() as daemon:
         callee = Session(RawSocket(daemon.address('raw-tcp')))
         callee.register('e2e.slow')
         callers = [Session(flavour.connect(daemon)) for flavour in FLAVOURS]
@@ -154,7 +154,7 @@ def test_signal_answers_open_calls_and_ends_without_goodbye(signal_number):
 @SIGNALS
 @pytest.mark.long
 def test_signal_drains_with_goodbye_where_it_is_set(signal_number):
-    with Daemon(limits__drain_goodbye='true') as daemon:
+    with Node(limits__drain_goodbye='true') as daemon:
         sessions = [Session(flavour.connect(daemon)) for flavour in FLAVOURS]
         idle = RawSocket(daemon.address('raw-tcp'))
         daemon.process.send_signal(signal_number)
@@ -168,7 +168,7 @@ def test_signal_drains_with_goodbye_where_it_is_set(signal_number):
 
 
 def test_drain_ends_although_clients_do_not_answer():
-    with Daemon(limits__drain_goodbye='true') as daemon:
+    with Node(limits__drain_goodbye='true') as daemon:
         silent = [Session(flavour.connect(daemon)) for flavour in FLAVOURS]
         daemon.terminate()
         assert daemon.wait() == 0
@@ -178,7 +178,7 @@ def test_drain_ends_although_clients_do_not_answer():
 
 
 def test_requests_after_the_routers_goodbye_have_no_effect():
-    with Daemon(limits__drain_goodbye='true') as daemon:
+    with Node(limits__drain_goodbye='true') as daemon:
         with RawSocket(daemon.address('raw-tcp')) as first, WebSocket(daemon.address('http')) as second:
             subscriber, late = Session(first), Session(second)
             subscriber.subscribe('e2e.late')
@@ -197,7 +197,7 @@ def test_requests_after_the_routers_goodbye_have_no_effect():
 
 
 def test_killed_daemon_comes_back_on_its_ports_with_its_data():
-    with Daemon() as daemon:
+    with Node() as daemon:
         session = Session(RawSocket(daemon.address('raw-tcp')))
         session.register('e2e.mortal')
         addresses = {name: address for name, address in daemon.ready['listeners'].items() if not address.startswith('/')}
@@ -216,8 +216,8 @@ def test_killed_daemon_comes_back_on_its_ports_with_its_data():
 
 @pytest.mark.long
 def test_second_daemon_on_the_same_data_is_refused():
-    with Daemon() as first:
-        second = Daemon(data=first.data)
+    with Node() as first:
+        second = Node(data=first.data)
         with pytest.raises(AssertionError, match='ended with [12]'):
             second.start()
         second.__exit__()
@@ -230,7 +230,7 @@ def test_second_daemon_on_the_same_data_is_refused():
 
 @pytest.fixture(scope='module')
 def running():
-    with Daemon() as daemon:
+    with Node() as daemon:
         yield daemon
 
 

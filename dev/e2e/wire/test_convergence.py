@@ -2,7 +2,7 @@
 
 import pytest
 
-from node import await_converged
+from harness.node import await_converged
 
 
 def status(**behind):

@@ -4,7 +4,7 @@ import cbor2
 import msgpack
 import pytest
 
-from wire import (
+from harness.wire import (
     CALL, CBOR, EVENT, INVOCATION, JSON, MSGPACK, PUBLISH, PUBLISHED, REGISTER, REGISTERED, SUBSCRIBE, SUBSCRIBED, UNREGISTER, UNREGISTERED,
     UNSUBSCRIBE, UNSUBSCRIBED, YIELD, RawSocket, Session)
 

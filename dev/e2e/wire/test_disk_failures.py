@@ -11,9 +11,9 @@ import subprocess
 
 import pytest
 
-from node import Node
-from polling import until
-from wire import RawSocket, Session, http_get, http_request
+from harness.node import Node
+from harness.polling import until
+from harness.wire import RawSocket, Session, http_get, http_request
 
 pytestmark = pytest.mark.long
 NUMBERS = itertools.count()

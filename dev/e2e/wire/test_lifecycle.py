@@ -5,8 +5,8 @@ import time
 
 import pytest
 
-from features import needs
-from wire import CALL, EVENT, INVOCATION, JSON, Closed, RawSocket, Session, Stream, WebSocket
+from e2e.wire.features import needs
+from harness.wire import CALL, EVENT, INVOCATION, JSON, Closed, RawSocket, Session, Stream, WebSocket
 
 TRANSPORT = 'connection'
 

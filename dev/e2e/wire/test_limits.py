@@ -2,8 +2,8 @@
 
 import pytest
 
-from daemon import Daemon
-from wire import CALL, CONTINUATION, EVENT, INVOCATION, JSON, MSGPACK, RESULT, TEXT, YIELD, RawSocket, Session, WebSocket
+from harness.node import Node
+from harness.wire import CALL, CONTINUATION, EVENT, INVOCATION, JSON, MSGPACK, RESULT, TEXT, YIELD, RawSocket, Session, WebSocket
 
 TRANSPORT = 'limits'
 LIMIT = 1 << 16
@@ -11,7 +11,7 @@ LIMIT = 1 << 16
 
 @pytest.fixture(scope='module')
 def small():
-    with Daemon(limits__message_size=LIMIT) as daemon:
+    with Node(limits__message_size=LIMIT) as daemon:
         yield daemon
 
 

@@ -3,7 +3,7 @@
 import http.client
 import json
 
-from node import Node
+from harness.node import Node
 
 WARNING = 'forwarding headers from an untrusted peer'
 

@@ -5,7 +5,7 @@ import os
 
 import pytest
 
-from wire import (
+from harness.wire import (
     EVENT, HELLO, INVOCATION, MESSAGE, PING, PONG, RESULT, ROLES, SUBSCRIBE, SUBSCRIBED, WELCOME, YIELD, RawSocket, Session, Stream)
 
 TRANSPORT = 'raw-tcp'

@@ -2,8 +2,8 @@
 
 import pytest
 
-from features import needs, works
-from wire import (
+from e2e.wire.features import needs, works
+from harness.wire import (
     ABORT, CALL, CANCEL, ERROR, EVENT, GOODBYE, HELLO, INVOCATION, PUBLISH, PUBLISHED, REGISTER, REGISTERED, RESULT, ROLES, SUBSCRIBE,
     SUBSCRIBED, UNREGISTER, UNREGISTERED, UNSUBSCRIBE, UNSUBSCRIBED, WELCOME, YIELD, Session)
 

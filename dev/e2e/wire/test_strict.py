@@ -2,10 +2,10 @@
 
 import pytest
 
-from daemon import Daemon
-from flavours import FLAVOURS
+from harness.node import Node
+from e2e.wire.flavours import FLAVOURS
 from test_violations import FORGIVEN, REFUSED
-from wire import (
+from harness.wire import (
     CALL, CANCEL, ERROR, PUBLISH, PUBLISHED, REGISTER, REGISTERED, SUBSCRIBE, SUBSCRIBED, UNREGISTER, UNREGISTERED, UNSUBSCRIBE, UNSUBSCRIBED,
     Session)
 
@@ -23,7 +23,7 @@ realms:
 
 @pytest.fixture(scope='module')
 def strict():
-    with Daemon(config=CONFIG) as daemon:
+    with Node(config=CONFIG) as daemon:
         yield daemon
 
 

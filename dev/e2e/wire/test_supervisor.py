@@ -8,7 +8,7 @@ import socket
 import tempfile
 
 import pytest
-from daemon import Daemon, run_command
+from harness.node import Node, run_command
 
 DEADLINE = 60
 CONFIG = """
@@ -51,7 +51,7 @@ def supervisor():
 @pytest.fixture
 def node(supervisor):
     with contextlib.ExitStack() as opened:
-        daemon = Daemon(CONFIG)
+        daemon = Node(CONFIG)
         daemon.environment = {**os.environ, 'NOTIFY_SOCKET': supervisor.address, 'WATCHDOG_USEC': '600000'}
         yield opened.enter_context(daemon)
 
@@ -81,7 +81,7 @@ def test_a_supervisor_is_told_of_each_state_and_sees_signs_of_life(node, supervi
 def test_a_supervisor_gives_more_time_to_a_node_that_waits_for_others(supervisor):
     with socket.socket() as nobody:
         nobody.bind(('127.0.0.1', 0))  # and does not listen
-        daemon = Daemon(CONFIG)
+        daemon = Node(CONFIG)
         daemon.settings.update({
             'cluster.name': 'supervised',
             'cluster.secret': 'for-a-node-that-is-alone',
@@ -112,7 +112,7 @@ def test_a_reload_takes_up_realms_and_levels_and_names_what_waits(node):
 
 
 def test_whoever_manages_the_process_reloads_it_without_a_login(supervisor, tmp_path):
-    daemon = Daemon(CONFIG)
+    daemon = Node(CONFIG)
     reload = daemon.directory / 'reload'
     daemon.environment = {**os.environ, 'NOTIFY_SOCKET': supervisor.address}
     daemon.options = ['--reload-socket', str(reload)]

@@ -6,8 +6,8 @@ import warnings
 
 import pytest
 
-from daemon import Daemon
-from wire import EVENT, Closed, RawSocket, Session, Stream, WebSocket, http_get
+from harness.node import Node
+from harness.wire import EVENT, Closed, RawSocket, Session, Stream, WebSocket, http_get
 
 TRANSPORT = 'tls'
 CONFIG = """
@@ -24,7 +24,7 @@ realms:
 
 @pytest.fixture(scope='module')
 def secured():
-    with Daemon(config=CONFIG) as daemon:
+    with Node(config=CONFIG) as daemon:
         yield daemon
 
 

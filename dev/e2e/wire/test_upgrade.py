@@ -5,7 +5,7 @@ import pathlib
 import shutil
 
 import pytest
-from daemon import Daemon, run_command
+from harness.node import Node, run_command
 
 STORED = pathlib.Path(__file__).resolve().parents[3] / 'security/src/test/resources/stored'
 
@@ -27,7 +27,7 @@ def exported(node):
 @pytest.fixture
 def node():
     configuration = (STORED / 'starling.yaml').read_text(encoding='utf-8').replace('{', '{{').replace('}', '}}')
-    node = Daemon(configuration)
+    node = Node(configuration)
     node.settings = {f'listeners.{name}.bind': '127.0.0.1:0' for name in ('http', 'admin-http', 'raw-tcp')}
     shutil.copytree(STORED / 'clear/store', node.data / 'store')
     with node:

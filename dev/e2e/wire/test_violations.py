@@ -6,8 +6,8 @@ registrations of the session are gone.
 
 import pytest
 
-from flavours import FLAVOURS
-from wire import (
+from e2e.wire.flavours import FLAVOURS
+from harness.wire import (
     ABORT, AUTHENTICATE, CALL, CANCEL, CBOR, ERROR, EVENT, GOODBYE, HELLO, INVOCATION, JSON, MSGPACK, PUBLISH, REGISTER, ROLES, SUBSCRIBE,
     UNREGISTER, UNSUBSCRIBE, YIELD, RawSocket, Session)
 

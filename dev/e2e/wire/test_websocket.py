@@ -5,7 +5,7 @@ import zlib
 
 import pytest
 
-from wire import (
+from harness.wire import (
     BINARY, CALL, CBOR, CLOSE, CONTINUATION, EVENT, GOODBYE, HELLO, JSON, MSGPACK, ROLES, SUBSCRIBE, SUBSCRIBED, TEXT, WELCOME, WS_PING, WS_PONG,
     Closed, Session, Stream, WebSocket, http_get, http_request, read_response)
 

@@ -19,7 +19,7 @@ TOOLS: list[Tool] = [
         'scripts/compatibility.py', "Runs a release's programs against today's node, and the reverse",
         Smallest('upgrades', f'{LAST_RELEASE} wire', minutes=5, needs=[NODE, RELEASE]), has_help=True),
     Script(
-        'scripts/store-sample', 'Writes a sample of the data that a version stores',
+        'scripts/store_sample.py', 'Writes a sample of the data that a version stores',
         Smallest('node-trials', f'{TREE} {{work}}/sample', minutes=5, needs=[NODE, LIBRARIES])),
     Script(
         'scripts/site', 'Builds the documentation site, and checks its links',

@@ -25,7 +25,7 @@ from runner.tool import Tool
 
 TOOLS: list[Tool] = [
     Script(
-        'scripts/administration-under-load', 'Random administration of packaged nodes while events flow',
+        'scripts/administration_under_load.py', 'Random administration of packaged nodes while events flow',
         Smallest('node-trials', '1 --nodes 1', minutes=6, needs=[NODE, LIBRARIES]), has_help=True),
     Script(
         'scripts/replacement_trial.py', 'Replacement of packaged nodes and disks, with every kind of stored data',
@@ -66,13 +66,13 @@ TOOLS: list[Tool] = [
         'scripts/regions_trial.py', 'Nodes in three zones with delay, jitter and packet loss (needs root)',
         Smallest('network-trials', '0.5', minutes=3, needs=[NODE, LIBRARIES, NAMESPACES]), has_help=True),
     Script(
-        'scripts/bad-week', 'Five nodes through a series of failures (needs root)',
+        'scripts/bad_week.py', 'Five nodes through a series of failures (needs root)',
         Smallest('network-trials', '2 split', minutes=5, needs=[NODE, LIBRARIES, NAMESPACES])),
     Script(
         'scripts/dead-letters', 'Dead letters and delayed events of a consumer, through failovers',
         Smallest('node-trials', '--orders 210 --delayed 1000', minutes=3, needs=[NODE, LIBRARIES]), needs_jdk=True),
     Script(
-        'scripts/edge-trial', 'Bridges between clusters over an unreliable network (needs root)',
+        'scripts/edge_trial.py', 'Bridges between clusters over an unreliable network (needs root)',
         Smallest('network-trials', 'cut 3', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES])),
     Script(
         'scripts/contract_trial.py', 'Generated Python, Java and TypeScript together, with seeded values and a renamed field',
@@ -84,13 +84,13 @@ TOOLS: list[Tool] = [
         'scripts/kafka-trial', 'The Kafka bridge under load, outages and takeovers',
         Smallest('protocol-trials', 'load 10000', minutes=4, needs=[NODE, KAFKA]), needs_jdk=True),
     Script(
-        'scripts/rabbitmq-trial', 'The RabbitMQ bridge through failures, and its CPU time',
+        'scripts/rabbitmq_trial.py', 'The RabbitMQ bridge through failures, and its CPU time',
         Smallest('protocol-trials', 'faults 4000', minutes=4, needs=[NODE, LIBRARIES, RABBITMQ]), needs_jdk=True),
     Script(
-        'scripts/postgres-drain', 'A PostgreSQL outbox with a million rows, and its delay',
+        'scripts/postgres_drain.py', 'A PostgreSQL outbox with a million rows, and its delay',
         Smallest('protocol-trials', '100000', minutes=3, needs=[NODE, LIBRARIES, program('pgbench')])),
     Script(
-        'scripts/webhook-outage', 'A webhook whose receiver is offline while a node is killed',
+        'scripts/webhook_outage.py', 'A webhook whose receiver is offline while a node is killed',
         Smallest('node-trials', '4', minutes=2, needs=[NODE, LIBRARIES])),
     Script(
         'scripts/deploy-trial', 'Deployments, node restarts and call policies under constant load',
@@ -127,10 +127,10 @@ TOOLS: list[Tool] = [
         'scripts/steady-load', 'Memory and latency under sustained load with client churn',
         Smallest('node-trials', f'10 {{work}}/load {TREE} 100', minutes=2, needs=[NODE, program('gnuplot')]), needs_jdk=True),
     Script(
-        'scripts/upgrade', 'An upgrade of one node, and a rollback from a backup',
+        'scripts/upgrade.py', 'An upgrade of one node, and a rollback from a backup',
         Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=3, needs=[NODE, LIBRARIES, RELEASE])),
     Script(
-        'scripts/rolling-upgrade', 'A rolling upgrade and downgrade of five nodes under load, with on-demand links',
+        'scripts/rolling_upgrade.py', 'A rolling upgrade and downgrade of five nodes under load, with on-demand links',
         Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=8, needs=[NODE, LIBRARIES, RELEASE])),
     Script(
         'scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library',
@@ -139,7 +139,7 @@ TOOLS: list[Tool] = [
         'scripts/frameworks', 'The packaged clients in projects of real frameworks',
         Smallest('client-trials', '-m slow', minutes=15, needs=[NODE, NPM, PYTHON_CLIENT])),
     Script(
-        'scripts/node-red', 'The MQTT listener against Node-RED',
+        'scripts/node_red.py', 'The MQTT listener against Node-RED',
         Smallest('protocol-trials', '', minutes=2, needs=[NODE, NPM, program('mosquitto_pub')])),
     Script(
         'scripts/agent-conformance', 'The agent endpoint against the MCP conformance suite',

@@ -5,9 +5,9 @@ import socket
 import threading
 from typing import Any
 
-from load.cluster import Cluster, RefusedError, expect
-from load.ledger import Account, Ledger
-from wire import ERROR, EVENT, INVOCATION, PUBLISH, PUBLISHED, REGISTER, REGISTERED, SUBSCRIBE, SUBSCRIBED, YIELD, Closed
+from e2e.cluster.load.cluster import Cluster, RefusedError, expect
+from e2e.cluster.load.ledger import Account, Ledger
+from harness.wire import ERROR, EVENT, INVOCATION, PUBLISH, PUBLISHED, REGISTER, REGISTERED, SUBSCRIBE, SUBSCRIBED, YIELD, Closed
 
 REALM, USER = 'shop', 'app'
 ORDERS = 'com.shop.orders'

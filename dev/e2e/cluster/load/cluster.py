@@ -9,8 +9,8 @@ import shutil
 import signal
 from typing import Any
 
-from node import Node, await_converged
-from wire import CALL, HELLO, RESULT, WELCOME, Session, WebSocket
+from harness.node import Node, await_converged
+from harness.wire import CALL, HELLO, RESULT, WELCOME, Session, WebSocket
 
 FAKETIME = next(iter(glob.glob('/usr/lib/*/faketime/libfaketimeMT.so.1')), '')
 DEADLINE = 120  # seconds; generous, since the machine may be busy

@@ -3,9 +3,9 @@
 import concurrent.futures
 import random
 
-from load.applications import ORDERS, PROCEDURE, REALM, USER, Follower, Publisher, Worker
-from load.cluster import TRUST, Cluster
-from load.ledger import Account, Ledger
+from e2e.cluster.load.applications import ORDERS, PROCEDURE, REALM, USER, Follower, Publisher, Worker
+from e2e.cluster.load.cluster import TRUST, Cluster
+from e2e.cluster.load.ledger import Account, Ledger
 
 PREFIX, DEAD_LETTERS = 'com.shop.', 'com.billing.dead'
 CONSUMER, BRIDGE = 'billing', 'centre'

@@ -7,10 +7,10 @@ import re
 import time
 from collections.abc import Iterator
 
-from load.applications import ORDERS, REALM, USER
-from load.cluster import DEADLINE, expect
-from load.deployment import BRIDGE, CONSUMER, Deployment
-from wire import EVENT, SUBSCRIBE, SUBSCRIBED
+from e2e.cluster.load.applications import ORDERS, REALM, USER
+from e2e.cluster.load.cluster import DEADLINE, expect
+from e2e.cluster.load.deployment import BRIDGE, CONSUMER, Deployment
+from harness.wire import EVENT, SUBSCRIBE, SUBSCRIBED
 
 POLL_SECONDS = 0.2
 

@@ -7,9 +7,9 @@ import contextlib
 import time
 from collections.abc import Callable, Iterator
 
-from load.applications import ORDERS, REALM, USER
-from load.cluster import FAKETIME, Cluster
-from load.deployment import BRIDGE, BRIDGE_USER, CONSUMER, PERMISSIONS, PREFIX, Deployment, grant
+from e2e.cluster.load.applications import ORDERS, REALM, USER
+from e2e.cluster.load.cluster import FAKETIME, Cluster
+from e2e.cluster.load.deployment import BRIDGE, BRIDGE_USER, CONSUMER, PERMISSIONS, PREFIX, Deployment, grant
 
 Steps = Iterator[None]
 OPERATIONS: dict[str, Callable[[Deployment], contextlib.AbstractContextManager[None]]] = {}

@@ -5,9 +5,9 @@ import random
 import time
 from collections.abc import Iterator, Sequence
 
-from load import invariant
-from load.deployment import Deployment
-from load.operations import OPERATIONS
+from e2e.cluster.load import invariant
+from e2e.cluster.load.deployment import Deployment
+from e2e.cluster.load.operations import OPERATIONS
 
 OPERATIONS_PER_ROUND = 4
 PAUSE_SECONDS_MAX = 0.4

@@ -57,7 +57,7 @@ export async function until(what, condition) {
   throw new Error(`not within a minute: ${what}`, { cause: last });
 }
 
-/** Waits until all nodes have the administrative changes of node a, like `await_converged` in wire/node.py. */
+/** Waits until all nodes have the administrative changes of node a, like `await_converged` in dev/harness. */
 export function awaitConverged() {
   return until('all nodes have all changes', async () => {
     const { nodes } = await administer('cluster.status');

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * All that released versions have stored is there in this one, and users log in as before: {@code
- * dev/scripts/store-sample} has had nodes of them make the samples.
+ * dev/run store-sample} has had nodes of them make the samples.
  */
 @Timeout(120)
 @FullTier

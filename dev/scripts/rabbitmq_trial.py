@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Tests the RabbitMQ bridge of packaged nodes against a broker on loopback: dev/run rabbitmq-trial TRIAL [MESSAGES]
 
     faults 100000   messages in each direction, through a killed broker, a memory alarm and a killed node
@@ -8,16 +7,11 @@ Exits with code 1 if a message is lost or reordered. Needs what dev/e2e/setup.sh
 result of ./mvnw package.
 """
 
-import pathlib
 import signal
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / 'dev/e2e' / folder) for folder in ('wire', 'rabbitmq')]
-
-import cost  # noqa: E402 (the path is set above)
-import trial  # noqa: E402
-from broker import Broker  # noqa: E402
+from e2e.rabbitmq import cost, trial
+from e2e.rabbitmq.broker import Broker
 
 
 def main(name: str, total: int) -> None:

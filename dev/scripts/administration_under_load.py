@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Administers packaged nodes at random while events flow, and checks that no acknowledged event is lost silently.
 
 Needs what dev/e2e/setup.sh installs for Debian's Python, and a packaged tree: STARLING_HOME, or that of ./mvnw package. Clocks are skewed
@@ -6,16 +5,11 @@ only if Debian's package libfaketime is installed.
 """
 
 import argparse
-import pathlib
 import random
 import signal
-import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / 'dev/e2e' / folder) for folder in ('wire', 'cluster')]
-
-from load import trial  # noqa: E402 (needs the path above)
-from load.operations import OPERATIONS  # noqa: E402
+from e2e.cluster.load import trial
+from e2e.cluster.load.operations import OPERATIONS
 
 
 def main() -> None:

@@ -9,7 +9,7 @@ SMALL_NODE = ' '.join([*SHORT_LIVED, '-Xmx256m'])  # STARLING_JAVA_OPTS for tria
 
 def jdk():
     """The java command of the JDK 25 that mvnw uses."""
-    script = pathlib.Path(__file__).resolve().parents[3] / '.mvn/find-jdk.sh'
+    script = pathlib.Path(__file__).resolve().parents[2] / '.mvn/find-jdk.sh'
     home = subprocess.run(['sh', script], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
     assert home, 'no JDK 25 was found: install one, or set JAVA_HOME'
     return pathlib.Path(home, 'bin/java')

@@ -1,7 +1,6 @@
-#!/usr/bin/python3
 """Runs five nodes on hosts of their own through a bad week, while clients of all nodes call, publish and administer:
 
-    dev/scripts/bad-week [SECONDS [DAY...]]
+    dev/run bad-week [SECONDS [DAY...]]
 
 SECONDS is how long the trouble of each day lasts: 60 by default, which makes a quarter of an hour. As many people are added, and clients
 connected, as fit to it. DAY is a name such as split; all without. Tells each evening how many calls failed and with which error, what
@@ -11,18 +10,14 @@ installs for Debian's Python, and a packaged tree: STARLING_HOME, or that of ./m
 
 import concurrent.futures
 import contextlib
-import pathlib
 import signal
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / 'dev/e2e' / folder) for folder in ('wire', 'python', 'restart', 'network')]
-
-from work import make_operator  # noqa: E402 (its place is known now; before anything else of Autobahn)
-from asyncio_session import run  # noqa: E402
-from cluster import Cluster  # noqa: E402
-from hosts import CLUSTER_PORT, Host, Network  # noqa: E402
-from week import Week  # noqa: E402
+from e2e.network.work import make_operator  # before anything else of Autobahn
+from e2e.python.asyncio_session import run
+from e2e.network.cluster import Cluster
+from e2e.network.hosts import CLUSTER_PORT, Host, Network
+from e2e.network.week import Week
 
 NAMES = 'abcde'
 DAYS = ['kills', 'freeze', 'split', 'silence_between_two', 'full_disk', 'new_disk', 'growth', 'rolling_restart', 'crowd']

@@ -16,7 +16,7 @@ SHUTDOWN_DEADLINE = 60
 CONVERGENCE_DEADLINE = 120
 POLL_SECONDS = 0.05
 
-_repository = pathlib.Path(__file__).resolve().parents[3]
+_repository = pathlib.Path(__file__).resolve().parents[2]
 COMMAND = pathlib.Path(os.environ.get('STARLING_HOME', _repository / 'distribution/target/starling')) / 'bin/starling'
 
 

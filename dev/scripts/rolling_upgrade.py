@@ -1,8 +1,7 @@
-#!/usr/bin/env python3
 """Upgrades a cluster of five nodes one by one, and rolls it back to the earlier data. Clients of all nodes call each other and publish
 events and durable events, and an administrator adds users.
 
-    dev/scripts/rolling-upgrade OLD_TREE NEW_TREE [ROUNDS]
+    dev/run rolling-upgrade OLD_TREE NEW_TREE [ROUNDS]
 
 Upgraded nodes have two neighbors and on-demand links, as in a large cluster. After the upgrade, their idle links must close and reopen.
 Then a sixth node with the old version joins and stops, and the links must close and reopen again.
@@ -20,29 +19,26 @@ import signal
 import subprocess
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / 'dev/e2e' / folder) for folder in ('wire', 'python', 'cluster')]
-
-import daemon  # noqa: E402 (its place is known now)
-import asyncio_session as autobahn  # noqa: E402 (before anything else of Autobahn: it chooses the framework)
-import peer as peers  # noqa: E402
-from all_pairs import DURABLE_TOPIC, AllPairs  # noqa: E402
-from autobahn.wamp.exception import ApplicationError  # noqa: E402
-from nodes import Home, Node, cluster_port  # noqa: E402
-from peer import Peer  # noqa: E402
-from polling import until  # noqa: E402
-from wire import http_get  # noqa: E402
+from harness.node import Node
+from e2e.python import asyncio_session as autobahn  # before anything else of Autobahn: it chooses the framework
+from e2e.python import peer as peers
+from e2e.cluster.all_pairs import DURABLE_TOPIC, AllPairs
+from autobahn.wamp.exception import ApplicationError
+from e2e.cluster.nodes import Home, HomeNode, cluster_port
+from e2e.python.peer import Peer
+from harness.polling import until
+from harness.wire import http_get
 
 PROCEDURE = 'com.example.upgraded'
 NEIGHBORS = 2
 ON_DEMAND = ['--set', f'cluster.link.ring-threshold={NEIGHBORS}', '--set', 'cluster.link.idle-timeout=1s']
 DEADLINE = 300  # The machine may be busy.
-daemon.Daemon.startup_deadline = peers.DEADLINE = DEADLINE
+Node.startup_deadline = peers.DEADLINE = DEADLINE
 # Told to stop, it stops the nodes as well.
 signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
-class Upgraded(Node):
+class Upgraded(HomeNode):
     """A node whose program can be replaced while it is stopped."""
 
     tree = None

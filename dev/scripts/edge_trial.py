@@ -1,5 +1,4 @@
-#!/usr/bin/python3
-"""Tries bridges between clusters of packaged nodes, on hosts of their own: dev/scripts/edge-trial TRIAL [AMOUNT]
+"""Tries bridges between clusters of packaged nodes, on hosts of their own: dev/run edge-trial TRIAL [AMOUNT]
 
     cut 600       seconds without the line between two clusters of two nodes, which has 80 ms and loses packets, at 1,000 durable events a second
     takeover 5    times that the node with the bridge is killed, on the same line
@@ -11,14 +10,10 @@ Ends with 1 when an event is lost, out of order or there twice. Needs root, what
 tree: STARLING_HOME, or that of ./mvnw package.
 """
 
-import pathlib
 import signal
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / 'dev/e2e' / folder) for folder in ('wire', 'python', 'restart', 'network')]
-
-import edge  # noqa: E402 (its place is known now)
+from e2e.network import edge
 
 TRIALS = {trial.__name__: trial for trial in (edge.cut, edge.takeover, edge.crowd, edge.ring, edge.cost)}
 # Told to stop, it stops the nodes as well.

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks that Node-RED's MQTT nodes work with a packaged node.
 
     dev/run node-red
@@ -11,11 +10,8 @@ import contextlib
 import json
 import pathlib
 import subprocess
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-from node import Node
+from harness.node import Node
 
 PACKAGE = 'node-red@4.1.18'
 INSTALLED = pathlib.Path(__file__).resolve().parents[1] / 'e2e/target/node-red'

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Tests a webhook whose receiver is offline while a node is killed: dev/run webhook-outage [SECONDS]
 
 Three nodes publish events with 30 keys. The receiver refuses connections for SECONDS (600), and the node that runs the webhook is killed
@@ -11,7 +10,6 @@ import contextlib
 import hmac
 import http.server
 import json
-import pathlib
 import signal
 import sys
 import threading
@@ -19,10 +17,8 @@ import time
 from collections import defaultdict
 from typing import Any
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'e2e/wire'))
-
-from node import Node, await_converged, run_command  # noqa: E402 (the path is set above)
-from wire import PUBLISH, PUBLISHED, RawSocket, Session  # noqa: E402
+from harness.node import Node, await_converged, run_command
+from harness.wire import PUBLISH, PUBLISHED, RawSocket, Session
 
 KEYS_PER_NODE = 10
 DEADLINE = 120

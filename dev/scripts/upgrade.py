@@ -1,7 +1,6 @@
-#!/usr/bin/env python3
 """Upgrades a lone node with its data and configuration, and takes it back by a backup made before.
 
-    dev/scripts/upgrade OLD_TREE NEW_TREE
+    dev/run upgrade OLD_TREE NEW_TREE
 
 A tree is what the build leaves in distribution/target/starling, or an unpacked archive. After each step users, rights, tickets and keys
 have to be as before: the script ends with 1 when anything differs.
@@ -13,13 +12,10 @@ import shutil
 import subprocess
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / 'dev/e2e/wire'))
-
-import daemon  # noqa: E402 (its place is known now)
+from harness.node import Node
 
 DEADLINE = 300  # The machine may be busy.
-daemon.Daemon.startup_deadline = DEADLINE
+Node.startup_deadline = DEADLINE
 # A node cuts off who is slow to log in, as clients are on a busy machine.
 LOST, TRIALS = 'wamp.error.network_failure', 5
 REALM = 'com.example.shop'
@@ -47,7 +43,7 @@ def document(key):
     }
 
 
-class Node(daemon.Daemon):
+class UpgradedNode(Node):
     """A node whose program can be replaced while it is stopped."""
 
     def __init__(self, tree):
@@ -141,7 +137,7 @@ def prepare(node, new):
 
 
 def main(old, new):
-    with Node(old) as node:
+    with UpgradedNode(old) as node:
         secrets = prepare(node, new)
         before = observe(node, secrets)
         assert before['by password'] is before['by ticket'] is before['in the configured realm'] is True, before

@@ -12,7 +12,7 @@ import tempfile
 import termios
 import threading
 
-from daemon import COMMAND
+from harness.node import COMMAND
 
 PASSWORD = b'open sesame\n'
 DEADLINE = 60
@@ -32,6 +32,13 @@ def free_ports(number):
     """Ports that nobody uses, all different."""
     with contextlib.ExitStack() as opened:
         return [opened.enter_context(socket.create_server(('127.0.0.1', 0))).getsockname()[1] for _ in range(number)]
+
+
+def free_range():
+    """The first port of a range that is free for the listeners of one node."""
+    for first in range(21000, 32000, 20):
+        if all(is_free(port) for port in range(first, first + 10)):
+            yield first
 
 
 def _answer_questions(keyboard):

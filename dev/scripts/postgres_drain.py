@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Measures the PostgreSQL outbox of a packaged node with 256 MiB of heap: dev/run postgres-drain [ROWS] [--snapshot]
 
 16 pgbench clients insert a backlog, one row per transaction. The node then drains it into a durable topic. Afterwards, the tool measures the
@@ -10,17 +9,13 @@ STARLING_HOME, or the result of ./mvnw package.
 
 import argparse
 import os
-import pathlib
 import signal
 import sys
 import time
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / 'dev/e2e' / folder) for folder in ('wire', 'pages', 'postgres')]
-
-from database import Database  # noqa: E402 (the path is set above)
-from outbox_node import DEADLINE, OutboxNode  # noqa: E402
-from polling import until  # noqa: E402
+from e2e.postgres.database import Database
+from e2e.postgres.outbox_node import DEADLINE, OutboxNode
+from harness.polling import until
 
 WRITERS = 16
 SAMPLES = 500

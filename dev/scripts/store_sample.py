@@ -1,7 +1,6 @@
-#!/usr/bin/env python3
 """Keeps what a version of Starling stores, so that tests of later versions can open it.
 
-    dev/scripts/store-sample TREE FOLDER
+    dev/run store-sample TREE FOLDER
 
 TREE is what the build leaves in distribution/target/starling, or an unpacked archive. A node of it is administered with something of all
 that it can store: alone, with encryption, and as one of two nodes of a cluster. FOLDER gets a folder for each with the data, and a file
@@ -27,14 +26,11 @@ import time
 import urllib.parse
 import urllib.request
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / 'dev/e2e/wire'))
-
-import daemon  # noqa: E402 (its place is known now)
-import mqtt_packets  # noqa: E402
-import polling  # noqa: E402
-import wire  # noqa: E402
-from node import await_converged  # noqa: E402
+from harness.node import Node
+from harness import mqtt_packets
+from harness import polling
+from harness import wire
+from harness.node import await_converged
 
 MASTER, SHOP, SSO, CONFIGURED = 'starling.master', 'com.example.shop', 'com.example.people', 'com.example.configured'
 PLANT, CENTRE, ORDERS = 'com.example.plant', 'com.example.centre', 'com.example.orders'
@@ -94,7 +90,7 @@ def is_known(tree, command):
     return f'\n  {command} ' in told
 
 
-class Node(daemon.Daemon):
+class SampledNode(Node):
     """A node of a tree with an administrator."""
 
     def __init__(self, tree, *settings):
@@ -205,7 +201,7 @@ def fill(node):
     return {'logins': logins, 'refresh': refresh, 'events': events, 'depot': depot, 'portal': portal}
 
 
-def fill_events(node: Node) -> dict[str, object]:
+def fill_events(node: SampledNode) -> dict[str, object]:
     """Stores the orders 1 to 5, of which a consumer, a bridge and a subscriber have read 1 to 3; returns what a test needs to continue."""
     def join(realm: str) -> wire.Session:
         return wire.Session(wire.RawSocket(node.address('raw-tcp')), realm)
@@ -239,7 +235,7 @@ def fill_events(node: Node) -> dict[str, object]:
     return {'position': position, 'bridge': bridge}
 
 
-def fill_portal(node: Node) -> dict[str, object]:
+def fill_portal(node: SampledNode) -> dict[str, object]:
     """Stores an enforced contract, a call policy and a browser login; returns the login's cookie, and how long it is valid."""
     node.call('starling.realm.apply', {
         'uri': PORTAL, 'authmethods': ['cookie', 'password', 'wampcra'], 'users': [{'username': 'ann', 'password': SECRET}],
@@ -263,7 +259,7 @@ def fill_portal(node: Node) -> dict[str, object]:
     return {'cookie': headers['set-cookie'].partition(';')[0], 'valid_until': int(time.time()) + 399 * 86400}
 
 
-def queue_stops(node: Node) -> None:
+def queue_stops(node: SampledNode) -> None:
     with socket.create_connection(node.address('mqtt'), 60) as device, device.makefile('rb') as replies:
         device.sendall(mqtt_packets.resume('van') + mqtt_packets.subscribe('depot/route'))
         assert replies.read(9) == bytes.fromhex('20020000 9003000101')  # CONNACK and SUBACK
@@ -274,7 +270,7 @@ def queue_stops(node: Node) -> None:
     polling.until(lambda: node.call('starling.mqtt.session.get', DEPOT, 'van')['args'][0]['queued'] == 2, 'both stops are queued')
 
 
-def fill_depot(node: Node) -> dict[str, object]:
+def fill_depot(node: SampledNode) -> dict[str, object]:
     """Stores the integrations' documents, a dead letter and an offline MQTT session, and then a backup; returns the realm."""
     histories = [{'uri': uri, 'durable': True, 'time': KEPT} for uri in ('depot.parcels', 'depot.failed', 'depot.shipped')]
     node.call('starling.realm.apply', {'uri': DEPOT, 'security_enabled': False, 'event_history': histories})
@@ -315,7 +311,7 @@ def keep(node, folder, **more):
 
 def keep_five(tree: pathlib.Path, folder: pathlib.Path, *common: str) -> None:
     with contextlib.ExitStack() as stack:
-        nodes = {name: stack.enter_context(Node(tree, *common, f'node.name={name}', f'listeners.cluster.bind=127.0.0.1:{port}', 'cluster.join=127.0.0.1:17991'))
+        nodes = {name: stack.enter_context(SampledNode(tree, *common, f'node.name={name}', f'listeners.cluster.bind=127.0.0.1:{port}', 'cluster.join=127.0.0.1:17991'))
                  for port, name in enumerate('abcde', 17991)}
         first = nodes['a']
         first.run('user', 'add', MASTER, 'root', '--group', 'administrators', '--password-file', first.file('secret', SECRET), '--data-dir', first.data)
@@ -327,15 +323,15 @@ def keep_five(tree: pathlib.Path, folder: pathlib.Path, *common: str) -> None:
 
 
 def main(tree, folder):
-    with Node(tree) as node:
+    with SampledNode(tree) as node:
         keep(node, folder / 'alone', **fill(node))
-    with Node(tree, f'store.keys={KEY}') as node:
+    with SampledNode(tree, f'store.keys={KEY}') as node:
         keep(node, folder / 'sealed', **fill(node), keys=KEY)
     if not is_known(tree, 'cluster'):
         return
     common = ('cluster.name=sample', f'cluster.secret={KEY}')
-    with Node(tree, *common, 'node.name=a', f'listeners.cluster.bind={ADDRESSES[0]}') as first:
-        with Node(tree, *common, 'node.name=b', f'listeners.cluster.bind={ADDRESSES[1]}', f'cluster.join={ADDRESSES[0]}') as second:
+    with SampledNode(tree, *common, 'node.name=a', f'listeners.cluster.bind={ADDRESSES[0]}') as first:
+        with SampledNode(tree, *common, 'node.name=b', f'listeners.cluster.bind={ADDRESSES[1]}', f'cluster.join={ADDRESSES[0]}') as second:
             more = fill(second)
             second.terminate()
             assert second.wait(300) == 0, second.log()

@@ -2,7 +2,7 @@
 
 import pathlib
 
-CLASS_PATH = pathlib.Path(__file__).resolve().parents[3] / 'kafka-bridge/target/broker.classpath'
+CLASS_PATH = pathlib.Path(__file__).resolve().parents[2] / 'kafka-bridge/target/broker.classpath'
 PROPERTIES = '''
 process.roles=broker,controller
 node.id=1
