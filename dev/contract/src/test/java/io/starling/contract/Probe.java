@@ -3,6 +3,7 @@ package io.starling.contract;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
+import io.starling.router.port.Outlet;
 import io.starling.settings.Key;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +14,9 @@ public final class Probe implements FeatureProvider<Probe.Settings> {
 
   /** The context of each node that has started, by node name. */
   static final Map<String, FeatureContext> NODES = new ConcurrentHashMap<>();
+
+  /** The outlet of every node. It takes only its own topic. */
+  static final Faults FAULTS = new Faults();
 
   public record Settings(@Key(fallback = "true", doc = "Registers the node.") boolean enabled) {}
 
@@ -26,6 +30,11 @@ public final class Probe implements FeatureProvider<Probe.Settings> {
     if (settings.enabled()) {
       NODES.put(node.name(), node);
     }
-    return new Feature() {};
+    return new Feature() {
+      @Override
+      public Outlet outlet() {
+        return FAULTS;
+      }
+    };
   }
 }

@@ -137,8 +137,7 @@ final class HistoryWriter implements LogUser<Entry> {
   }
 
   private Failure defer(String reason) {
-    return new Failure(
-        WampUris.DEFERRED,
+    return Failure.unstored(
         hasEnded
             ? reason
             : "the event was delivered to subscribers, and will be stored later: " + reason);

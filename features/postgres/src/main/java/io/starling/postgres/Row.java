@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.documents.json.Json;
 import io.starling.router.memory.NamedPublications;
+import io.starling.router.port.RefusalKind;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
@@ -71,7 +72,7 @@ public record Row(
   PublishOptions options(String outbox, long chain) {
     Map<String, Object> attributes = new HashMap<>(trace());
     attributes.putAll(
-        Map.of("x_id", key, NamedPublications.WINDOW_OPTION, outbox, "x_chain", chain));
+        Map.of("x_id", key, NamedPublications.WINDOW_OPTION, outbox, RefusalKind.CHAIN, chain));
     switch (action) {
       case "publish" -> {}
       case "set", "remove" -> {

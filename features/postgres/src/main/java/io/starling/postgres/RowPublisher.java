@@ -7,6 +7,7 @@ import io.starling.kit.outbox.Outbox.Entry;
 import io.starling.kit.outbox.Pacing;
 import io.starling.kit.session.UserSession;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.port.RefusalKind;
 import io.starling.router.port.TaskUris;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.User;
@@ -22,7 +23,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -46,16 +46,6 @@ final class RowPublisher implements AutoCloseable {
   private static final Duration SENDING_MAX = Duration.ofSeconds(1);
 
   private static final Duration SUBSCRIBER_PATIENCE = Duration.ofSeconds(10);
-
-  /** The errors that set any row aside. */
-  private static final Set<Uri> PERMANENT =
-      Set.of(
-          WampUris.INVALID_URI,
-          WampUris.INVALID_ARGUMENT,
-          WampUris.NOT_AUTHORIZED,
-          WampUris.PAYLOAD_SIZE_EXCEEDED,
-          TaskUris.NOT_DURABLE,
-          TaskUris.KEY_CONFLICT);
 
   private final FeatureContext node;
   private final Document<OutboxKeys> document;
@@ -176,25 +166,22 @@ final class RowPublisher implements AutoCloseable {
   static boolean settle(Row row, CallOutcome outcome, Batch batch) {
     if (!(outcome instanceof CallOutcome.Failure failure)) {
       batch.done.add(row.id());
-    } else if (failure.error().equals(WampUris.STALE_REVISION)) {
-      batch.done.add(row.id());
-      batch.superseded++;
-    } else if (isPermanent(row, failure.error())) {
-      batch.setAside(row.id(), failure.text());
-    } else {
-      // The rest of a chain is refused only because of an earlier row.
-      if (batch.refusal == null && !failure.kwargs().containsKey("x_chain")) {
-        batch.refusal = "row " + row.id() + " waits: " + failure.text();
-      }
-      return false;
+      return true;
     }
-    return true;
-  }
-
-  /** A value must not wait for room, because the removals that make room may be queued after it. */
-  private static boolean isPermanent(Row row, Uri error) {
-    return PERMANENT.contains(error)
-        || (row.action().equals("set") && error.equals(WampUris.LIMIT_EXCEEDED));
+    RefusalKind kind = RefusalKind.of(failure.error().text(), failure.kwargs());
+    switch (kind.retry()) {
+      case NEEDLESS -> {
+        batch.done.add(row.id());
+        batch.superseded += kind == RefusalKind.SUPERSEDED ? 1 : 0;
+      }
+      case MAY_HELP, AFTER_CORRECTION -> batch.setAside(row.id(), failure.text());
+      case HELPS -> {
+        if (batch.refusal == null && kind != RefusalKind.OUT_OF_ORDER) {
+          batch.refusal = "row " + row.id() + " waits: " + failure.text();
+        }
+      }
+    }
+    return !kind.isTransient();
   }
 
   private static <T extends @Nullable Object> T await(CompletableFuture<T> answer, long start)

@@ -2,6 +2,7 @@ package io.starling.rabbitmq;
 
 import io.starling.rabbitmq.AmqpEvent.Delivered;
 import io.starling.router.port.IngressEvent;
+import io.starling.router.port.RefusalKind;
 import io.starling.router.port.Reservation;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.retry.Backoff;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,9 +36,6 @@ final class Receiver extends Link {
 
   /** Accounts for the properties and headers of a message. */
   private static final int OVERHEAD_BYTES = 512;
-
-  /** The refusals of the router that no retry can overcome. */
-  private static final Set<Uri> PERMANENT = Set.of(WampUris.INVALID_URI, WampUris.INTERNAL_ERROR);
 
   private static final long STALL_NANOS = Duration.ofSeconds(30).toNanos();
   private static final long ROOM_CHECK_NANOS = Duration.ofMillis(200).toNanos();
@@ -354,7 +351,7 @@ final class Receiver extends Link {
             return settled + 1;
           }
           outcome = new Pending.Unfit(pending.delivery(), reason);
-        } else if (error != null && PERMANENT.contains(error)) {
+        } else if (error != null && !RefusalKind.of(error).isTransient()) {
           outcome = new Pending.Unfit(pending.delivery(), refusalOf(topic, error));
         } else if (error != null) {
           refusal = refusalOf(topic, error) + "; see 'starling alarm list'";

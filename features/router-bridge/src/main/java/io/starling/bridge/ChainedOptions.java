@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.router.port.RefusalKind;
 import io.starling.wamp.message.PublishOptions;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class ChainedOptions {
   PublishOptions inChain(End to, long chain) {
     if (latest == null || chain != latestChain) {
       latestChain = chain;
-      latest = with(to, Map.of(EventSender.CHAIN, chain));
+      latest = with(to, Map.of(RefusalKind.CHAIN, chain));
     }
     return latest;
   }

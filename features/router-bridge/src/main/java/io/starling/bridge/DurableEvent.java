@@ -56,7 +56,7 @@ final class DurableEvent extends OutgoingEvent {
       poison = poison == null ? refusal : poison;
       return true;
     }
-    return refusal.kind() != Refusal.Kind.UNREPRESENTABLE; // No setting can fix that.
+    return refusal.cause() != Refusal.Cause.UNREPRESENTABLE; // No setting can fix that.
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.starling.kit.outbox.Outbox;
 import io.starling.kit.outbox.Outbox.Blocker;
 import io.starling.kit.outbox.Outbox.Entry;
 import io.starling.kit.outbox.Pacing;
+import io.starling.router.port.RefusalKind;
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -52,9 +53,6 @@ final class EventSender {
     /** Names the event for operators. */
     String describe();
   }
-
-  /** The option of PUBLISH with the chain id, and the keyword of the error for a broken chain. */
-  static final String CHAIN = "x_chain";
 
   /** Maximum number of events held; a large one counts once more for each {@link #UNIT}. */
   private static final int CAPACITY = 1000;
@@ -143,7 +141,7 @@ final class EventSender {
 
   private void refused(Entry<Item> entry, Refusal refusal) {
     Item item = entry.message();
-    if (isClosed || refusal.kind() == Refusal.Kind.DISCONNECTED) {
+    if (isClosed || refusal.cause() == Refusal.Cause.DISCONNECTED) {
       close();
       outbox.done(entry);
       abandon(item);
@@ -159,7 +157,7 @@ final class EventSender {
   private void retry(Entry<Item> entry, Refusal refusal) {
     chain = 0;
     String problem = refusal.isBackpressure() ? null : refusal.text();
-    if (refusal.kind() == Refusal.Kind.OUT_OF_ORDER || refusal.retryAfter().isPositive()) {
+    if (refusal.kind() == RefusalKind.OUT_OF_ORDER || refusal.retryAfter().isPositive()) {
       outbox.retry(entry, SHORTEST_PAUSE.plus(refusal.retryAfter()), problem);
     } else {
       outbox.retry(entry, BACKOFF, problem);

@@ -2,6 +2,7 @@ package io.starling.bridge;
 
 import io.starling.client.Event;
 import io.starling.kit.report.LossCause;
+import io.starling.router.port.RefusalKind;
 
 /** An event that crosses at most once. It waits for a rate limit; any other failure loses it. */
 final class LiveEvent extends OutgoingEvent {
@@ -28,10 +29,13 @@ final class LiveEvent extends OutgoingEvent {
   @Override
   public void lost(Refusal refusal) {
     LossCause cause =
-        switch (refusal.kind()) {
-          case TOO_LARGE -> BridgeLosses.TOO_LARGE;
+        switch (refusal.cause()) {
           case UNREPRESENTABLE -> BridgeLosses.UNREPRESENTABLE;
-          default -> BridgeLosses.REFUSED;
+          case DISCONNECTED -> BridgeLosses.DISCONNECTED;
+          case ERROR ->
+              refusal.kind() == RefusalKind.TOO_LARGE
+                  ? BridgeLosses.TOO_LARGE
+                  : BridgeLosses.REFUSED;
         };
     way.traffic().lost(cause, event.topic(), 1, refusal.text());
   }

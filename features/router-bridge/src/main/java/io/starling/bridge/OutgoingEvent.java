@@ -2,17 +2,13 @@ package io.starling.bridge;
 
 import io.starling.client.Event;
 import io.starling.client.PublishRequest;
-import io.starling.client.WampException;
+import io.starling.router.port.RefusalKind;
 import io.starling.wamp.message.PublishOptions;
-import io.starling.wamp.message.Unstored;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** An event on its way across a bridge. The subclasses decide what happens if it is refused. */
 abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEvent, DurableEvent {
-
-  /** The receiver has delivered the event, but its history or Kafka has not stored it yet. */
-  private static final String DEFERRED = "starling.error.deferred";
 
   /** Another serializer can triple a payload: a CBOR half float becomes a double. */
   private static final int GROWTH_MAX = 3;
@@ -72,18 +68,22 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
   }
 
   /**
-   * A deferral without the mark {@link Unstored} is about Kafka, or comes from an older router. One
+   * A deferral without {@code stored: false} is about Kafka, or comes from an older router. One
    * repetition tells which, because a router acknowledges a bridge's duplicate as soon as its
    * history has the event. The outbox's pauses would slow the bridge for a whole Kafka outage.
    */
   private Step stepAfter(@Nullable Throwable failure, End end, boolean isRepetition) {
-    if (!(failure instanceof WampException error && error.uri().equals(DEFERRED))) {
-      return failure == null ? Step.DONE : Step.FAIL;
+    if (failure == null) {
+      return Step.DONE;
+    }
+    RefusalKind kind = Refusal.of(failure).kind();
+    if (kind != RefusalKind.KAFKA_DEFERRED && kind != RefusalKind.UNSTORED) {
+      return Step.FAIL;
     }
     if (!awaitsStorage()) {
       return Step.DONE;
     }
-    if (isRepetition || Unstored.isMarked(error.kwargs())) {
+    if (isRepetition || kind.isTransient()) {
       return Step.FAIL;
     }
     return end.deduplicates() ? Step.REPEAT : Step.DONE;
@@ -91,7 +91,7 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
 
   /** The outbox closes after such a failure, so the span must reconnect. */
   private static void leaveIfBroken(End end, Throwable failure) {
-    if (Refusal.of(failure).kind() == Refusal.Kind.DISCONNECTED) {
+    if (Refusal.of(failure).cause() == Refusal.Cause.DISCONNECTED) {
       CompletableFuture<?> _ = end.client().leave();
     }
   }

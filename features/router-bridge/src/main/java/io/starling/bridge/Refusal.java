@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
 import io.starling.client.WampException;
-import io.starling.wamp.message.WampUris;
+import io.starling.router.port.RefusalKind;
 import io.starling.wamp.text.FailureText;
 import java.time.Duration;
 
@@ -11,22 +11,16 @@ import java.time.Duration;
  * @param text the error, for operators
  * @param retryAfter how long the router asks the publisher to wait; zero if it does not say
  */
-record Refusal(Kind kind, String text, Duration retryAfter) {
+record Refusal(Cause cause, RefusalKind kind, String text, Duration retryAfter) {
 
-  /** The failures that a bridge treats differently. */
-  enum Kind {
+  /** Where a publication has failed. */
+  enum Cause {
     /** The session has ended. */
     DISCONNECTED,
-    RATE_LIMITED,
-    /** Only refused so that it does not overtake an earlier event that was refused. */
-    OUT_OF_ORDER,
-    TOO_LARGE,
+    /** The session's serializer cannot encode the event. */
     UNREPRESENTABLE,
-    INVALID_URI,
-    /** The payload violates a contract that the receiver enforces. */
-    INVALID_PAYLOAD,
-    /** Any other error. It is assumed to be transient, like a missing grant. */
-    OTHER
+    /** The router has answered with an error. */
+    ERROR
   }
 
   /** Error messages come from another router and end up in alarms. */
@@ -38,42 +32,30 @@ record Refusal(Kind kind, String text, Duration retryAfter) {
     return switch (failure) {
       case WampException error ->
           new Refusal(
-              kind(error),
+              Cause.ERROR,
+              RefusalKind.of(error.uri(), error.kwargs()),
               text,
               error.kwargs().get("retry_after_ms") instanceof Long millis
                   ? Duration.ofMillis(Math.clamp(millis, 0, Duration.ofMinutes(1).toMillis()))
                   : Duration.ZERO);
-      case IllegalArgumentException _ -> new Refusal(Kind.UNREPRESENTABLE, text, Duration.ZERO);
-      default -> new Refusal(Kind.DISCONNECTED, text, Duration.ZERO);
+      case IllegalArgumentException _ ->
+          new Refusal(Cause.UNREPRESENTABLE, RefusalKind.INVALID, text, Duration.ZERO);
+      default -> new Refusal(Cause.DISCONNECTED, RefusalKind.UNAVAILABLE, text, Duration.ZERO);
     };
-  }
-
-  private static Kind kind(WampException error) {
-    if (error.uri().equals(WampUris.RATE_LIMITED.text())) {
-      return Kind.RATE_LIMITED;
-    }
-    if (error.uri().equals(WampUris.PAYLOAD_SIZE_EXCEEDED.text())) {
-      return Kind.TOO_LARGE;
-    }
-    if (error.uri().equals(WampUris.INVALID_URI.text())) {
-      return Kind.INVALID_URI;
-    }
-    if (error.uri().equals(WampUris.INVALID_ARGUMENT.text())) {
-      return Kind.INVALID_PAYLOAD;
-    }
-    return error.kwargs().containsKey(EventSender.CHAIN) ? Kind.OUT_OF_ORDER : Kind.OTHER;
   }
 
   /** Returns whether the receiver only wants the events more slowly. */
   boolean isBackpressure() {
-    return kind == Kind.RATE_LIMITED || kind == Kind.OUT_OF_ORDER;
+    return kind == RefusalKind.RATE_LIMITED || kind == RefusalKind.OUT_OF_ORDER;
   }
 
-  /** Returns whether the event itself is the problem, so that retrying it is unlikely to help. */
+  /**
+   * Returns whether the event itself is the problem, so that retrying it is unlikely to help. A
+   * missing grant affects a whole entry, whose events wait for it.
+   */
   boolean isPoison() {
-    return kind == Kind.TOO_LARGE
-        || kind == Kind.UNREPRESENTABLE
-        || kind == Kind.INVALID_URI
-        || kind == Kind.INVALID_PAYLOAD;
+    return !kind.isTransient()
+        && kind.effect() != RefusalKind.Effect.DELIVERED
+        && kind != RefusalKind.FORBIDDEN;
   }
 }

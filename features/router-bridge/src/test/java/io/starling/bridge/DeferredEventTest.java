@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
+import io.starling.router.port.Outlet;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.ErrorDetails;
@@ -14,7 +15,6 @@ import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.Published;
-import io.starling.wamp.message.Unstored;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ class DeferredEventTest {
                   publish.request(),
                   ErrorDetails.DEFAULT,
                   Uri.of("starling.error.deferred"),
-                  isUnstored ? Unstored.payload("later") : Payload.of("later")));
+                  isUnstored ? Outlet.Failure.unstored("later").payload() : Payload.of("later")));
     }
   }
 

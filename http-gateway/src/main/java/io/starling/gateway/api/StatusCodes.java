@@ -1,9 +1,8 @@
 package io.starling.gateway.api;
 
 import io.starling.kit.endpoint.ErrorStatus;
-import io.starling.wamp.message.Unstored;
+import io.starling.router.port.RefusalKind;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +15,6 @@ record StatusCodes(Map<?, ?> byError) {
 
   /** What is wrong with a value that is no status. */
   static final String FAULT = "status_code must be a number from 200 to 599";
-
-  /** Subscribers have the event, and would get it twice if it was published again. */
-  private static final Set<String> DELIVERED =
-      Set.of("starling.error.deferred", "starling.error.kafka_failed");
 
   private static final int ACCEPTED = 202;
   private static final int UNAVAILABLE = 503;
@@ -34,10 +29,11 @@ record StatusCodes(Map<?, ?> byError) {
 
   /** Returns the status of an error of a publication. A sender takes any 2xx for stored. */
   int ofPublication(String error, Map<String, ?> kwargs) {
-    if (!DELIVERED.contains(error) || byError.containsKey(error)) {
-      return of(error);
-    }
-    return Unstored.isMarked(kwargs) ? UNAVAILABLE : ACCEPTED;
+    return switch (RefusalKind.of(error, kwargs)) {
+      case KAFKA_DEFERRED, KAFKA_FAILED -> orElse(byError.get(error), ACCEPTED);
+      case UNSTORED -> orElse(byError.get(error), UNAVAILABLE);
+      default -> of(error);
+    };
   }
 
   /** Returns a value as the status of an answer, if it is one that an answer can have. */

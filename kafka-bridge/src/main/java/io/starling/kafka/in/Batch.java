@@ -6,6 +6,7 @@ import io.starling.kafka.rule.IncomingRule;
 import io.starling.router.Router;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.MemoryRefusal;
+import io.starling.router.port.RefusalKind;
 import io.starling.router.port.Reservation;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.retry.Backoff;
@@ -174,7 +175,7 @@ final class Batch {
       if (refusal == null) {
         traffic.add(Count.RECEIVED, 1);
         traffic.add(Count.RECEIVED_BYTES, Math.max(0, record.serializedValueSize()));
-      } else if (refusal.equals(WampUris.UNAVAILABLE)) {
+      } else if (RefusalKind.of(refusal).isTransient()) {
         next = places.get(i);
         hadRoom = false;
       } else if (refusal.equals(WampUris.INVALID_ARGUMENT) && events.get(i).waitsIfInvalid()) {

@@ -5,17 +5,14 @@ import io.starling.router.loop.Peer;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.realm.Errors;
 import io.starling.wamp.message.MessageType;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Published;
-import io.starling.wamp.message.Unstored;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to a publisher who wants one: PUBLISHED when all have the event that were to keep it,
- * else the first ERROR. A history's error also replaces an earlier one that asks for no retry, and
- * has the keyword argument {@link Unstored#KEYWORD}.
+ * else the first ERROR. An error that asks for a retry replaces one that does not.
  *
  * <p>Threads: belongs to the publisher's loop.
  */
@@ -30,7 +27,6 @@ final class Confirmation {
   private int missing = 1;
 
   private @Nullable Failure failure;
-  private boolean isUnstored;
 
   /**
    * Makes an answer that waits for nobody yet.
@@ -48,20 +44,6 @@ final class Confirmation {
   Consumer<@Nullable Failure> later() {
     Loop loop = publisher.loop();
     return late -> Loop.postFromOutside(loop, () -> confirmed(late), 0);
-  }
-
-  /** Like {@link #later}, for the histories of the event's topic. */
-  Consumer<@Nullable Failure> laterFromHistory() {
-    Loop loop = publisher.loop();
-    return late -> Loop.postFromOutside(loop, () -> confirmedByHistory(late), 0);
-  }
-
-  private void confirmedByHistory(@Nullable Failure late) {
-    if (late != null && !isUnstored && (failure == null || !failure.isRetryable())) {
-      failure = late;
-      isUnstored = true;
-    }
-    confirmed(late);
   }
 
   /** Waits for some of them. */
@@ -89,7 +71,7 @@ final class Confirmation {
   }
 
   private void confirmed(@Nullable Failure late) {
-    if (failure == null) {
+    if (failure == null || (late != null && late.isRetryable() && !failure.isRetryable())) {
       failure = late;
     }
     missing--;
@@ -100,11 +82,7 @@ final class Confirmation {
       beforeSuccess.run();
       publisher.send(new Published(request, publication));
     } else {
-      Payload payload =
-          isUnstored && !failure.isRetryable()
-              ? Unstored.payload(failure.reason())
-              : Payload.of(failure.reason());
-      publisher.send(Errors.of(MessageType.PUBLISH, request, failure.error(), payload));
+      publisher.send(Errors.of(MessageType.PUBLISH, request, failure.error(), failure.payload()));
     }
   }
 }

@@ -371,7 +371,7 @@ final class Publications implements MetaEvents {
   private void awaitStored(Publication publication, @Nullable Confirmation confirmation) {
     IngressBatch batch = publication.intake();
     if (confirmation != null) {
-      confirmation.await(recorder.whenStored(publication.topic(), confirmation.laterFromHistory()));
+      confirmation.await(recorder.whenStored(publication.topic(), confirmation.later()));
     } else if (batch != null) {
       new StoredIngress(loop, recorder, publication.topic(), batch).await();
     }
@@ -429,7 +429,7 @@ final class Publications implements MetaEvents {
     publisher.refuse(
         rules.settings().uri(),
         request,
-        Errors.of(MessageType.PUBLISH, request.request(), failure.error(), failure.reason()));
+        Errors.of(MessageType.PUBLISH, request.request(), failure.error(), failure.payload()));
   }
 
   private static Failure failure(Uri error, Uri topic) {

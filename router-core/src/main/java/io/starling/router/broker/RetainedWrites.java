@@ -48,8 +48,7 @@ public final class RetainedWrites {
   private static final int REPLICAS_ASKED = 2;
 
   private static final Failure UNCONFIRMED =
-      new Failure(
-          WampUris.DEFERRED, "the change has taken effect, but may not be on two disks yet");
+      Failure.unstored("the change has taken effect, but may not be on two disks yet");
 
   private final Loop loop;
   private final Uri clusterName;
@@ -156,10 +155,7 @@ public final class RetainedWrites {
     }
     if (!isRemoval(options) && !retained.admits(change(publication), loop.now())) {
       loop.count(Counter.RETENTIONS_REFUSED);
-      return new Failure(
-          WampUris.LIMIT_EXCEEDED,
-          "the realm has no room for the value; see limits.retained-events, limits.retained-size"
-              + " and the memory budget");
+      return Failure.NO_ROOM_TO_RETAIN;
     }
     return null;
   }

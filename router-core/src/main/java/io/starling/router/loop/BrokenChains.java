@@ -1,18 +1,17 @@
 package io.starling.router.loop;
 
+import io.starling.router.port.RefusalKind;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.ErrorDetails;
 import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.WampUris;
-import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
- * The chains of one session in which a publication was refused for a transient reason.
+ * The chains of one session in which a publication was refused, and may be retried.
  *
  * <p>A publisher that sends publications without waiting for each acknowledgement can give them the
  * same {@code x_chain} id. After one is refused, the rest of the chain is refused too, so none
@@ -22,12 +21,6 @@ import java.util.Set;
  */
 public final class BrokenChains {
 
-  /** The custom option of PUBLISH, and the keyword of the error for the rest of a chain. */
-  public static final String OPTION = "x_chain";
-
-  private static final Set<Uri> TRANSIENT =
-      Set.of(WampUris.RATE_LIMITED, WampUris.UNAVAILABLE, WampUris.LIMIT_EXCEEDED);
-
   /** A chain matters only while its publications are in flight, so old ids are overwritten. */
   private final long[] ids = new long[256];
 
@@ -35,15 +28,17 @@ public final class BrokenChains {
 
   BrokenChains() {}
 
-  /** Returns whether refusing a publication with this error breaks a chain. */
-  static boolean isBrokenBy(Publish publish, Uri error) {
-    return id(publish) > 0 && (TRANSIENT.contains(error) || awaitsContractChange(publish, error));
-  }
-
-  /** A publication with a deduplication id is retried. Others are dropped, and hold up nothing. */
-  private static boolean awaitsContractChange(Publish publish, Uri error) {
-    return error.equals(WampUris.INVALID_ARGUMENT)
-        && publish.options().attributes().containsKey("x_id");
+  /**
+   * Returns whether refusing a publication with this error breaks a chain. A publication with a
+   * deduplication id can wait for a correction. Others are dropped then, and hold up nothing.
+   */
+  static boolean isBrokenBy(Publish publish, Error refusal) {
+    return id(publish) > 0
+        && switch (RefusalKind.of(refusal).retry()) {
+          case HELPS -> true;
+          case MAY_HELP, AFTER_CORRECTION -> publish.options().attributes().containsKey("x_id");
+          case NEEDLESS -> false;
+        };
   }
 
   /** Returns the error for a publication whose chain is broken. */
@@ -56,14 +51,16 @@ public final class BrokenChains {
         Payload.of(
             List.of(
                 "an earlier publication with the same "
-                    + OPTION
+                    + RefusalKind.CHAIN
                     + " was refused, so this one is refused too"),
-            Map.of(OPTION, id(publish))));
+            Map.of(RefusalKind.CHAIN, id(publish))));
   }
 
   /** Returns the chain id of a publication, or 0. */
   private static long id(Publish publish) {
-    return publish.options().attributes().get(OPTION) instanceof Long id && id > 0 ? id : 0;
+    return publish.options().attributes().get(RefusalKind.CHAIN) instanceof Long id && id > 0
+        ? id
+        : 0;
   }
 
   void add(Publish refused) {

@@ -201,7 +201,7 @@ public abstract class Peer implements Account {
           .beginCall(Span.Kind.SERVER, realm, call.procedure(), parent)
           .end(refusal.error().text());
     }
-    if (request instanceof Publish publish && BrokenChains.isBrokenBy(publish, refusal.error())) {
+    if (request instanceof Publish publish && BrokenChains.isBrokenBy(publish, refusal)) {
       if (brokenChains == null) {
         brokenChains = new BrokenChains();
       }

@@ -2,8 +2,11 @@ package io.starling.router.port;
 
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
+import io.starling.wamp.message.Unstored;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,21 +50,43 @@ public interface Outlet {
    *
    * @param error tells programs
    * @param reason tells people
+   * @param kwargs tell apart the {@linkplain RefusalKind kinds} that share an error
    */
-  record Failure(Uri error, String reason) {
+  record Failure(Uri error, String reason, Map<String, Object> kwargs) {
+
+    /** A stored write was refused. */
+    public static final Failure NO_ROOM_TO_RETAIN =
+        new Failure(
+            WampUris.LIMIT_EXCEEDED,
+            "the realm has no room for the value; see limits.retained-events, limits.retained-size"
+                + " and the memory budget",
+            Map.of(RefusalKind.RETAINED, false));
 
     /** An MQTT message has reached its subscribers, so a repetition would only duplicate it. */
     public static final Failure NOT_RETAINED =
         new Failure(
             WampUris.LIMIT_EXCEEDED,
-            "the message was delivered, but the realm has no room to retain it");
+            "the message was delivered, but the realm has no room to retain it",
+            Map.of(RefusalKind.RETAINED, false, RefusalKind.DELIVERED, true));
 
-    /**
-     * Returns whether the event should be offered again. After any other error, the outlet delivers
-     * the event later by itself, or never.
-     */
+    /** Creates a failure without keyword arguments. */
+    public Failure(Uri error, String reason) {
+      this(error, reason, Map.of());
+    }
+
+    /** Returns the failure of a delivered event that is not on enough disks yet. */
+    public static Failure unstored(String reason) {
+      return new Failure(WampUris.DEFERRED, reason, Map.of(Unstored.KEYWORD, false));
+    }
+
+    /** Returns whether the event should be offered again. */
     public boolean isRetryable() {
-      return error.equals(WampUris.UNAVAILABLE) || error.equals(WampUris.LIMIT_EXCEEDED);
+      return RefusalKind.of(error.text(), kwargs).isTransient();
+    }
+
+    /** Returns the payload of the publisher's ERROR. */
+    public Payload payload() {
+      return Payload.of(List.of(reason), kwargs);
     }
   }
 

@@ -1,10 +1,10 @@
 package io.starling.router.realm;
 
 import io.starling.router.heap.HeapSize;
-import io.starling.router.loop.BrokenChains;
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.PresenceUris;
+import io.starling.router.port.RefusalKind;
 import io.starling.router.port.Told;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.InvocationPolicy;
@@ -51,7 +51,7 @@ public record AccessRequest(
           "x_traceparent",
           "x_tracestate",
           TraceContext.TRANSACTION_HASH,
-          BrokenChains.OPTION,
+          RefusalKind.CHAIN,
           Descriptions.OPTION,
           RetainedState.REVISION,
           "_retained_revision",

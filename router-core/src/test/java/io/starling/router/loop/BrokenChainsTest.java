@@ -2,6 +2,10 @@ package io.starling.router.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.router.port.RefusalKind;
+import io.starling.wamp.message.Error;
+import io.starling.wamp.message.ErrorDetails;
+import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.PublishOptions;
@@ -17,15 +21,19 @@ class BrokenChainsTest {
         1, PublishOptions.DEFAULT.withAttributes(options), Uri.of("com.t"), Payload.EMPTY);
   }
 
+  private static Error error(Uri uri) {
+    return new Error(MessageType.PUBLISH, 1, ErrorDetails.DEFAULT, uri, Payload.EMPTY);
+  }
+
   private static Publish inChain(long id) {
-    return publish(Map.of(BrokenChains.OPTION, id));
+    return publish(Map.of(RefusalKind.CHAIN, id));
   }
 
   @Test
-  void onlyATransientRefusalInAChainBreaksIt() {
-    assertThat(BrokenChains.isBrokenBy(inChain(1), WampUris.RATE_LIMITED)).isTrue();
-    assertThat(BrokenChains.isBrokenBy(inChain(1), WampUris.NOT_AUTHORIZED)).isFalse();
-    assertThat(BrokenChains.isBrokenBy(publish(Map.of()), WampUris.RATE_LIMITED)).isFalse();
+  void withoutAnIdOnlyATransientRefusalBreaksAChain() {
+    assertThat(BrokenChains.isBrokenBy(inChain(1), error(WampUris.RATE_LIMITED))).isTrue();
+    assertThat(BrokenChains.isBrokenBy(inChain(1), error(WampUris.NOT_AUTHORIZED))).isFalse();
+    assertThat(BrokenChains.isBrokenBy(publish(Map.of()), error(WampUris.RATE_LIMITED))).isFalse();
   }
 
   @Test

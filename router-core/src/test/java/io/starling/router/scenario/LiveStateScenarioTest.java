@@ -342,9 +342,9 @@ class LiveStateScenarioTest extends ScenarioTest {
         B -> [16, 1, {'retain': true}, 'com.a', [1]]
         A <- [36, $sub, *, {'topic': 'com.a', 'retained': true, ...}, [1]]
         B -> [16, 2, {'retain': true, 'acknowledge': true, 'x_retained_stored': true, 'x_id': 'k'}, 'com.b', [2]]
-        B <- [8, 16, 2, {}, 'starling.error.limit_exceeded', [*]]
+        B <- [8, 16, 2, {}, 'starling.error.limit_exceeded', [*], {'retained': false}]
         B -> [16, 3, {'retain': true, 'acknowledge': true, 'x_retained_stored': true, 'x_id': 'k'}, 'com.b', [2]]
-        B <- [8, 16, 3, {}, 'starling.error.limit_exceeded', [*]]
+        B <- [8, 16, 3, {}, 'starling.error.limit_exceeded', [*], {'retained': false}]
         B -> [16, 4, {'retain': true, 'acknowledge': true, 'x_retained_stored': true}, 'com.a', [3]]
         B <- [17, 4, *]
         A <- [36, $sub, *, {'topic': 'com.a', 'retained': true, ...}, [3]]
@@ -376,7 +376,7 @@ class LiveStateScenarioTest extends ScenarioTest {
         node 1 freezes
         B -> [16, 1, {'retain': true, 'acknowledge': true, 'x_retained_stored': true, 'x_id': 'k'}, 'com.a', [1]]
         after 10100 ms
-        B <- [8, 16, 1, {}, 'starling.error.deferred', [*]]
+        B <- [8, 16, 1, {}, 'starling.error.deferred', [*], {'stored': false}]
         B -> [16, 2, {'retain': true, 'acknowledge': true, 'x_retained_stored': true, 'x_id': 'k'}, 'com.a', [1]]
         B <- nothing
         node 1 thaws

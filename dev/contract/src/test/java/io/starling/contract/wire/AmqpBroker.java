@@ -26,6 +26,12 @@ public final class AmqpBroker {
 
     void consuming(AmqpBroker connection);
 
+    /** The consumer has acknowledged all deliveries up to a tag. The first tag is 1. */
+    default void acknowledged(long tag) {}
+
+    /** The consumer has rejected a delivery. */
+    default void rejected() {}
+
     /** Returns the text with which a login is refused, or null to accept it. */
     String refusal(String credentials);
   }
@@ -102,6 +108,14 @@ public final class AmqpBroker {
       case AMQImpl.Basic.Publish message -> {
         handler.published(message.getRoutingKey(), command.getContentBody());
         yield new AMQImpl.Basic.Ack(++published, false);
+      }
+      case AMQImpl.Basic.Ack ack -> {
+        handler.acknowledged(ack.getDeliveryTag());
+        yield null;
+      }
+      case AMQImpl.Basic.Reject _, AMQImpl.Basic.Nack _ -> {
+        handler.rejected();
+        yield null;
       }
       default -> null;
     };

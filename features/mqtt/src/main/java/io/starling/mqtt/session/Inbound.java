@@ -11,6 +11,7 @@ import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.topic.Topic;
 import io.starling.router.loop.Timer;
 import io.starling.router.port.Fate;
+import io.starling.router.port.RefusalKind;
 import io.starling.wamp.message.Ids;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -193,7 +194,7 @@ final class Inbound {
             Publications.confirmed(Ids.MAX, message, false),
             Fate.INVALID_URI,
             text);
-    return new Outcome(ReasonCode.TOPIC_NAME_INVALID, text);
+    return Outcome.invalid(ReasonCode.TOPIC_NAME_INVALID, text);
   }
 
   private void settle(@Nullable Pending entry, @Nullable Outcome refusal) {
@@ -222,7 +223,7 @@ final class Inbound {
   /** The router has accepted or refused a publication. That is usually the latest one. */
   void confirmed(long request, @Nullable Outcome outcome) {
     Outcome refusal = outcome;
-    if (outcome != null && outcome.isNotRetained()) {
+    if (outcome != null && outcome.kind() == RefusalKind.NOT_RETAINED) {
       session.lost(Loss.NOT_RETAINED, 1);
       refusal = session.encoder().version() == Version.V5 ? outcome : null;
     }

@@ -2,7 +2,7 @@ package io.starling.mqtt.session;
 
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.router.port.CloseCause;
-import io.starling.router.port.Outlet;
+import io.starling.router.port.RefusalKind;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Goodbye;
 import io.starling.wamp.message.MessageType;
@@ -12,8 +12,12 @@ import io.starling.wamp.uri.Uri;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How a request, a login or a session ended: a reason code with its reason string. */
-record Outcome(ReasonCode reason, String text) {
+/**
+ * How a request, a login or a session ended: a reason code with its reason string.
+ *
+ * @param kind the meaning, if the outcome is a refusal
+ */
+record Outcome(ReasonCode reason, String text, RefusalKind kind) {
 
   private static final Map<Uri, ReasonCode> REASONS =
       Map.ofEntries(
@@ -29,11 +33,22 @@ record Outcome(ReasonCode reason, String text) {
           Map.entry(WampUris.PROCEDURE_ALREADY_EXISTS, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR),
           Map.entry(WampUris.PROTOCOL_VIOLATION, ReasonCode.PROTOCOL_ERROR));
 
+  /** Creates a success, the end of a session, or a refusal after which a retry can help. */
+  Outcome(ReasonCode reason, String text) {
+    this(reason, text, RefusalKind.UNAVAILABLE);
+  }
+
+  /** Returns the refusal of a request that the client has to correct. */
+  static Outcome invalid(ReasonCode reason, String text) {
+    return new Outcome(reason, text, RefusalKind.INVALID);
+  }
+
   /** Returns the refusal of a request or a login. */
   static Outcome of(Uri error, @Nullable Object text) {
     return new Outcome(
         REASONS.getOrDefault(error, ReasonCode.UNSPECIFIED_ERROR),
-        text == null ? error.text() : text.toString());
+        text == null ? error.text() : text.toString(),
+        RefusalKind.of(error));
   }
 
   static Outcome of(Error error) {
@@ -44,10 +59,12 @@ record Outcome(ReasonCode reason, String text) {
                 ? values.args().getFirst()
                 : null);
     // A SUBACK cannot have this reason code.
-    return error.requestType() == MessageType.PUBLISH
-            && error.error().equals(WampUris.INVALID_ARGUMENT)
-        ? new Outcome(ReasonCode.PAYLOAD_FORMAT_INVALID, outcome.text)
-        : outcome;
+    ReasonCode reason =
+        error.requestType() == MessageType.PUBLISH
+                && error.error().equals(WampUris.INVALID_ARGUMENT)
+            ? ReasonCode.PAYLOAD_FORMAT_INVALID
+            : outcome.reason;
+    return new Outcome(reason, outcome.text, RefusalKind.of(error));
   }
 
   /** Returns why the router ends a session with GOODBYE. */
@@ -73,14 +90,9 @@ record Outcome(ReasonCode reason, String text) {
 
   /** Returns whether repeating the request cannot help. */
   boolean isPermanent() {
-    return reason == ReasonCode.NOT_AUTHORIZED
-        || reason == ReasonCode.PAYLOAD_FORMAT_INVALID
-        || reason == ReasonCode.TOPIC_NAME_INVALID
-        || reason == ReasonCode.TOPIC_FILTER_INVALID;
-  }
-
-  /** Returns whether a message has reached its subscribers, and only its retention was refused. */
-  boolean isNotRetained() {
-    return text.equals(Outlet.Failure.NOT_RETAINED.reason());
+    return switch (kind.retry()) {
+      case HELPS, MAY_HELP -> false;
+      case AFTER_CORRECTION, NEEDLESS -> true;
+    };
   }
 }

@@ -46,7 +46,8 @@ final class PresenceMessages {
       MqttSession session, long request, MqttMessage message, Consumer<@Nullable Outcome> then) {
     String room = message.topic().name().substring(PREFIX.length());
     if (room.isEmpty()) {
-      then.accept(new Outcome(ReasonCode.TOPIC_NAME_INVALID, "expected a room after " + PREFIX));
+      then.accept(
+          Outcome.invalid(ReasonCode.TOPIC_NAME_INVALID, "expected a room after " + PREFIX));
       return;
     }
     List<Object> state = readState(message);

@@ -72,7 +72,7 @@ final class ServedProcedures {
       then.accept(new Outcome(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, "requests need MQTT 5"));
     } else if (pattern == null) {
       then.accept(
-          new Outcome(
+          Outcome.invalid(
               ReasonCode.TOPIC_FILTER_INVALID, "a request filter cannot contain both + and #"));
     } else if (present != null) {
       then.accept(add(wanted, pattern, present));
@@ -149,7 +149,7 @@ final class ServedProcedures {
   @Nullable Outcome respond(MqttMessage response) {
     Matcher topic = RESPONSE_TOPIC.matcher(response.topic().name());
     if (!topic.matches()) {
-      return new Outcome(ReasonCode.TOPIC_NAME_INVALID, "no request has this response topic");
+      return Outcome.invalid(ReasonCode.TOPIC_NAME_INVALID, "no request has this response topic");
     }
     long invocation = Long.parseLong(topic.group(2));
     if (Long.parseLong(topic.group(1)) != session.handle().id() || invocation > lastInvocation) {

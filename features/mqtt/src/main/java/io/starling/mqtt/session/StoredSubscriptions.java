@@ -111,7 +111,7 @@ final class StoredSubscriptions {
     // An older node would refuse the stored filter, and discard the messages queued for it.
     return host.olderMembers().isEmpty() || !isWide(filter)
         ? null
-        : new Outcome(
+        : Outcome.invalid(
             ReasonCode.NOT_AUTHORIZED,
             "the grants allow only part of this filter; persistent sessions and groups cannot use"
                 + " such a filter until all cluster members are upgraded");
@@ -193,7 +193,7 @@ final class StoredSubscriptions {
       session.close(ReasonCode.PROTOCOL_ERROR, "a shared subscription cannot have No Local");
     } else if (!Topic.isName(shared.group()) || shared.topicFilter().isEmpty()) {
       then.accept(
-          new Outcome(
+          Outcome.invalid(
               ReasonCode.TOPIC_FILTER_INVALID,
               "expected $share/GROUP/FILTER, with no wildcard in GROUP"));
     } else if (joined.contains(shared.filter())) {

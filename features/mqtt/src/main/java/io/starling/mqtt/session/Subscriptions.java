@@ -87,7 +87,7 @@ final class Subscriptions {
 
   private @Nullable Outcome refusalOf(String filter) {
     if (filter.startsWith(QUEUE)) {
-      return new Outcome(
+      return Outcome.invalid(
           ReasonCode.TOPIC_FILTER_INVALID,
           QUEUE + " is not supported; subscribe to $share/GROUP/FILTER instead");
     }
