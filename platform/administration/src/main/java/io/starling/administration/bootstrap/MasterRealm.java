@@ -58,6 +58,7 @@ final class MasterRealm {
                   "starling.cluster.overview",
                   "starling.consumer.list",
                   "starling.contract.export",
+                  "starling.doctor",
                   "starling.grant.list",
                   "starling.group.get",
                   "starling.group.list",

@@ -289,6 +289,7 @@ class AdministrationTest {
     assertThat((List<?>) call(olga, "starling.user.list", "com.shop")).hasSize(1);
     assertThat(call(olga, "starling.session.count", "com.shop")).hasToString("0");
     assertThat(call(olga, "starling.node.last_hour")).asString().contains("sessions");
+    assertThat((List<?>) call(olga, "starling.doctor")).isEmpty();
     assertRefused("wamp.error.not_authorized", () -> call(olga, "starling.user.delete", "olga"));
     assertRefused("wamp.error.not_authorized", () -> call(olga, "starling.api.list"));
   }
