@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when this node creates the cluster's scheduled backup.
  *
- * <p>The only state is the files, so a missed or interrupted backup is simply still due. The nodes
- * that have a schedule exchange their {@link #state}. The one whose last failure is oldest takes
- * the turn, so a broken folder does not stop the backups. Each side of a network partition tries.
+ * <p>The only stored state is the files, so a missed or interrupted backup is simply still due. The
+ * nodes that have a schedule exchange their {@link #state}. The one whose last failure is oldest
+ * takes the turn, so a broken folder does not stop the backups. Each side of a network partition
+ * tries.
  *
  * <p>Threads: one calls {@link #tick}; the other methods are safe for all.
  */
@@ -29,6 +32,9 @@ final class BackupScheduler {
   private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
 
   static final Duration RETRY = Duration.ofMinutes(10);
+
+  /** How often the nodes look for deleted files while no backup is due. */
+  private static final Duration RECHECK = Duration.ofMinutes(1);
 
   /** Times that are further in the future come from a wrong clock, and are ignored. */
   private static final Duration SKEW = Duration.ofMinutes(5);
@@ -58,10 +64,19 @@ final class BackupScheduler {
   private final InstantSource clock;
   private final Instant started;
 
+  /** The nodes that had the newest backup at their last answer. A stopped node keeps its files. */
+  private final Map<String, Instant> holders = new HashMap<>();
+
+  private Instant checked = Instant.EPOCH;
+
+  /** Outlasts its file, or a job that moves the files away would cause one backup after another. */
+  private Instant lastCreated = Instant.EPOCH;
+
   private volatile Instant newest = Instant.EPOCH;
   private volatile Instant failed = Instant.EPOCH;
   private volatile String failure = "";
   private volatile String clusterFailure = "";
+  private volatile String progress = "this node is waiting for the cluster's data";
   private volatile boolean isRunning;
 
   /**
@@ -100,10 +115,11 @@ final class BackupScheduler {
   /** Creates a backup if one is due and it is this node's turn. */
   void tick() {
     Instant now = clock.instant();
-    if (newest.isAfter(now.plus(SKEW))) {
-      newest = Instant.EPOCH;
+    if (lastCreated.isAfter(now.plus(SKEW))) {
+      lastCreated = Instant.EPOCH;
+      holders.clear();
     }
-    if (!isDue(now)) {
+    if (!isDue(now) && Duration.between(checked, now).abs().compareTo(RECHECK) < 0) {
       return;
     }
     List<Candidate> all =
@@ -111,10 +127,11 @@ final class BackupScheduler {
             .map(answer -> Candidate.of(answer, now.plus(SKEW)))
             .sorted(Comparator.comparing(Candidate::failed).thenComparing(Candidate::node))
             .toList();
-    all.forEach(candidate -> rotation.accept(candidate.newest));
-    newest = all.stream().map(Candidate::newest).reduce(newest, (a, b) -> a.isAfter(b) ? a : b);
+    checked = now;
+    findNewest(all);
+    progress = progressOf(all);
     Candidate last = all.getLast();
-    clusterFailure = last.failed.isAfter(newest) ? last.failure : "";
+    clusterFailure = last.failed.isAfter(lastCreated) ? last.failure : missingFile();
     if (isDue(now)
         && all.getFirst().node.equals(node)
         && all.stream().noneMatch(Candidate::isRunning)
@@ -123,20 +140,57 @@ final class BackupScheduler {
     }
   }
 
+  private void findNewest(List<Candidate> all) {
+    for (Candidate candidate : all) {
+      rotation.accept(candidate.newest);
+      holders.put(candidate.node, candidate.newest);
+    }
+    newest = holders.values().stream().max(Comparator.naturalOrder()).orElseThrow();
+    holders.values().removeIf(newest::isAfter);
+    if (newest.isAfter(lastCreated)) {
+      lastCreated = newest;
+    }
+  }
+
+  private String missingFile() {
+    Instant expected = lastCreated.truncatedTo(ChronoUnit.SECONDS);
+    return newest.isBefore(expected)
+        ? "the backup from "
+            + expected
+            + " was deleted or moved, or its folder is unreadable;"
+            + " put it back, or wait for the next scheduled backup"
+        : "";
+  }
+
+  private static String progressOf(List<Candidate> all) {
+    return all.stream()
+        .filter(Candidate::isRunning)
+        .findFirst()
+        .map(running -> writing(running.node))
+        .orElse("node " + all.getFirst().node + " has yet to start the next backup");
+  }
+
+  private static String writing(String node) {
+    return "node " + node + " is still writing a backup";
+  }
+
   private boolean isDue(Instant now) {
-    return newest.isBefore(schedule.lastDue(now));
+    return lastCreated.isBefore(schedule.lastDue(now));
   }
 
   private void create(Instant now) {
     isRunning = true;
+    progress = writing(node);
     try {
       rotation.create(now);
       newest = now;
+      lastCreated = now;
       clusterFailure = "";
       LOG.atInfo().log("a scheduled backup was created");
     } catch (IOException | RuntimeException e) {
       failure = "the last attempt failed on node " + node + ": " + FileTrouble.withFile(e);
       failed = clock.instant();
+      clusterFailure = failure;
       LOG.atError().addKeyValue("error", FileTrouble.withFile(e)).log("a scheduled backup failed");
     } finally {
       isRunning = false;
@@ -163,6 +217,7 @@ final class BackupScheduler {
         hasNone
             ? "no reachable node has a complete scheduled backup"
             : "the newest complete scheduled backup is from " + newest;
-    return Optional.of(clusterFailure.isEmpty() ? age : age + "; " + clusterFailure);
+    String cause = clusterFailure;
+    return Optional.of(age + "; " + (cause.isEmpty() ? progress : cause));
   }
 }

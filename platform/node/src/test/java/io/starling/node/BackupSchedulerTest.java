@@ -156,6 +156,61 @@ class BackupSchedulerTest {
   }
 
   @Test
+  void deletedBackupsDoNotCountAndAreNotRepeatedBeforeTheNextIsDue() throws IOException {
+    Stream.of("a", "b").forEach(this::start);
+    run(DAY);
+
+    Files.delete(folder.resolve("a/scheduled-20260302-030000-00000001.backup"));
+    run(Duration.ofHours(1));
+    assertThat(nodes.values()).allSatisfy(it -> assertThat(it.age()).contains(DAY.plusHours(1)));
+
+    Files.delete(folder.resolve("a/scheduled-20260301-120000-00000001.backup"));
+    run(Duration.ofHours(1));
+    for (BackupScheduler node : nodes.values()) {
+      assertThat(node.age()).isEmpty();
+      assertThat(node.overdue().orElseThrow()).contains("2026-03-02T03:00:00Z was deleted");
+    }
+    assertThat(attempts).hasSize(2);
+
+    Files.createFile(folder.resolve("a/scheduled-20260302-030000-00000001.backup"));
+    run(Duration.ofHours(1));
+    assertThat(nodes.values()).allSatisfy(it -> assertThat(it.overdue()).isEmpty());
+  }
+
+  @Test
+  void theBackupOfAStoppedNodeStillCounts() {
+    Stream.of("a", "b").forEach(this::start);
+    run(Duration.ofHours(1));
+
+    nodes.remove("a");
+    run(Duration.ofHours(1));
+
+    assertThat(nodes.get("b").age()).contains(Duration.ofHours(2));
+  }
+
+  @Test
+  void theAlarmNamesACauseBeforeDuringAndAfterAnAttempt() {
+    BackupScheduler first = start("a");
+    BackupScheduler second = start("b");
+    now = now.plus(DAY.multipliedBy(3));
+    assertThat(second.overdue().orElseThrow()).contains("waiting for the cluster's data");
+
+    second.tick();
+    assertThat(second.overdue().orElseThrow()).contains("node a has yet to start");
+
+    failing.add("a");
+    duringBackup =
+        () -> {
+          second.tick();
+          assertThat(nodes.values())
+              .allSatisfy(
+                  it -> assertThat(it.overdue().orElseThrow()).contains("a is still writing"));
+        };
+    first.tick();
+    assertThat(first.overdue().orElseThrow()).contains("orders are unreachable");
+  }
+
+  @Test
   void aClockThatWasAheadDoesNotSuppressBackups() {
     now = now.plus(DAY.multipliedBy(400));
     start("a").tick();
