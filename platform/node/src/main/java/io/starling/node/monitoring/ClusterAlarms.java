@@ -18,11 +18,16 @@ import java.util.function.Function;
  * this node's declarations, so it also covers nodes of an older version.
  */
 public final class ClusterAlarms {
+  /** Each node counts the whole cluster's items for this alarm, but at a different moment. */
+  private static final String SHARED_COUNT = "data_under_replicated";
+
   private record Key(String name, String subject, String text) {}
 
   private record Raised(String node, Map<?, ?> view) {
     Key key() {
-      return new Key("" + view.get("name"), "" + view.get("subject"), "" + view.get("text"));
+      String name = "" + view.get("name");
+      String text = name.equals(SHARED_COUNT) ? "" : "" + view.get("text");
+      return new Key(name, "" + view.get("subject"), text);
     }
 
     boolean isCritical() {

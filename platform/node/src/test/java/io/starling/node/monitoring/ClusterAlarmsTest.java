@@ -53,6 +53,21 @@ class ClusterAlarmsTest {
     assertThat(rows()).containsExactly("uncopied [a]");
   }
 
+  @Test
+  void differentTextsAreMergedOnlyIfTheNodesCountTheSameItems() {
+    Condition shared = new Condition("data_under_replicated", Severity.WARNING, Map::of);
+    for (String node : List.of("a", "b")) {
+      byNode.put(
+          node,
+          Stream.of(FULL, shared)
+              .map(it -> new Alarm(it, "orders", Instant.EPOCH, "the count of " + node).view())
+              .toList());
+    }
+
+    assertThat(rows())
+        .containsExactly("disk_full [a]", "disk_full [b]", "data_under_replicated [a, b]");
+  }
+
   private void raise(String node, Condition... conditions) {
     byNode.put(
         node,
