@@ -47,15 +47,19 @@ class NodeRemovalTest {
       CommandRun check = b.run("cluster safe-to-stop");
       assertThat(check.code()).isEqualTo(ExitCode.FAILED);
       assertThat(check.out()).contains("b is not safe to stop", "com.single in shop has 1 item");
+      assertThat(check.out()).contains("starling cluster leave b");
       assertThat(a.run("cluster safe-to-stop x").err()).contains("no cluster member");
 
       CommandRun left = a.run("cluster leave b");
       assertThat(left.code()).as(left.err()).isEqualTo(ExitCode.DONE);
       assertThat(left.err()).contains("b: checking the replicas");
+      assertThat(left.out()).containsPattern("state +left");
       assertThat(a.done("cluster members --json")).doesNotContain("\"b\"");
       b.stop();
       assertThat(a.read(SINGLE)).containsExactly("only on b");
-      assertThat(a.run("cluster safe-to-stop").out()).contains("no other node is up");
+      assertThat(a.run("cluster safe-to-stop").out())
+          .contains("no other node is up")
+          .doesNotContain("cluster leave");
     }
   }
 

@@ -106,7 +106,9 @@ final class ClusterProcedures {
                             + name
                             + "'"));
     removal(call, member).leave();
-    return view(member);
+    Map<String, @Nullable Object> removed = view(member);
+    removed.put("state", "left");
+    return removed;
   }
 
   private void forgetSelf() {

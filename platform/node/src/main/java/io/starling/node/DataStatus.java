@@ -35,6 +35,13 @@ record DataStatus(String node, Supplier<Set<String>> members, ClusterData data) 
           "no other node is up, so waiting does not help; start another node, or stop "
               + name
               + " and keep its data directory");
+    } else if (report.subjects().stream()
+        .anyMatch(row -> row.copies() == 1 && row.onlyOn().getOrDefault(name, 0L) > 0)) {
+      risks.add(
+          "data with copies: 1 gets no second replica; to move it and remove the node, run"
+              + " 'starling cluster leave "
+              + name
+              + "'");
     }
     if (data.members().mayHaveRunAlone(name)) {
       risks.add(name + " is down, and may have accepted data while it was unreachable");
