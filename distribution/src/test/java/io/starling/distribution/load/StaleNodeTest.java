@@ -136,7 +136,7 @@ class StaleNodeTest {
     assertThat(fleet.hasAlarm("durable_data_lost.*")).isFalse();
 
     forget(holders.getLast(), true);
-    fleet.awaitAlarm("durable_data_lost task.*possibly_lost.*");
+    fleet.awaitAlarm("durable_data_lost task.*possibly_lost.*ends an hour after.*");
     fleet.awaitNoAlarm("data_.*");
     assertThat(fleet.cluster.backUp()).exists();
   }

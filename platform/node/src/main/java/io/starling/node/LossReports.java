@@ -105,7 +105,8 @@ record LossReports(Losses losses, InstantSource clock) implements Feature {
         + "): "
         + latest.cause().text()
         + "; "
-        + latest.cause().remedy();
+        + latest.cause().remedy()
+        + ". This alarm ends an hour after the latest loss, even if the data is recovered";
   }
 
   @Override
