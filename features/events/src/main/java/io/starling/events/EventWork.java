@@ -1,7 +1,7 @@
 package io.starling.events;
 
+import io.starling.kit.LogThreads;
 import io.starling.kit.log.LogHost;
-import io.starling.kit.work.LogThreads;
 import io.starling.router.loop.GuardedWork;
 import io.starling.store.disk.OpenFiles;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.starling.tasks;
 
 import io.starling.administration.backup.EventArchive;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.LogThreads;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.StoredData;
 import io.starling.kit.log.LogFiles;
@@ -9,7 +10,6 @@ import io.starling.kit.log.LogHost;
 import io.starling.kit.log.ReplicatedLog;
 import io.starling.kit.member.Peers;
 import io.starling.kit.report.Subject;
-import io.starling.kit.work.LogThreads;
 import io.starling.router.Router;
 import io.starling.router.policy.CallPolicies;
 import io.starling.router.port.ClusterNames;

@@ -1,7 +1,6 @@
-package io.starling.kit.work;
+package io.starling.kit;
 
 import io.starling.kit.log.LogScheduler;
-import io.starling.router.loop.GuardedWork;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -61,13 +60,7 @@ public class LogThreads implements LogScheduler, AutoCloseable {
 
   /** Repeats a task that does not block, even if it throws. */
   public void repeat(String name, Duration delay, Duration pause, Runnable task) {
-    GuardedWork work = new GuardedWork(name, timer::isShutdown);
-    Future<?> _ =
-        timer.scheduleWithFixedDelay(
-            () -> work.attempt(task::run),
-            delay.toMillis(),
-            pause.toMillis(),
-            TimeUnit.MILLISECONDS);
+    Future<?> _ = Periodic.on(timer, name, delay, pause, task);
   }
 
   @Override
