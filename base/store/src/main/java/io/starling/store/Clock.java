@@ -82,7 +82,10 @@ public final class Clock {
 
   /** Returns what was seen by both. */
   public Clock meet(Clock other) {
-    return combine(other, Math::min);
+    if (other.covers(this)) {
+      return this;
+    }
+    return covers(other) ? other : combine(other, Math::min);
   }
 
   /** Returns what was seen by either. */
@@ -98,10 +101,30 @@ public final class Clock {
     return combine(other, (ours, theirs) -> ours > theirs ? ours : 0);
   }
 
-  /** Applies a rule to both heads of each actor. A missing head is 0. */
+  /**
+   * Applies a rule to both heads of each actor. A shared clock has an actor for every deleted
+   * realm, so a first pass finds the size of the result, which is often small.
+   */
   private Clock combine(Clock other, LongBinaryOperator rule) {
-    Actor[] newActors = new Actor[actors.length + other.actors.length];
-    long[] newHeads = new long[newActors.length];
+    int size = merge(other, rule, (_, _, _) -> {});
+    Actor[] newActors = new Actor[size];
+    long[] newHeads = new long[size];
+    merge(
+        other,
+        rule,
+        (index, actor, head) -> {
+          newActors[index] = actor;
+          newHeads[index] = head;
+        });
+    return new Clock(newActors, newHeads);
+  }
+
+  private interface MergedHeads {
+    void set(int index, Actor actor, long head);
+  }
+
+  /** Passes on the rule's positive results, and returns their number. A missing head is 0. */
+  private int merge(Clock other, LongBinaryOperator rule, MergedHeads result) {
     int size = 0;
     int ours = 0;
     int theirs = 0;
@@ -118,20 +141,17 @@ public final class Clock {
       long own = order <= 0 ? heads[ours++] : 0;
       long head = rule.applyAsLong(own, order >= 0 ? other.heads[theirs++] : 0);
       if (head > 0) {
-        newActors[size] = actor;
-        newHeads[size++] = head;
+        result.set(size++, actor, head);
       }
     }
-    return size == newActors.length
-        ? new Clock(newActors, newHeads)
-        : new Clock(Arrays.copyOf(newActors, size), Arrays.copyOf(newHeads, size));
+    return size;
   }
 
-  /** Returns the part that nodes share, together with the {@link #ofDrops drops} of realms. */
-  Clock shared(Clock drops) {
+  /** Returns the part that nodes share. */
+  Clock shared() {
     NavigableMap<Actor, Long> shared = heads();
     shared.keySet().removeIf(actor -> actor.generation() == Authors.UNSHARED);
-    return of(shared).join(drops);
+    return of(shared);
   }
 
   /** Returns a clock in which each realm counts how often it was dropped. It hashes every name. */

@@ -30,11 +30,11 @@ final class Draft {
   private final StoreSettings settings;
   private final Authors authors;
   private final Forgetting forgetting;
-  private final View base;
   private final Clock.Builder clock;
   private Index index;
   private Agreement agreement;
   private Map<String, Integer> incarnations;
+  private Clock drops;
   private long hlc;
   private long version;
   private long nowMillis;
@@ -45,17 +45,17 @@ final class Draft {
     this.settings = settings;
     this.authors = authors;
     this.forgetting = forgetting;
-    this.base = view;
     this.clock = new Clock.Builder(view.clock());
     this.index = view.index();
     this.agreement = view.agreement();
     this.incarnations = view.incarnations();
+    this.drops = view.drops();
     this.hlc = view.hlc();
   }
 
   View view(long lastVersion) {
     return new View(lastVersion, index, clock.build(), incarnations, hlc, agreement)
-        .reusingDropsOf(base);
+        .withDrops(drops);
   }
 
   /** Carries out a transaction of this node. */
@@ -355,8 +355,9 @@ final class Draft {
     if (forgotten.equals(Clock.EMPTY) && settled.equals(Clock.EMPTY)) {
       return Context.over(overwritten);
     }
-    if (!view(0).sharedClock().covers(forgotten.join(settled))) {
-      return Context.over(overwritten).with(forgotten.join(settled));
+    Clock removals = forgotten.join(settled);
+    if (!clock.build().shared().covers(removals.beyond(drops))) {
+      return Context.over(overwritten).with(removals);
     }
     return overwritten.isEmpty()
         ? Context.of(forgotten.beyond(settled))
@@ -441,6 +442,7 @@ final class Draft {
     Map<String, Integer> raised = new HashMap<>(incarnations);
     raised.put(realm, incarnation);
     incarnations = Collections.unmodifiableMap(raised);
+    drops = drops.join(Clock.ofDrops(Map.of(realm, incarnation)));
     Iterator<Entry> entries = index.from(new Key(realm, "", ""));
     while (entries.hasNext()) {
       Entry entry = entries.next();

@@ -116,7 +116,7 @@ public final class View {
   public Clock sharedClock() {
     Clock known = sharedClock;
     if (known == null) {
-      known = clock.shared(drops());
+      known = clock.shared().join(drops());
       sharedClock = known;
     }
     return known;
@@ -131,11 +131,9 @@ public final class View {
     return known;
   }
 
-  /** Spares a commit that drops no realm the work for all realms that were ever dropped. */
-  View reusingDropsOf(View earlier) {
-    if (incarnations.equals(earlier.incarnations)) {
-      drops = earlier.drops;
-    }
+  /** Spares a commit the hashing of all realm names that were ever dropped. */
+  View withDrops(Clock known) {
+    drops = known;
     return this;
   }
 

@@ -112,7 +112,7 @@ public final class Churn implements Callable<Void> {
     assertThat(late.threads()).as("threads").isLessThanOrEqualTo(early.threads() + SLACK);
     assertThat(late.files()).hasSizeLessThanOrEqualTo(early.files().size() + SLACK);
     assertThat(late.openFiles()).as("open files").isLessThanOrEqualTo(early.openFiles() + SLACK);
-    assertThat(lateCost).as("bytes allocated by a cycle").isLessThan(earlyCost * 3 / 2);
+    assertThat(lateCost).as("bytes allocated by a cycle").isLessThan(earlyCost * 5 / 4);
     return null;
   }
 
