@@ -197,6 +197,7 @@ final class Follower implements Listener {
     Realm present = directory.realm(realm);
     if (definition == null || !EntryForms.isWhole(definition)) {
       following.drop(realm);
+      incarnations.remove(realm);
     } else if (present == null) {
       take(
           realm,
