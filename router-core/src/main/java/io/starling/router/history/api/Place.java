@@ -68,10 +68,14 @@ public record Place(
 
   /** Copies the maps. */
   public Place {
-    numbers = Collections.unmodifiableSortedMap(new TreeMap<>(numbers));
+    numbers = unmodifiable(new TreeMap<>(numbers));
     TreeMap<Long, Mark> used = new TreeMap<>(marks);
     used.keySet().retainAll(numbers.keySet());
-    marks = Collections.unmodifiableSortedMap(used);
+    marks = unmodifiable(used);
+  }
+
+  private static <V> SortedMap<Long, V> unmodifiable(SortedMap<Long, V> map) {
+    return map.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(map);
   }
 
   /** Creates a position without marks whose history is unknown. */
