@@ -20,13 +20,16 @@ record Footprint(Map<String, Long> objects, long heapBytes, List<Path> files, lo
 
   private static final Pattern ROW = Pattern.compile("\\d+: +(\\d+) +(\\d+) +(\\S+)");
 
+  /** The collector's padding, and the simulator's timers, which stay queued when canceled. */
+  private static final Pattern NOT_OF_NODES = Pattern.compile("Filler|Simulation\\$Timer");
+
   static Footprint of(List<Host> hosts, Path folder) throws Exception {
     long openFiles = hosts.stream().mapToLong(host -> host.process().openFiles()).sum();
     Map<String, Long> objects = new HashMap<>();
     long bytes = 0;
     for (var row : ROW.matcher(histogram()).results().toList()) {
       objects.merge(row.group(3), Long.valueOf(row.group(1)), Long::sum);
-      bytes += row.group(3).contains("Filler") ? 0 : Long.parseLong(row.group(2));
+      bytes += NOT_OF_NODES.matcher(row.group(3)).find() ? 0 : Long.parseLong(row.group(2));
     }
     try (Stream<Path> files = Files.walk(folder)) {
       return new Footprint(
