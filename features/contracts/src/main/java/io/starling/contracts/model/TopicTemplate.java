@@ -45,6 +45,9 @@ public record TopicTemplate(String text) {
 
   /** Returns the URI for a wildcard subscription to all matching topics. */
   public String wildcard() {
+    if (text.indexOf('{') < 0) {
+      return text;
+    }
     return components().stream()
         .map(part -> isParameter(part) ? "" : part)
         .collect(Collectors.joining("."));
