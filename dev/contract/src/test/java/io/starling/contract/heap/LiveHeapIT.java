@@ -177,7 +177,7 @@ class LiveHeapIT {
 
     long stored = tenant.node().storedBytes();
 
-    int accepted = repeat(repetition, load.warmUp() + 1, REPETITIONS);
+    int accepted = repeat(repetition, load.warmUp() + 1, repetitionsOf(load));
 
     levels.forEach(level -> settledGrowth(tenant, level).check(load, accepted + " accepted"));
     if (repetition instanceof Load.Lasting lasting) {
@@ -203,6 +203,12 @@ class LiveHeapIT {
                       .as("bytes left")
                       .isLessThan(CONSTANT));
     }
+  }
+
+  /** Contracts are slow to load, and a quarter of them exceed the uncharged allowance threefold. */
+  private static int repetitionsOf(Load load) {
+    boolean isSlow = load.name().equals("document contract /procedures");
+    return isSlow && Tier.current() != Tier.LONG ? REPETITIONS / 4 : REPETITIONS;
   }
 
   /** The new process has no level from before the load, so it gets one by deleting the realm. */
