@@ -34,26 +34,28 @@ public final class AbandonedLetters {
   }
 
   private final SecretStore store;
-  private final Map<Key, Place> ends = new ConcurrentHashMap<>();
+
+  /** The positions as strings, which are smaller, because they outlast their histories. */
+  private final Map<Key, String> ends = new ConcurrentHashMap<>();
 
   public AbandonedLetters(SecretStore store) {
     this.store = store;
     store.follow(KIND, changes -> take(ends, changes));
   }
 
-  private static void take(Map<Key, Place> ends, List<Kept> changes) {
+  private static void take(Map<Key, String> ends, List<Kept> changes) {
     for (Kept change : changes) {
       Entry after = change.after();
       Entry entry = after == null ? Objects.requireNonNull(change.before()) : after;
-      Place end =
-          after != null && Json.read(after.value()) instanceof String text ? Place.of(text) : null;
+      String end = after != null && Json.read(after.value()) instanceof String text ? text : null;
       ends.compute(new Key(entry.realm(), entry.id()), (_, _) -> end);
     }
   }
 
   /** Returns the position after the abandoned dead letters of a history. */
   public Place end(Uri realm, HistorySettings history) {
-    return ends.getOrDefault(Key.of(realm, history), Place.START);
+    String end = ends.get(Key.of(realm, history));
+    return end == null ? Place.START : Objects.requireNonNullElse(Place.of(end), Place.START);
   }
 
   /** Stores a history's current end. Blocks. */
