@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -69,8 +68,8 @@ final class BackupScheduler {
 
   private Instant checked = Instant.EPOCH;
 
-  /** Outlasts its file, or a job that moves the files away would cause one backup after another. */
-  private Instant lastCreated = Instant.EPOCH;
+  /** Outlasts its file, so a job that moves the files away causes neither backups nor the alarm. */
+  private volatile Instant lastCreated = Instant.EPOCH;
 
   private volatile Instant newest = Instant.EPOCH;
   private volatile Instant failed = Instant.EPOCH;
@@ -131,7 +130,7 @@ final class BackupScheduler {
     findNewest(all);
     progress = progressOf(all);
     Candidate last = all.getLast();
-    clusterFailure = last.failed.isAfter(lastCreated) ? last.failure : missingFile();
+    clusterFailure = last.failed.isAfter(lastCreated) ? last.failure : "";
     if (isDue(now)
         && all.getFirst().node.equals(node)
         && all.stream().noneMatch(Candidate::isRunning)
@@ -150,16 +149,6 @@ final class BackupScheduler {
     if (newest.isAfter(lastCreated)) {
       lastCreated = newest;
     }
-  }
-
-  private String missingFile() {
-    Instant expected = lastCreated.truncatedTo(ChronoUnit.SECONDS);
-    return newest.isBefore(expected)
-        ? "the backup from "
-            + expected
-            + " was deleted or moved, or its folder is unreadable;"
-            + " put it back, or wait for the next scheduled backup"
-        : "";
   }
 
   private static String progressOf(List<Candidate> all) {
@@ -208,15 +197,15 @@ final class BackupScheduler {
   /** Returns the alarm's text, if the newest complete backup is too old. */
   Optional<String> overdue() {
     Instant limit = clock.instant().minus(schedule.overdueAfter());
-    boolean hasNone = newest.equals(Instant.EPOCH);
-    if (!newest.isBefore(limit)
-        || (hasNone && clusterFailure.isEmpty() && started.isAfter(limit))) {
+    Instant last = lastCreated;
+    boolean hasNone = last.equals(Instant.EPOCH);
+    if (!last.isBefore(limit) || (hasNone && clusterFailure.isEmpty() && started.isAfter(limit))) {
       return Optional.empty();
     }
     String age =
         hasNone
             ? "no reachable node has a complete scheduled backup"
-            : "the newest complete scheduled backup is from " + newest;
+            : "the newest complete scheduled backup is from " + last;
     String cause = clusterFailure;
     return Optional.of(age + "; " + (cause.isEmpty() ? progress : cause));
   }

@@ -156,7 +156,7 @@ class BackupSchedulerTest {
   }
 
   @Test
-  void deletedBackupsDoNotCountAndAreNotRepeatedBeforeTheNextIsDue() throws IOException {
+  void movedBackupsChangeTheAgeButCauseNoAlarmAndNoExtraBackup() throws IOException {
     Stream.of("a", "b").forEach(this::start);
     run(DAY);
 
@@ -168,13 +168,13 @@ class BackupSchedulerTest {
     run(Duration.ofHours(1));
     for (BackupScheduler node : nodes.values()) {
       assertThat(node.age()).isEmpty();
-      assertThat(node.overdue().orElseThrow()).contains("2026-03-02T03:00:00Z was deleted");
+      assertThat(node.overdue()).isEmpty();
     }
     assertThat(attempts).hasSize(2);
 
     Files.createFile(folder.resolve("a/scheduled-20260302-030000-00000001.backup"));
     run(Duration.ofHours(1));
-    assertThat(nodes.values()).allSatisfy(it -> assertThat(it.overdue()).isEmpty());
+    assertThat(nodes.values()).allSatisfy(it -> assertThat(it.age()).isPresent());
   }
 
   @Test
