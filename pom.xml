@@ -120,6 +120,8 @@
 
     <!-- Test JVMs of a module that many others wait for. In the quick tier, a second one costs more than it saves. -->
     <starling.bottleneck-forks>1</starling.bottleneck-forks>
+    <!-- Test JVMs of the last modules, which run alone. The full tier's tests wait a third of the time, so two cores need three. -->
+    <starling.final-forks>2</starling.final-forks>
 
     <!-- Most tests end before the optimizing JIT pays off. Long runs set it to 4. -->
     <starling.jit-level>1</starling.jit-level>
@@ -978,6 +980,7 @@
       <properties>
         <starling.tier>full</starling.tier>
         <starling.bottleneck-forks>2</starling.bottleneck-forks>
+        <starling.final-forks>3</starling.final-forks>
         <groups>((full &amp; !quick) | sweep) &amp; !long</groups>
         <surefire.reportNameSuffix>full</surefire.reportNameSuffix>
         <starling.class-caches>true</starling.class-caches>

@@ -16,7 +16,7 @@
   <properties>
     <argLine>${starling.test.jvm-flags} ${starling.test.simulator-flags}</argLine>
     <!-- These tests run after those of all features, when a core is free. -->
-    <forkCount>2</forkCount>
+    <forkCount>${starling.final-forks}</forkCount>
     <starling.concurrent-tests>true</starling.concurrent-tests>
     <starling.tree>${project.build.directory}/starling</starling.tree>
     <!--

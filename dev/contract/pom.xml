@@ -16,7 +16,7 @@
 
   <properties>
     <!-- These tests run last, when a core is free. -->
-    <forkCount>2</forkCount>
+    <forkCount>${starling.final-forks}</forkCount>
   </properties>
 
   <dependencies>
