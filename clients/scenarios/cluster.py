@@ -1,7 +1,6 @@
 """Three packaged nodes, their realm, and the issuer whose tokens the realm accepts."""
 
 import base64
-import concurrent.futures
 import contextlib
 import json
 import time
@@ -9,6 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+from harness.cluster import Cluster
 from harness.node import Node
 
 REALM = 'scenarios'
@@ -32,24 +32,15 @@ def issue_token(user: str, lifetime: int = 3600) -> str:
 def running_cluster(drivers: Iterable[str]) -> Iterator[Mapping[str, Node]]:
     """Starts the nodes `a`, `b` and `c`, and removes them afterwards."""
     realms = json.dumps([_realm(list(drivers))])
-    with contextlib.ExitStack() as cleanup, concurrent.futures.ThreadPoolExecutor() as pool:
-        def start(name: str, **settings: object) -> Node:
-            node = _node(name, realms=realms, **settings)
-            cleanup.callback(node.remove)
-            return node.start()
-
-        stable = start(STABLE_NODE)
-        joining = {name: pool.submit(start, name, cluster__join=stable.ready['listeners']['cluster']) for name in 'ab'}
-        yield {STABLE_NODE: stable} | {name: started.result() for name, started in joining.items()}
+    with Cluster('scenarios') as cluster:
+        nodes = {name: cluster.add(name, _node(realms)) for name in (STABLE_NODE, 'a', 'b')}
+        cluster.start()
+        yield nodes
 
 
-def _node(name: str, **settings: object) -> Node:
+def _node(realms: str) -> Node:
     return Node(
-        None, None,
-        node__name=name,
-        cluster__name='scenarios',
-        cluster__secret='only-for-the-nodes-of-one-run',
-        listeners__cluster__bind='127.0.0.1:0',
+        realms=realms,
         security__clock_leeway='1s',
         security__pbkdf_iterations=4096,
         limits__message_size='256KiB',
@@ -58,7 +49,6 @@ def _node(name: str, **settings: object) -> Node:
         cluster__link__silence='20s',
         limits__resume_timeout='5m',
         limits__drain_timeout='5m',
-        **settings,
     )
 
 

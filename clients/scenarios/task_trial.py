@@ -4,7 +4,6 @@ import asyncio
 import collections
 import contextlib
 import functools
-import json
 import logging
 import os
 import signal
@@ -17,7 +16,7 @@ from starling_wamp import logins
 
 from actor import Json
 from deploy_clients import PASSWORD, REALM, StarlingClient
-from deploy_cluster import administer, load_policies, start_nodes
+from deploy_cluster import load_policies, start_nodes
 from driver import Driver
 from harness.node import Node
 from runner import DRIVERS
@@ -131,7 +130,7 @@ class Trial:
         await self._await_alarm(poison.id, is_raised=True)
 
         self._mail.is_poison_fixed = True
-        self._say(f"task retry --all: {await asyncio.to_thread(administer, self._nodes[0], 'task', 'retry', REALM, '--all')}")
+        self._say(f"task retry --all: {await asyncio.to_thread(self._nodes[0].administer, 'task', 'retry', REALM, '--all')}".strip())
         assert {task.state for task in await self._finished_tasks()} == {'completed'}
         assert self._mail.sent.keys() == set(range(JOBS)), 'a completed job has not sent its mail'
         await self._await_alarm(poison.id, is_raised=False)
@@ -191,7 +190,7 @@ class Trial:
 
     async def _await_alarm(self, task: str, *, is_raised: bool) -> None:
         async with asyncio.timeout(_ALARM_DEADLINE):
-            while (task in json.dumps(await asyncio.to_thread(administer, self._nodes[0], 'alarm', 'list'))) != is_raised:
+            while (task in await asyncio.to_thread(self._nodes[0].administer, 'alarm', 'list', '--json')) != is_raised:
                 await asyncio.sleep(10)
         self._say('an alarm names the failed job' if is_raised else 'the alarm has cleared')
 

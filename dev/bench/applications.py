@@ -87,7 +87,7 @@ class Servers(contextlib.ExitStack):
             node = Node(
                 realms=logins.realms(event_history=[{'uri': STORED, 'match': 'prefix', 'durable': True}]), listeners__https__bind='127.0.0.1:0',
                 listeners__https__tls__certificate=self._certificate, listeners__https__tls__key=self._key, listeners__https__tls__engine=engine)
-            node.environment = {**os.environ, 'STARLING_JAVA_OPTS': f'{cpu.JAVA_OPTION} {os.environ.get("STARLING_JAVA_OPTS", "")}'}
+            node.java_options += f' {cpu.JAVA_OPTION}'
             self.push(node)
             self._nodes[engine] = node.start()
         node = self._nodes[engine]

@@ -22,9 +22,10 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
-from e2e.cluster.load.cluster import MASTER_REALM, ROLES, expect
+from e2e.cluster.load.cluster import expect
+from harness.admin import MASTER_REALM, administer, administrator
 from harness.node import Node
-from harness.wire import EVENT, HELLO, INVOCATION, RESULT, WELCOME, YIELD, RawSocket, Session
+from harness.wire import EVENT, INVOCATION, RESULT, YIELD, RawSocket, Session
 from local_cluster import LocalCluster, cpu_seconds, enter_namespace, print_table
 
 CAN_PARTITION = 'STARLING_BENCH_CAN_PARTITION'
@@ -63,8 +64,9 @@ class IsolableNode(Node):
 
     GROUP = '4242'
 
-    def arguments(self) -> list[str]:
-        return ['setpriv', '--regid', self.GROUP, '--keep-groups', *super().arguments()]
+    def __init__(self) -> None:
+        super().__init__()
+        self.wrapper = ['setpriv', '--regid', self.GROUP, '--keep-groups']
 
     @contextlib.contextmanager
     def cut_off(self) -> Iterator[None]:
@@ -100,19 +102,6 @@ def client(node: Node) -> Any:
     return Session(RawSocket(node.address('raw-unix')), REALM)
 
 
-def administrator(node: Node) -> Any:
-    session = Session(RawSocket(node.address('raw-unix')), join=False)
-    session.send(HELLO, MASTER_REALM['uri'], {'roles': ROLES, 'authmethods': ['trust'], 'authid': 'root'})
-    expect(session, WELCOME)
-    return session
-
-
-def administer(root: Any, procedure: str, *args: object) -> Any:
-    root.call(f'starling.{procedure}', args)
-    result = expect(root, RESULT)
-    return result[3][0] if len(result) > 3 and result[3] else None
-
-
 def await_view(root: Any, is_expected: Callable[[list[dict[str, Any]]], bool]) -> None:
     """Waits until a node's view of the other nodes meets a condition."""
     while not is_expected([node for node in administer(root, 'cluster.status')['nodes'] if not node['self']]):
@@ -130,7 +119,7 @@ def has_user(root: Any, name: str) -> bool:
 
 def cold_start(cluster: LocalCluster, size: int) -> Cost:
     began, traffic = time.monotonic(), loopback_bytes()
-    first = cluster.add()
+    first = cluster.add_next()
     first.settings['realms'] = json.dumps([MASTER_REALM])
     with administrator(first.start()) as root:
         administer(root, 'realm.create', {'uri': REALM, 'security_enabled': False})
@@ -174,8 +163,7 @@ def start(node: Node) -> float:
 
 def restart(node: Node) -> float:
     node.settings['listeners.cluster.bind'] = node.ready['listeners']['cluster']
-    node.terminate()
-    node.wait()
+    node.stop()
     return start(node)
 
 
@@ -244,7 +232,7 @@ def column(cluster: LocalCluster, size: int) -> dict[str, str]:
 
         record_restart('a restart')
 
-        newcomer = cluster.add(IsolableNode if os.environ[CAN_PARTITION] else Node)
+        newcomer = cluster.add_next(IsolableNode if os.environ[CAN_PARTITION] else Node)
         record('a join', measure(nodes, lambda: start(newcomer)).beyond(idle))
         if isinstance(newcomer, IsolableNode):
             healed = heal_partition(cluster.nodes, newcomer, root)

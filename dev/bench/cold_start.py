@@ -10,21 +10,21 @@ import argparse
 import contextlib
 import itertools
 import json
-import os
 import pathlib
 import resource
 import shutil
 import socket
 import statistics
-import subprocess
 import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from durable import HISTORIES, ORDERS, REALM, arrivals
-from durable_load import PAYLOAD_BYTES, cpu_seconds
+from durable_load import PAYLOAD_BYTES
+from harness.cpu import cpu_seconds
+from harness.memory import resident_mebibytes
 from harness.mqtt_packets import connect, subscribe
-from harness.node import Node
+from harness.node import Node, run_command
 from harness.wire import CALL, INVOCATION, MSGPACK, PUBLISH, PUBLISHED, REGISTER, REGISTERED, RESULT, YIELD, RawSocket, Session
 from mqtt_restart import ACCEPTED_AND_SUBSCRIBED, realm
 
@@ -41,11 +41,8 @@ DEADLINE = 120
 class VariantNode(Node):
     def __init__(self, variant: str, **settings: object) -> None:
         super().__init__(None, None, realms=REALMS, **settings)
-        self.tree, _, options = variant.partition(' ')
-        self.environment = {**os.environ, 'STARLING_JAVA_OPTS': options}
-
-    def arguments(self) -> list[str]:
-        return [f'{self.tree}/bin/starling', *super().arguments()[1:]]
+        tree, _, self.java_options = variant.partition(' ')
+        self.command = pathlib.Path(tree, 'bin/starling')
 
 
 class Usage(NamedTuple):
@@ -128,16 +125,11 @@ class Fleet:
 
     def __init__(self, stack: contextlib.ExitStack, variant: str) -> None:
         node = stack.enter_context(VariantNode(variant))
-
-        def run(*arguments: object) -> str:
-            return subprocess.run([f'{node.tree}/bin/starling', *map(str, arguments)], stdout=subprocess.PIPE, text=True, check=True).stdout
-
-        self.secrets = run('user', 'secret', '--count', DEVICES).split()
+        self.secrets = run_command('user', 'secret', '--count', DEVICES, command=node.command, check=True).stdout.split()
         file = node.directory / 'fleet.json'
         file.write_text(json.dumps([realm(self.secrets)]), encoding='utf-8')
-        run('apply', file, '--data-dir', node.data, '--url', f'ws://{node.ready["listeners"]["admin-http"]}/ws')
-        node.terminate()
-        node.wait()
+        node.administer('apply', file)
+        node.stop()
         self.data = node.data
 
     def node(self, variant: str) -> Node:
@@ -159,10 +151,6 @@ def compiler_seconds(node: Node) -> float:
     return nanoseconds / 1e9
 
 
-def resident_mebibytes(node: Node) -> float:
-    return int(pathlib.Path(f'/proc/{node.pid}/status').read_text(encoding='utf-8').split('VmRSS:')[1].split()[0]) / 1024
-
-
 def measure(nodes: Sequence[Node], load: Callable[[Node, int], Iterator[None]], batch: int) -> list[Usage]:
     with contextlib.ExitStack() as stack:
         starts = [cpu_seconds([stack.enter_context(node).pid]) for node in nodes]
@@ -173,7 +161,7 @@ def measure(nodes: Sequence[Node], load: Callable[[Node, int], Iterator[None]], 
             for each in loads:
                 next(each)
         return [
-            Usage(start, cpu_seconds([node.pid]) - start, compiler_seconds(node), resident_mebibytes(node))
+            Usage(start, cpu_seconds([node.pid]) - start, compiler_seconds(node), resident_mebibytes(node.pid))
             for node, start in zip(nodes, starts, strict=True)]
 
 

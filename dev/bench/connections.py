@@ -20,9 +20,10 @@ from collections.abc import Callable
 from typing import NoReturn
 
 import logins
+from harness.memory import live_heap
 from harness.node import Node
 from harness.polling import until
-from local_cluster import LocalCluster, cpu_seconds, enter_namespace, live_heap, print_table
+from local_cluster import LocalCluster, cpu_seconds, enter_namespace, print_table
 
 ROOM_SIZE = 10
 CONNECTIONS_PER_PROCESS = 19_500
@@ -116,7 +117,7 @@ def progress(cells: dict[str, str]) -> dict[str, str]:
 def memory(nodes: list[Node]) -> dict[str, float]:
     """Returns the bytes of all nodes. They have equal loads, so the heaps of two stand for all."""
     return {
-        'live heap': (live_heap(nodes[0]) + live_heap(nodes[1])) / 2 * len(nodes),
+        'live heap': (live_heap(nodes[0].pid) + live_heap(nodes[1].pid)) / 2 * len(nodes),
         'resident memory': sum(proc_bytes(f'{node.pid}/status', 'VmRSS') for node in nodes),
         'kernel memory': proc_bytes('meminfo', 'Slab') / 2,  # The other half belongs to the clients' sockets.
     }

@@ -7,13 +7,12 @@ time excludes its JIT compiler. Needs a packaged tree: STARLING_HOME, or the res
 
 import asyncio
 import json
-import os
 import statistics
 import sys
 from collections.abc import Awaitable, Callable
 
 from harness import cpu
-from harness.node import Node, run_command
+from harness.node import Node
 
 CONNECTIONS = 64
 ROUNDS = 6
@@ -45,6 +44,7 @@ async def forward(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, co
 
 
 async def call(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, count: int) -> None:
+    """Uses asyncio instead of the harness's blocking session, so that both loads reach the node in the same way."""
     async def exchange(message: bytes) -> bytes:
         writer.write(len(message).to_bytes(4) + message)
         return await reader.readexactly(int.from_bytes(await reader.readexactly(4)))
@@ -76,14 +76,13 @@ def load_documents(node: Node, service: str) -> None:
     file = node.directory / 'document.json'
     for command, document in [(['api', 'load'], api), (['connector', 'load', 'shop'], connector)]:
         file.write_text(json.dumps(document), encoding='utf-8')
-        done = run_command(*command, file, '--timeout', '1m', '--url', f"ws://{node.ready['listeners']['admin-http']}/ws", '--data-dir', node.data)
-        assert done.returncode == 0, done.stderr
+        node.administer(*command, file)
 
 
 async def main(total: int) -> None:
     service = await asyncio.get_running_loop().create_server(Service, '127.0.0.1', 0)
     node = Node(None, None, realms=json.dumps([{'uri': 'shop', 'security_enabled': False}]), outbound__allow='127.0.0.1/32')
-    node.environment = {**os.environ, 'STARLING_JAVA_OPTS': f'{cpu.JAVA_OPTION} {os.environ.get("STARLING_JAVA_OPTS", "")}'}
+    node.java_options += f' {cpu.JAVA_OPTION}'
     with node:
         load_documents(node, f'http://127.0.0.1:{service.sockets[0].getsockname()[1]}')
         rounds = []

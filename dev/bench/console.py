@@ -21,6 +21,7 @@ import sys
 import time
 import urllib.request
 
+from harness.cluster import Cluster
 from harness.node import Node
 from harness.wire import REGISTER, REGISTERED, RawSocket, Session
 
@@ -38,19 +39,17 @@ def call(node, procedure, *args, login=f'{USER}:{PASSWORD}', **kwargs):
         return json.load(response)['args'][0]
 
 
-def start(stack, name, **settings):
-    node = stack.enter_context(Node(
-        node__name=name, cluster__name='bench', cluster__secret='of the console, measured', listeners__cluster__bind='127.0.0.1:0',
-        limits__connections_per_address=0, **settings))
-    if 'cluster__join' not in settings:
+def start(cluster, name):
+    node = cluster.add(name, Node(limits__connections_per_address=0)).start()
+    if node is cluster.nodes[0]:
         token = (node.data / 'bootstrap-token').read_text().strip()
         call(node, 'user.add', {'username': USER, 'password': PASSWORD, 'groups': ['administrators']}, login=f'bootstrap:{token}')
     return node
 
 
 def lists(stack, rows=100_000, sessions=15_000):
-    asked = start(stack, 'a')
-    other = start(stack, 'b', cluster__join=asked.ready['listeners']['cluster'])
+    cluster = stack.enter_context(Cluster())
+    asked, other = start(cluster, 'a'), start(cluster, 'b')
     for first in range(0, rows, 20_000):
         call(asked, 'realm.update', REALM, {'users': [{'username': f'user{i}'} for i in range(first, min(rows, first + 20_000))]})
     clients = [Session(stack.enter_context(RawSocket(other.address('raw-tcp'))), realm=REALM) for _ in range(sessions)]
@@ -77,7 +76,7 @@ def processor_seconds(node):
 
 
 def overview(stack, seconds=300):
-    nodes = watched, _ = start(stack, 'a'), start(stack, 'b')
+    nodes = watched, _ = [start(stack.enter_context(Cluster()), name) for name in 'ab']
     browser = stack.enter_context(subprocess.Popen(
         ['node', E2E / 'js/console/watch.mjs', f"http://{watched.ready['listeners']['admin-http']}/console", USER, PASSWORD],
         stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))

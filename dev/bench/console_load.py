@@ -16,6 +16,7 @@ import time
 import urllib.request
 
 from console import REALM, call, processor_seconds, start
+from harness.cluster import Cluster
 from harness.node import COMMAND
 
 # What an overview asks for, each once in so many seconds.
@@ -44,7 +45,7 @@ def turn(node, seconds, overviews):
 
 
 def measure(stack, rounds=40, overviews=100):
-    node = start(stack, 'a')
+    node = start(stack.enter_context(Cluster()), 'a')
     load = stack.enter_context(subprocess.Popen(
         [COMMAND, 'bench', 'rpc', f"--url=rs://{node.ready['listeners']['raw-tcp']}", f'--realm={REALM}', '--callers=4', '--callees=4',
          f'--duration={3 * (WARMUP + 2 * TURN * rounds)}s'], stdout=subprocess.DEVNULL))

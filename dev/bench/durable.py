@@ -19,14 +19,16 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 import durable_nats
-from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, cpu_seconds, measure, pump
-from e2e.cluster.load.cluster import MASTER_REALM, Host, expect
+from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, measure, pump
+from e2e.cluster.load.cluster import Host, expect
+from harness.admin import MASTER_REALM
+from harness.cluster import Cluster
+from harness.cpu import cpu_seconds
 from harness.wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, RESULT, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
 
 REALM, ORDERS, DEVICES, NEWS = 'shop', 'com.example.orders', 'com.example.device.', 'com.example.news'
 HISTORIES = [{'uri': ORDERS, 'durable': True, 'size': '64GiB'}, {'uri': DEVICES, 'match': 'prefix', 'durable': True, 'size': '64GiB'}]
 REALMS = json.dumps([MASTER_REALM, {'uri': REALM, 'security_enabled': False, 'event_history': HISTORIES}])
-CLUSTER = {'cluster__name': 'bench', 'cluster__secret': 'of-the-nodes-of-this-bench', 'listeners__cluster__bind': '127.0.0.1:0'}
 READ_BACK_MAX = 500_000
 TOPIC_READS = 200
 CONSUMERS_PER_LIST = 1_000
@@ -36,13 +38,14 @@ DEADLINE = 120
 
 @contextlib.contextmanager
 def cluster(size: int) -> Iterator[list[Host]]:
-    with contextlib.ExitStack() as stack:
-        hosts = [Host(f'node-{number}', **(CLUSTER if size > 1 else {})) for number in range(size)]
+    with Cluster('bench') as members:
+        hosts = [Host(f'node-{number}') for number in range(size)]
         for host in hosts:
             host.node.settings['realms'] = REALMS
-            if host is not hosts[0]:
-                host.node.settings['cluster.join'] = hosts[0].node.ready['listeners']['cluster']
-            stack.enter_context(host.node)
+            if size > 1:
+                members.add(host.name, host.node).start()
+            else:
+                members.enter_context(host.node)
         yield hosts
 
 

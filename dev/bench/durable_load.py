@@ -1,14 +1,14 @@
 """The publisher and the measurement that durable.py uses for both Starling and JetStream."""
 
 import math
-import os
-import pathlib
 import socket
 import statistics
 import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
+
+from harness.cpu import cpu_seconds
 
 IN_FLIGHT = 64
 PAYLOAD_BYTES = 256
@@ -19,11 +19,6 @@ class Cost(NamedTuple):
     """Operations per second."""
     cpu: float
     """CPU seconds per operation."""
-
-
-def cpu_seconds(pids: Sequence[int]) -> float:
-    fields = [pathlib.Path(f'/proc/{pid}/stat').read_text(encoding='utf-8').rsplit(')', 1)[1].split() for pid in pids]
-    return sum(int(one[11]) + int(one[12]) for one in fields) / os.sysconf('SC_CLK_TCK')
 
 
 def measure(title: str, pids: Sequence[int], one_round: Callable[[], int], rounds: int, warm_up: int) -> Cost:

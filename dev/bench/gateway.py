@@ -4,7 +4,7 @@
     dev/run gateway paths         the same with 10 and with 10,000 paths, and requests while these are replaced
     dev/run gateway million       memory over a million calls by 1,000 users
 
-Needs wrk and nginx, and for `million` jcmd of JAVA_HOME or /usr. The CPU time is that of the server's process, divided by the answers that wrk
+Needs wrk and nginx, and for `million` a JDK. The CPU time is that of the server's process, divided by the answers that wrk
 has counted. REPETITIONS (5) runs of DURATION (5) seconds with 64 connections take turns; medians are printed.
 """
 
@@ -20,11 +20,14 @@ import tempfile
 import threading
 import time
 
-STARLING = pathlib.Path(__file__).resolve().parents[2] / "distribution/target/starling/bin/starling"
-JCMD = pathlib.Path(os.environ.get("JAVA_HOME", "/usr"), "bin/jcmd")
+from harness.cpu import cpu_seconds
+from harness.memory import live_heap, resident_mebibytes
+from harness.node import COMMAND, Node
+from harness.polling import until
+from harness.terminal import free_ports
+
 REPETITIONS = int(os.environ.get("REPETITIONS", "5"))
 DURATION = int(os.environ.get("DURATION", "5"))
-TICKS = os.sysconf("SC_CLK_TCK")
 BODY = "x" * 254  # 256 bytes as a text in JSON
 USERS = 1_000
 
@@ -46,19 +49,6 @@ http {{
 """
 
 
-def free_port():
-    import socket
-
-    with socket.create_server(("127.0.0.1", 0)) as server:
-        return server.getsockname()[1]
-
-
-def cpu(pid):
-    """The CPU seconds of a process."""
-    fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
-    return (int(fields[11]) + int(fields[12])) / TICKS
-
-
 class Machine(contextlib.ExitStack):
     """Starts servers on loopback, and stops them in the end."""
 
@@ -75,30 +65,19 @@ class Machine(contextlib.ExitStack):
 
     def nginx(self, name, location, upstream=""):
         """Starts one; returns its URL and the process that does the work."""
-        port = free_port()
+        [port] = free_ports(1)
         file = self.work / f"{name}.conf"
         file.write_text(NGINX.format(work=self.work, name=name, port=port, location=location, upstream=upstream))
         process = self._begin(["nginx", "-p", self.work, "-c", file], stdout=subprocess.DEVNULL)
         children = pathlib.Path(f"/proc/{process.pid}/task/{process.pid}/children")
-        wait_for(lambda: children.read_text().split())
+        until(lambda: children.read_text().split(), "nginx starts")
         return f"http://127.0.0.1:{port}", int(children.read_text().split()[0])
 
     def starling(self, realms):
         """Starts a node; returns the URLs of its listeners and its process."""
-        ready = self.work / "ready.json"
-        configuration = {
-            "listeners": {name: {"bind": "127.0.0.1:0"} for name in ("http", "admin-http", "raw-tcp")},
-            "security": {"pbkdf-iterations": 5000},
-            "gateway": {"forward": {"allow": ["127.0.0.0/8"]}},
-            "realms": realms,
-        }
-        file = self.work / "starling.yaml"
-        file.write_text(json.dumps(configuration))
-        with open(self.work / "starling.log", "wb") as log:
-            self._begin([STARLING, "start", "--config", file, "--data-dir", self.work / "data", "--ready-file", ready], stdout=log)
-        wait_for(lambda: ready.exists() and ready.read_text().endswith("}\n") or ready.exists() and json.loads(ready.read_text()))
-        told = json.loads(ready.read_text())
-        return {name: f"http://{address}" for name, address in told["listeners"].items()}, told["pid"]
+        node = self.enter_context(Node(
+            data=self.work / "data", security__pbkdf_iterations=5000, gateway__forward__allow="127.0.0.0/8", realms=json.dumps(realms)))
+        return {name: f"http://{address}" for name, address in node.ready["listeners"].items()}, node.pid
 
     def load(self, urls, document):
         """Has the node serve an API; returns the seconds that it took."""
@@ -117,18 +96,10 @@ class Machine(contextlib.ExitStack):
         """Answers calls of com.example.get with their arguments."""
         url = urls["raw-tcp"].replace("http", "rs")
         options = ["--url", url, "--echo", "--concurrency", "256", *login]
-        process = self._begin([STARLING, "register", "com.example.get", *options], stdout=subprocess.PIPE, text=True)
+        process = self._begin([COMMAND, "register", "com.example.get", *options], stdout=subprocess.PIPE, text=True)
         while "registered" not in process.stdout.readline():
             if process.poll() is not None:
                 raise SystemExit("the callee has ended")
-
-
-def wait_for(condition):
-    deadline = time.monotonic() + 60
-    while not condition():
-        if time.monotonic() > deadline:
-            raise SystemExit("a server did not start")
-        time.sleep(0.05)
 
 
 def wrk(url, seconds=DURATION, script=None, connections=64):
@@ -156,11 +127,11 @@ def measure(cases):
         warm_up(url)
     for _ in range(REPETITIONS):
         for name, (url, pid) in cases.items():
-            before = cpu(pid)
+            before = cpu_seconds([pid])
             answers, failures, _ = wrk(url)
             if failures:
                 raise SystemExit(f"{name}: {failures} failures")
-            results[name].append((cpu(pid) - before) / answers * 1e6)
+            results[name].append((cpu_seconds([pid]) - before) / answers * 1e6)
     return {name: statistics.median(measured) for name, measured in results.items()}
 
 
@@ -275,24 +246,15 @@ def million():
             answers, failures, _ = wrk(url, script=script)
             total, failed = total + answers, failed + failures
             if total >= shown:
-                print(f"| {total:,} | {live_heap(pid):.1f} | {memory(pid):.0f} |", flush=True)
+                print(f"| {total:,} | {live_heap(pid) / 2**20:.1f} | {resident_mebibytes(pid):.0f} |", flush=True)
                 shown = total + 200_000
         print(f"\n{failed} requests have failed.")
-
-
-def live_heap(pid):
-    histogram = subprocess.run([JCMD, str(pid), "GC.class_histogram"], capture_output=True, text=True, check=True).stdout
-    return int(histogram.strip().splitlines()[-1].split()[2]) / 2**20
-
-
-def memory(pid):
-    return int(pathlib.Path(f"/proc/{pid}/status").read_text().split("VmRSS:")[1].split()[0]) / 1024
 
 
 if __name__ == "__main__":
     programs = {"cost": cost, "paths": paths, "million": million}
     if len(sys.argv) != 2 or sys.argv[1] not in programs:
         raise SystemExit(__doc__)
-    if not STARLING.exists():
+    if not COMMAND.exists():
         raise SystemExit("build first: ./mvnw -B package -DskipTests")
     programs[sys.argv[1]]()

@@ -8,8 +8,6 @@ on 64 connections. It prints the medians of the node's CPU time per request, and
 
 import contextlib
 import json
-import os
-import pathlib
 import re
 import signal
 import statistics
@@ -17,7 +15,8 @@ import subprocess
 import sys
 import urllib.request
 
-from harness.node import COMMAND, Node, run_command
+from harness.cpu import cpu_seconds
+from harness.node import COMMAND, Node
 
 ROUNDS = 5
 WARM_UP = 2
@@ -30,15 +29,10 @@ API = {'id': 'bench', 'realm_uri': 'realm1', 'versions': {'1': {'base_path': '/b
 CASES = {'gateway': ('/bench/echo', '{"id": "tea"}', '"tea"'), 'GraphQL': ('/graphql/realm1', QUERY, '{"data":{"echo":"tea"}}')}
 
 
-def cpu_seconds(node: Node) -> float:
-    fields = pathlib.Path(f'/proc/{node.pid}/stat').read_text(encoding='utf-8').rsplit(')', 1)[1].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf('SC_CLK_TCK')
-
-
 def load(node: Node, text: str, *command: str) -> None:
     file = node.directory / 'document'
     file.write_text(text, encoding='utf-8')
-    run_command(*command, file, '--url', node.url, '--data-dir', node.data, check=True)
+    node.administer(*command, file)
 
 
 def microseconds(node: Node, case: str, requests: int) -> float:
@@ -48,12 +42,12 @@ def microseconds(node: Node, case: str, requests: int) -> float:
         assert response.read().decode().strip() == expected
     script = node.directory / 'post.lua'
     script.write_text(f'wrk.method = "POST"\nwrk.headers["Content-Type"] = "application/json"\nwrk.body = [[{body}]]\n', encoding='utf-8')
-    before, done = cpu_seconds(node), 0
+    before, done = cpu_seconds([node.pid]), 0
     while done < requests:
         report = subprocess.run(['wrk', '-t1', '-c64', '-d2s', '--timeout', '20s', '-s', script, url], capture_output=True, text=True, check=True).stdout
         assert 'Non-2xx' not in report, report
         done += int(re.findall(r'(\d+) requests in', report)[0])
-    return (cpu_seconds(node) - before) / done * 1e6
+    return (cpu_seconds([node.pid]) - before) / done * 1e6
 
 
 def main(requests: int) -> int:

@@ -136,22 +136,18 @@ class OtherWork:
         self.secrets = self.run('user', 'secret', '--count', DEVICES).split()
         file = host.node.directory / 'fleet.json'
         file.write_text(json.dumps([realm(self.secrets)]), encoding='utf-8')
-        self.administer('apply', file)
+        self.host.node.administer('apply', file)
         publish(host, [ORDERS], events=STORED_EVENTS)
 
     @staticmethod
     def run(*arguments: object) -> str:
         return subprocess.run([str(COMMAND), *map(str, arguments)], stdout=subprocess.PIPE, text=True, check=True).stdout
 
-    def administer(self, *arguments: object) -> None:
-        node = self.host.node
-        self.run(*arguments, '--data-dir', node.data, '--url', f'ws://{node.ready["listeners"]["admin-http"]}/ws')
-
     def replay(self) -> None:
         read_back(self.host, ORDERS, STORED_EVENTS)
 
     def backup(self) -> None:
-        self.administer('backup', 'create', uuid.uuid4().hex, '--events')
+        self.host.node.administer('backup', 'create', uuid.uuid4().hex, '--events')
 
     def logins(self) -> None:
         for _ in device_logins(self.host.node, self.secrets, LOGINS_AT_ONCE):

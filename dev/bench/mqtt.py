@@ -11,15 +11,14 @@ import collections
 import contextlib
 import json
 import pathlib
-import re
 import resource
 import socket
 import subprocess
 import sys
 
+from harness.memory import live_heap
 from harness.mqtt_packets import connect, subscribe
 from harness.node import Node, run_command
-from harness.toolchain import jdk
 
 IDLE_CONNECTIONS = 5000
 CASES = [(1, 1), (0, 1), (1, 100), (0, 100)]
@@ -55,22 +54,17 @@ def start_mosquitto(stack: contextlib.ExitStack, folder: pathlib.Path, more_sett
     return f'127.0.0.1:{port}', process.pid
 
 
-def live_heap(node: Node) -> int:
-    histogram = subprocess.run([jdk().with_name('jcmd'), str(node.pid), 'GC.class_histogram'], capture_output=True, text=True, check=True)
-    return int(re.findall(r'Total +\d+ +(\d+)', histogram.stdout)[0])
-
-
 def heap_per_idle_connection(node: Node) -> int:
     """Each client has a keep-alive interval, and subscribes to a topic of its own."""
     host, port = node.ready['listeners']['mqtt'].split(':')
-    before = live_heap(node)
+    before = live_heap(node.pid)
     with contextlib.ExitStack() as stack:
         for number in range(IDLE_CONNECTIONS):
             client = stack.enter_context(socket.create_connection((host, int(port)), timeout=60))
             client.sendall(connect(f'device-{number}') + subscribe(f'devices/{number}/set'))
             with client.makefile('rb') as answers:
                 assert answers.read(9) == bytes([0x20, 2, 0, 0, 0x90, 3, 0, 1, 1])
-        return (live_heap(node) - before) // IDLE_CONNECTIONS
+        return (live_heap(node.pid) - before) // IDLE_CONNECTIONS
 
 
 def main(seconds: int) -> None:

@@ -9,13 +9,12 @@ settings. The devices share two loopback addresses with 100 others that keep try
 import asyncio
 import contextlib
 import json
-import os
-import pathlib
 import random
 import resource
 import sys
 import time
 
+from harness.cpu import cpu_seconds
 from harness.mqtt_packets import connect, subscribe
 from harness.node import Node, run_command
 
@@ -57,11 +56,6 @@ async def attempt(port: int, number: int, secret: str) -> asyncio.StreamWriter:
     return writer
 
 
-def cpu_seconds(node: Node) -> float:
-    fields = pathlib.Path(f'/proc/{node.pid}/stat').read_text(encoding='ascii').rpartition(')')[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf('SC_CLK_TCK')
-
-
 async def connect_all(node: Node, secrets: list[str], old_secret: str) -> list[asyncio.StreamWriter]:
     port = int(node.ready['listeners']['mqtt'].rpartition(':')[2])
     outdated = [asyncio.create_task(log_in(port, number, old_secret)) for number in range(OUTDATED_DEVICES)]
@@ -70,7 +64,7 @@ async def connect_all(node: Node, secrets: list[str], old_secret: str) -> list[a
     for device in (*outdated, *missing):
         device.cancel()
     if missing:
-        raise AssertionError(f'{len(missing)} devices are missing, after {cpu_seconds(node):.1f} s of CPU:\n{node.log()[-2000:]}')
+        raise AssertionError(f'{len(missing)} devices are missing, after {cpu_seconds([node.pid]):.1f} s of CPU:\n{node.log()[-2000:]}')
     return [device.result() for device in devices]
 
 
@@ -81,7 +75,7 @@ async def main(devices: int) -> None:
     with Node(listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='fleet') as node:
         file = node.directory / 'fleet.json'
         file.write_text(json.dumps([realm(secrets)]), encoding='utf-8')
-        run_command('apply', file, '--data-dir', node.data, '--url', f'ws://{node.ready["listeners"]["admin-http"]}/ws', check=True)
+        node.administer('apply', file)
         connections = await connect_all(node, secrets, old_secret)
 
         node.kill()
@@ -89,10 +83,10 @@ async def main(devices: int) -> None:
             connection.close()
         began = time.monotonic()
         await asyncio.to_thread(node.start)
-        print(f'node ready after {time.monotonic() - began:.1f} s, with {cpu_seconds(node):.1f} s of CPU')
+        print(f'node ready after {time.monotonic() - began:.1f} s, with {cpu_seconds([node.pid]):.1f} s of CPU')
         connections = await connect_all(node, secrets, old_secret)
         seconds = time.monotonic() - began
-        print(f'{len(connections)} devices subscribed after {seconds:.1f} s, with {cpu_seconds(node):.1f} s of CPU')
+        print(f'{len(connections)} devices subscribed after {seconds:.1f} s, with {cpu_seconds([node.pid]):.1f} s of CPU')
         for connection in connections:
             connection.close()
     if seconds > GOAL_SECONDS:

@@ -17,9 +17,12 @@ import sys
 import time
 from collections.abc import Callable
 
+from harness.cluster import Cluster
+from harness.cpu import cpu_seconds
+from harness.memory import live_heap
 from harness.mqtt_packets import connect, resume, subscribe
 from harness.node import Node
-from mqtt import live_heap, start_mosquitto, ticks_by_thread
+from mqtt import start_mosquitto, ticks_by_thread
 
 MESSAGES, READERS, WINDOW, PAYLOAD_BYTES = 50_000, 100, 256, 256
 WARM_UP_ROUNDS, ROUNDS = 5, 3
@@ -98,15 +101,11 @@ def read_all(address: Address) -> None:
             assert read(client, 2) == b'\xd0\x00', 'a message came twice'
 
 
-def cpu_seconds(pid: int) -> float:
-    return ticks_by_thread(pid).total() / os.sysconf('SC_CLK_TCK')
-
-
 def measure(step: Callable[[], None], pid: int) -> tuple[float, float]:
     """Returns the messages per second, and the broker's CPU time per message in microseconds."""
-    began, cpu = time.monotonic(), cpu_seconds(pid)
+    began, cpu = time.monotonic(), cpu_seconds([pid])
     step()
-    return MESSAGES / (time.monotonic() - began), 1e6 * (cpu_seconds(pid) - cpu) / MESSAGES
+    return MESSAGES / (time.monotonic() - began), 1e6 * (cpu_seconds([pid]) - cpu) / MESSAGES
 
 
 def measure_rate(address: Address, pid: int, warm_up_rounds: int) -> str:
@@ -127,19 +126,16 @@ def compare_rates() -> None:
 
 
 def measure_sleepers(sessions: int) -> None:
-    with contextlib.ExitStack() as stack:
-        nodes: list[Node] = []
+    with Cluster('sleepers') as cluster:
         for name in 'abc':
-            joins = [node.ready['listeners']['cluster'] for node in nodes]
-            nodes.append(stack.enter_context(Node(
-                node__name=name, cluster__name='sleepers', cluster__secret='for-the-nodes-of-this-benchmark', cluster__join=joins,
-                realms='[{uri: realm1, security_enabled: false}]', listeners__cluster__bind='127.0.0.1:0',
-                listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='realm1')))
-        before, empty_cpu = [live_heap(node) for node in nodes], idle_cpu(nodes)
+            node = Node(realms='[{uri: realm1, security_enabled: false}]', listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='realm1')
+            cluster.add(name, node).start()
+        nodes = cluster.nodes
+        before, empty_cpu = [live_heap(node.pid) for node in nodes], idle_cpu(nodes)
         for turn, first in enumerate(range(0, sessions, CONNECTIONS_AT_ONCE)):
             address = address_of(nodes[turn % len(nodes)].ready['listeners']['mqtt'])
             put_to_sleep(address, range(first, min(sessions, first + CONNECTIONS_AT_ONCE)))
-        each = [(live_heap(node) - empty) // sessions for node, empty in zip(nodes, before, strict=True)]
+        each = [(live_heap(node.pid) - empty) // sessions for node, empty in zip(nodes, before, strict=True)]
         print(f'heap per sleeping session on each node, in bytes: {each}')
         print(f'CPU of the idle session stores: {idle_cpu(nodes):.2%} of a core, and {empty_cpu:.2%} without sessions')
 

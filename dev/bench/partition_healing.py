@@ -16,9 +16,9 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from cluster_size import POLL_SECONDS, REALM, administer, administrator, await_all_up, await_view, client, has_user
-from e2e.cluster.load.cluster import MASTER_REALM
+from cluster_size import POLL_SECONDS, REALM, await_all_up, await_view, client, has_user
 from e2e.network.hosts import CLUSTER_PORT, Host, Network
+from harness.admin import MASTER_REALM, administer, administrator
 from harness.wire import RESULT, YIELD
 from linear_scaling import Pair, limited
 from local_cluster import LocalCluster, cpu_seconds, print_table
@@ -43,7 +43,7 @@ def cluster() -> Iterator[tuple[Network, list[Any]]]:
         for host in hosts:
             stack.callback(host.remove)
             host.settings['realms'] = json.dumps([MASTER_REALM, *({'uri': uri, 'security_enabled': False} for uri in (REALM, 'realm1'))])
-            host.environment = {**os.environ, 'STARLING_JAVA_OPTS': '-Xmx192m'}  # The JIT compiler competes for the share.
+            host.java_options = '-Xmx192m'  # The JIT compiler competes for the share.
         with concurrent.futures.ThreadPoolExecutor() as pool:
             list(pool.map(Host.start, hosts))
         yield network, hosts

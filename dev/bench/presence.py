@@ -17,8 +17,10 @@ import time
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from harness.memory import live_heap
 from harness.node import Node
-from local_cluster import LocalCluster, cpu_seconds, live_heap, print_table
+from harness.wire import CALL, EVENT, HELLO, RESULT, SUBSCRIBE, SUBSCRIBED, WELCOME
+from local_cluster import LocalCluster, cpu_seconds, print_table
 
 SESSIONS = int(os.environ.get('SESSIONS', 10_000))
 ROOMS_PER_SESSION = 10
@@ -27,13 +29,12 @@ JAVA_OPTIONS = '-Xmx1g -XX:TieredStopAtLevel=1'
 DEADLINE_SECONDS = 900
 CONNECTS_AT_ONCE = 250
 RAW_SOCKET_JSON = bytes([0x7F, 0xF1, 0, 0])
-HELLO, WELCOME, SUBSCRIBE, SUBSCRIBED, EVENT, CALL, RESULT = 1, 2, 32, 33, 36, 48, 50
 
 received: collections.Counter[str] = collections.Counter()
 
 
 class Session:
-    """A raw socket session. Only a session that keeps lists parses its events; the others count them."""
+    """Unlike the harness's blocking session, thousands of these read at once. Only one that keeps lists parses its events."""
 
     def __init__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, keeps_lists: bool) -> None:
         self.writer = writer
@@ -109,7 +110,7 @@ async def until(condition: Callable[[], bool]) -> None:
 
 
 async def measure(title: str, nodes: list[Node], watchers: int, phase: Awaitable[None]) -> dict[str, str]:
-    heap, cpu, start = live_heap(nodes[0]), cpu_seconds(nodes), time.monotonic()
+    heap, cpu, start = live_heap(nodes[0].pid), cpu_seconds(nodes), time.monotonic()
     received.clear()
     await phase
     return {
@@ -119,7 +120,7 @@ async def measure(title: str, nodes: list[Node], watchers: int, phase: Awaitable
         'CPU time of the three nodes': f'{cpu_seconds(nodes) - cpu:.1f} s',
         'events per watcher': f'{received["events"] / watchers:.1f}',
         'data per watcher': f'{received["bytes"] / watchers / 1000:,.1f} kB',
-        'heap growth of one node': f'{(live_heap(nodes[0]) - heap) / 2**20:.1f} MiB',
+        'heap growth of one node': f'{(live_heap(nodes[0].pid) - heap) / 2**20:.1f} MiB',
     }
 
 
@@ -171,12 +172,9 @@ async def one_room(nodes: list[Node], watcher_count: int) -> list[dict[str, str]
 
 
 def on_new_cluster(scenario: Callable[[list[Node]], Any]) -> Any:
-    with LocalCluster(DEADLINE_SECONDS) as cluster:
+    with LocalCluster(DEADLINE_SECONDS, JAVA_OPTIONS, {'realms': '[{uri: realm1, security_enabled: false}]'}) as cluster:
         for _ in range(3):
-            node = cluster.add()
-            node.environment = {**os.environ, 'STARLING_JAVA_OPTS': JAVA_OPTIONS}
-            node.settings['realms'] = '[{uri: realm1, security_enabled: false}]'
-            node.start()
+            cluster.add_next().start()
         return asyncio.run(scenario(cluster.nodes))
 
 

@@ -4,22 +4,18 @@
 
 Each number of realms is a variant, by default 1 and 10000. Each realm has a user with a password, a group, two grants and a source; `starling apply`
 makes them. Then the node is started again with the same data directory, and measured. Live heap is what a class histogram counts, behind a full
-collection; memory is VmRSS before it. With HISTOGRAM=1 the largest classes are printed. Needs jcmd, of JAVA_HOME or /usr.
+collection; memory is VmRSS before it. With HISTOGRAM=1 the largest classes are printed. Needs a JDK.
 """
 
 import base64
-import contextlib
 import json
 import os
-import pathlib
-import subprocess
 import sys
-import tempfile
 import time
 
-STARLING = pathlib.Path(__file__).resolve().parents[2] / "distribution/target/starling/bin/starling"
-JCMD = pathlib.Path(os.environ.get("JAVA_HOME", "/usr"), "bin/jcmd")
-TIMEOUT = 120
+from harness.memory import class_histogram, live_heap, resident_mebibytes
+from harness.node import Node
+from start import seconds_to_ready
 
 
 def realm(number):
@@ -50,44 +46,21 @@ def realm(number):
     }
 
 
-@contextlib.contextmanager
-def node(work):
-    """Runs a node as long as the block; gives its process, its seconds to ready and its URL."""
-    ready = pathlib.Path(work, "ready.json")
-    ready.unlink(missing_ok=True)
-    command = [STARLING, "start", "--data-dir", work + "/data", "--ready-file", ready]
-    for listener in ("http", "admin-http", "raw-tcp"):
-        command += ["--set", f"listeners.{listener}.bind=127.0.0.1:0"]
-    begun = time.monotonic()
-    process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-    try:
-        while not ready.exists():
-            if process.poll() is not None or time.monotonic() - begun > TIMEOUT:
-                raise SystemExit("the node did not get ready")
-            time.sleep(0.001)
-        seconds = time.monotonic() - begun
-        yield process, seconds, f"ws://{json.loads(ready.read_text())['listeners']['http']}/ws"
-    finally:
-        process.terminate()
-        process.wait()
-
-
 def measure(number):
     """Returns the seconds that making the realms took, and of a node that is started with them: seconds to ready, MiB and bytes of live heap."""
-    with tempfile.TemporaryDirectory() as work:
-        file = pathlib.Path(work, "realms.json")
+    with Node() as node:
+        file = node.directory / "realms.json"
         file.write_text(json.dumps([realm(i) for i in range(number)]))
-        with node(work) as (_, _, url):
-            begun = time.monotonic()
-            subprocess.run([STARLING, "apply", file, "--url", url, "--data-dir", work + "/data"], check=True, stdout=subprocess.DEVNULL)
-            making = time.monotonic() - begun
-        with node(work) as (process, seconds, _):
-            time.sleep(2)
-            status = pathlib.Path(f"/proc/{process.pid}/status").read_text()
-            histogram = subprocess.run([JCMD, str(process.pid), "GC.class_histogram"], check=True, capture_output=True, text=True).stdout.splitlines()
-            if os.environ.get("HISTOGRAM"):
-                print("\n".join(histogram[:45]))
-            return making, seconds, int(status.split("VmRSS:")[1].split()[0]) / 1024, int(histogram[-1].split()[2])
+        begun = time.monotonic()
+        node.administer("apply", file)
+        making = time.monotonic() - begun
+        node.stop()
+        seconds = seconds_to_ready(node)
+        time.sleep(2)
+        memory = resident_mebibytes(node.pid)
+        if os.environ.get("HISTOGRAM"):
+            print("\n".join(class_histogram(node.pid).splitlines()[:45]))
+        return making, seconds, memory, live_heap(node.pid)
 
 
 def main(numbers):

@@ -10,19 +10,18 @@ import argparse
 import contextlib
 import json
 import os
-import pathlib
 import resource
-import subprocess
 import time
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
-from durable_load import cpu_seconds
-from e2e.cluster.load.cluster import MASTER_REALM, Host, expect
+from e2e.cluster.load.cluster import Host, expect
+from harness.admin import MASTER_REALM
+from harness.cpu import cpu_seconds
+from harness.memory import live_heap
 from harness.node import run_command
 from harness.wire import EVENT, INVOCATION, MSGPACK, PUBLISH, PUBLISHED, RESULT, YIELD, RawSocket, Session
 
-JCMD = str(pathlib.Path(os.environ['JAVA_HOME'], 'bin/jcmd')) if 'JAVA_HOME' in os.environ else 'jcmd'
 PREFIX = 'com.example.'
 SHARED_HISTORY = {'uri': PREFIX, 'match': 'prefix', 'durable': True, 'size': '64GiB'}
 EVENTS, BATCH, IDLE_SECONDS, DEADLINE = 4_000, 100, 5, 600
@@ -96,11 +95,6 @@ def publish(publisher: Any, topics: list[str], payload: str) -> None:
         expect(publisher, PUBLISHED)
 
 
-def live_heap(host: Host) -> int:
-    histogram = subprocess.run([JCMD, str(host.node.pid), 'GC.class_histogram'], check=True, capture_output=True, text=True)
-    return int(histogram.stdout.splitlines()[-1].split()[2])
-
-
 def costs(host: Host, kind: Callable[[Trial], Receive], realm: str, count: int) -> dict[str, float]:
     found: dict[str, float] = {}
 
@@ -123,16 +117,16 @@ def costs(host: Host, kind: Callable[[Trial], Receive], realm: str, count: int) 
         time.sleep(2)  # Progress is saved once a second.
         with cpu(f'{IDLE_SECONDS} s idle'):
             time.sleep(IDLE_SECONDS)
-        heap = live_heap(host)
+        heap = live_heap(host.node.pid)
     host.call('realm.delete', realm, force=True)
     time.sleep(2)  # The realm's files and memory are released in the background.
-    found['heap, KiB'] = (heap - live_heap(host)) / 1024
+    found['heap, KiB'] = (heap - live_heap(host.node.pid)) / 1024
     return found
 
 
 def compare(kind: Callable[[Trial], Receive], count: int) -> None:
     host = Host('node', limits__traces_per_realm='1000')
-    host.node.environment = {**os.environ, 'STARLING_JAVA_OPTS': '-XX:TieredStopAtLevel=1'}
+    host.node.java_options = '-XX:TieredStopAtLevel=1'
     with host.node:
         costs(host, kind, 'warm', count)
         small, large = costs(host, kind, 'small', count), costs(host, kind, 'large', 10 * count)
@@ -147,7 +141,7 @@ def backup(mebibytes: int) -> None:
     source, target = Host('source'), Host('target')
     for host in source, target:
         host.node.settings['realms'] = realms
-        host.node.environment = {**os.environ, 'STARLING_JAVA_OPTS': '-Xmx96m'}
+        host.node.java_options = '-Xmx96m'
     with source.node, join(source, 'shop') as publisher, source.join('starling.master', 'root') as root:
         for _ in range(mebibytes):
             publish(publisher, [f'{PREFIX}orders'] * 16, 'x' * (64 << 10))

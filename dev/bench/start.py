@@ -6,41 +6,33 @@ Each set of options, such as "-XX:+UseSerialGC -Xms32m", is a variant; without a
 variants take turns. Ready is when the ready file is there; it is looked for every millisecond. Memory is VmRSS two seconds later.
 """
 
-import json
-import os
-import pathlib
 import statistics
-import subprocess
 import sys
-import tempfile
 import time
 
-STARLING = pathlib.Path(__file__).resolve().parents[2] / "distribution/target/starling/bin/starling"
-TIMEOUT = 30
+from harness.memory import resident_mebibytes
+from harness.node import Node
+
+
+def seconds_to_ready(node):
+    """Starts a node with the default set of listeners."""
+    node.settings.pop("listeners.raw-unix.bind", None)
+    node.poll_seconds = 0.001
+    begun = time.monotonic()
+    node.start()
+    return time.monotonic() - begun
 
 
 def start(options):
     """Starts and stops a node; returns its seconds to ready and its memory in MiB."""
-    with tempfile.TemporaryDirectory() as work:
-        ready = pathlib.Path(work, "ready.json")
-        command = [STARLING, "start", "--data-dir", work + "/data", "--ready-file", ready]
-        for listener in ("http", "admin-http", "raw-tcp"):
-            command += ["--set", f"listeners.{listener}.bind=127.0.0.1:0"]
-        begun = time.monotonic()
-        node = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, env=os.environ | {"STARLING_JAVA_OPTS": options})
-        try:
-            while not ready.exists():
-                if node.poll() is not None or time.monotonic() - begun > TIMEOUT:
-                    raise SystemExit("the node did not get ready")
-                time.sleep(0.001)
-            seconds = time.monotonic() - begun
-            pid = json.loads(ready.read_text())["pid"]
-            time.sleep(2)
-            status = pathlib.Path(f"/proc/{pid}/status").read_text()
-            return seconds, int(status.split("VmRSS:")[1].split()[0]) / 1024
-        finally:
-            node.terminate()
-            node.wait()
+    node = Node()
+    node.java_options = options
+    try:
+        seconds = seconds_to_ready(node)
+        time.sleep(2)
+        return seconds, resident_mebibytes(node.pid)
+    finally:
+        node.remove()
 
 
 def main(runs, variants):

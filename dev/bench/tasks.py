@@ -23,8 +23,9 @@ import tempfile
 import time
 from collections.abc import Iterator
 
-from harness.node import COMMAND, Node, run_command
-from local_cluster import cpu_seconds, live_heap, print_table
+from harness.memory import live_heap
+from harness.node import COMMAND, Node
+from local_cluster import cpu_seconds, print_table
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BULLMQ = 'bullmq@5.81.6'
@@ -43,12 +44,11 @@ realms: [{{uri: bench, security_enabled: false}}]
 @contextlib.contextmanager
 def starling(heap: str) -> Iterator[Node]:
     node = Node(CONFIG)
-    node.environment = {**os.environ, 'STARLING_JAVA_OPTS': f'-Xmx{heap}'}
+    node.java_options = f'-Xmx{heap}'
     with node:
         policy = node.directory / 'policy.yaml'
         policy.write_text('name: bench\nuri: bench.work\ndurable: true\n', encoding='utf-8')
-        admin = f'ws://{node.ready["listeners"]["admin-http"]}/ws'
-        run_command('policy', 'load', 'bench', policy, '--url', admin, '--data-dir', node.data, check=True)
+        node.administer('policy', 'load', 'bench', policy)
         yield node
 
 
@@ -89,13 +89,13 @@ def throughput() -> None:
 def memory() -> None:
     with starling('256m') as node:
         load('starling', node.url, 100, 100)
-        empty = live_heap(node)
+        empty = live_heap(node.pid)
 
         def measure(title: str, start: int, finish: int) -> dict[str, str]:
             cpu, began = cpu_seconds([node]), time.monotonic()
             load('starling', node.url, start, finish)
             row = {'': title, 'seconds': f'{time.monotonic() - began:.1f}', 'CPU seconds': f'{cpu_seconds([node]) - cpu:.1f}'}
-            heap = live_heap(node)
+            heap = live_heap(node.pid)
             return {**row, 'live heap': f'{heap / 2**20:.0f} MiB', 'bytes per task': f'{(heap - empty) / WAITING:.0f}'}
 
         waiting = measure(f'start {WAITING:,} tasks without a worker', WAITING, 0)
@@ -107,12 +107,12 @@ def memory() -> None:
 def finished() -> None:
     with starling('256m') as node:
         load('starling', node.url, 100, 100)
-        empty = live_heap(node)
+        empty = live_heap(node.pid)
         # A backlog takes more memory than finished tasks, so the rounds are short.
         for done in range(0, FINISHED, FINISHED_PER_ROUND):
             count = min(FINISHED_PER_ROUND, FINISHED - done)
             load('starling', node.url, count, count)
-        heap = live_heap(node)
+        heap = live_heap(node.pid)
     print_table([{'': f'{FINISHED:,} finished tasks', 'live heap': f'{heap / 2**20:.0f} MiB', 'bytes per task': f'{(heap - empty) / FINISHED:.0f}'}])
 
 

@@ -14,7 +14,7 @@ import statistics
 import sys
 from typing import Any
 
-from harness.node import Node, run_command
+from harness.node import Node
 from harness.wire import EVENT, PUBLISH, RawSocket, Session
 
 ROUNDS = 5
@@ -62,11 +62,10 @@ def microseconds(node: Node, realm: str, topic: str, events: int) -> float:
 
 def main(events: int) -> None:
     with Node(realms=json.dumps([{'uri': realm, 'security_enabled': False} for realm in ('plain', 'checked')])) as node:
-        login = ['--url', f"ws://{node.ready['listeners']['admin-http']}/ws", '--data-dir', node.data]
         file = node.directory / 'shop.json'
         file.write_text(json.dumps(CONTRACT), encoding='utf-8')
-        run_command('contract', 'load', 'checked', file, *login, check=True)
-        run_command('validation', 'set', 'checked', 'enforce', *login, check=True)
+        node.administer('contract', 'load', 'checked', file)
+        node.administer('validation', 'set', 'checked', 'enforce')
         rounds = []
         for _ in range(WARM_UP + ROUNDS):
             rounds.append([microseconds(node, realm, topic, events) for realm, topic in CASES.values()])

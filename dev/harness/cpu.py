@@ -2,9 +2,16 @@
 
 import os
 import pathlib
+import time
+from collections.abc import Iterable
 
 JAVA_OPTION = '-XX:-UseDynamicNumberOfCompilerThreads'
 """Keeps the compiler threads alive, so that their time can be subtracted."""
+
+
+def cpu_seconds(pids: Iterable[int]) -> float:
+    """Returns the CPU time of these processes, from the scheduler's exact count. The ticks in /proc are too coarse for idle nodes."""
+    return sum(time.clock_gettime(~pid << 3 | 2) for pid in pids)  # Linux's clock_getcpuclockid, which Python lacks
 
 
 def _seconds(stat: pathlib.Path) -> float:

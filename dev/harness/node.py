@@ -1,4 +1,4 @@
-"""A packaged node in its own process. All new Python tests and tools start their nodes with `Node`."""
+"""A packaged node in its own process."""
 
 import contextlib
 import json
@@ -13,6 +13,7 @@ from collections.abc import Callable, Collection, Mapping
 from typing import Any, Self
 
 SHUTDOWN_DEADLINE = 60
+COMMAND_DEADLINE = 300
 CONVERGENCE_DEADLINE = 120
 POLL_SECONDS = 0.05
 
@@ -28,6 +29,7 @@ class Node:
     """
 
     startup_deadline = 180
+    poll_seconds = POLL_SECONDS
     ready: dict[str, Any]
     """The contents of the ready file, once the node has started."""
 
@@ -49,13 +51,16 @@ class Node:
         if config is not None:
             self.config_file = self.directory / 'starling.yaml'
             self.config_file.write_text(config.format(directory=self.directory), encoding='utf-8')
+        self.command = COMMAND
+        self.wrapper: list[str] = []  # Precedes the command, for example to enter a network namespace.
+        self.java_options = os.environ.get('STARLING_JAVA_OPTS', os.environ.get('STARLING_E2E_NODE_OPTS', ''))
         # The working directory and the environment are inherited unless they are set before the start.
         self.home: pathlib.Path | None = None
         self.environment: Mapping[str, str] | None = None
         self.process: subprocess.Popen[bytes] | None = None
 
     def arguments(self) -> list[str]:
-        arguments = [str(COMMAND), 'start', '--data-dir', str(self.data), '--ready-file', str(self.ready_file)]
+        arguments = [*self.wrapper, str(self.command), 'start', '--data-dir', str(self.data), '--ready-file', str(self.ready_file)]
         if self.config_file:
             arguments += ['--config', str(self.config_file)]
         for key, value in self.settings.items():
@@ -65,7 +70,7 @@ class Node:
     def start(self) -> Self:
         """Starts the node, or restarts it with its data, and waits until it is ready."""
         self.ready_file.unlink(missing_ok=True)
-        environment = {'STARLING_JAVA_OPTS': os.environ.get('STARLING_E2E_NODE_OPTS', ''), **(self.environment or os.environ)}
+        environment = {**(self.environment or os.environ), 'STARLING_JAVA_OPTS': self.java_options}
         with open(self.log_file, 'ab') as log:
             self.process = subprocess.Popen(
                 self.arguments(), cwd=self.home, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
@@ -77,7 +82,7 @@ class Node:
                 self.kill()
                 raise AssertionError(f'no ready-file within {self.startup_deadline} s:\n{self.log()}')
             with contextlib.suppress(subprocess.TimeoutExpired):
-                self.process.wait(POLL_SECONDS)
+                self.process.wait(self.poll_seconds)
         return self
 
     def _is_ready(self) -> bool:
@@ -86,6 +91,10 @@ class Node:
         except (FileNotFoundError, json.JSONDecodeError):
             return False
         return True
+
+    def keep_ports(self) -> None:
+        """Makes later starts use the ports that the node has now."""
+        self.settings.update({f'listeners.{listener}.bind': address for listener, address in self.ready['listeners'].items()})
 
     def is_running(self) -> bool:
         return self.process is not None and self.process.poll() is None
@@ -111,6 +120,17 @@ class Node:
     def pid(self) -> int:
         return self._started().pid
 
+    @property
+    def login(self) -> list[str]:
+        """The options with which a command logs in to the admin listener, with the bootstrap token."""
+        return ['--url', f"ws://{self.ready['listeners']['admin-http']}/ws", '--data-dir', str(self.data)]
+
+    def administer(self, *arguments: object) -> str:
+        """Runs an administrative command of the node's version, which must succeed, and returns its output."""
+        done = run_command(*arguments, *self.login, f'--timeout={COMMAND_DEADLINE}s', command=self.command, deadline=COMMAND_DEADLINE)
+        assert done.returncode == 0, f'{arguments}: {done.stdout}{done.stderr}'
+        return done.stdout
+
     def send_signal(self, number: signal.Signals) -> None:
         self._started().send_signal(number)
 
@@ -120,6 +140,11 @@ class Node:
     def wait(self, deadline: float = SHUTDOWN_DEADLINE) -> int:
         """Waits until the node exits, and returns its exit code."""
         return self._started().wait(deadline)
+
+    def stop(self, deadline: float = SHUTDOWN_DEADLINE) -> int:
+        """Stops the node in an orderly way, and returns its exit code."""
+        self.terminate()
+        return self.wait(deadline)
 
     def kill(self) -> None:
         self.send_signal(signal.SIGKILL)
@@ -142,10 +167,10 @@ class Node:
         self.remove()
 
 
-def run_command(*arguments: object, deadline: float = 60, **options: Any) -> subprocess.CompletedProcess[str]:
+def run_command(*arguments: object, command: pathlib.Path = COMMAND, deadline: float = 60, **options: Any) -> subprocess.CompletedProcess[str]:
     """Runs `starling ARGUMENTS`, and returns the finished process with its output. The `options` are passed to `subprocess.run`."""
     return subprocess.run(
-        [str(COMMAND), *map(str, arguments)], stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=deadline, **options)
+        [command, *map(str, arguments)], stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=deadline, **options)
 
 
 def await_converged(status: Callable[[], Mapping[str, Any]], names: Collection[str], deadline: float = CONVERGENCE_DEADLINE) -> None:

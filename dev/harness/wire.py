@@ -6,6 +6,7 @@
 import base64
 import contextlib
 import hashlib
+import hmac
 import json
 import os
 import socket
@@ -33,6 +34,10 @@ ROLES = {
 
 class Closed(Exception):
     """The peer has closed the connection."""
+
+
+class RefusedError(AssertionError):
+    """The router has answered with another message than the expected one, such as ABORT or ERROR."""
 
 
 # --- serializers
@@ -332,6 +337,11 @@ class WebSocket(Stream):
 # --- WAMP
 
 
+def _sign_wampcra(secret, extra):
+    key = base64.b64encode(hashlib.pbkdf2_hmac('sha256', secret.encode(), extra['salt'].encode(), extra['iterations'], extra['keylen']))
+    return base64.b64encode(hmac.digest(key, extra['challenge'].encode(), 'sha256')).decode()
+
+
 class Session:
     """A joined session on a connection. Request ids count from 1, as WAMP wants them."""
 
@@ -344,6 +354,21 @@ class Session:
             assert welcome[0] == WELCOME, welcome
             self.id, self.details = welcome[1:]
 
+    @classmethod
+    def log_in(cls, connection, realm, user, *methods, secret=None, roles=ROLES, deadline=DEADLINE):
+        """Returns a user's session. The method `trust` needs no secret. A failed login closes the connection."""
+        session = cls(connection, join=False)
+        try:
+            session.send(HELLO, realm, {'roles': roles, 'authid': user, 'authmethods': methods})
+            if secret is not None:
+                _, method, extra = session.expect(CHALLENGE, deadline=deadline)
+                session.send(AUTHENTICATE, _sign_wampcra(secret, extra) if method == 'wampcra' else secret, {})
+            _, session.id, session.details = session.expect(WELCOME, deadline=deadline)
+        except BaseException:
+            session.close()
+            raise
+        return session
+
     def next(self):
         self.request += 1
         return self.request
@@ -354,10 +379,11 @@ class Session:
     def receive(self, deadline=DEADLINE):
         return self.connection.receive(deadline)
 
-    def expect(self, *start):
+    def expect(self, *start, deadline=DEADLINE):
         """The next message begins with these elements; returns it."""
-        message = self.receive()
-        assert message[:len(start)] == list(start), f'expected {list(start)}, got {message}'
+        message = self.receive(deadline)
+        if message[:len(start)] != list(start):
+            raise RefusedError(f'expected {list(start)}, got {message}')
         return message
 
     def expect_error(self, request_type, request, uri):

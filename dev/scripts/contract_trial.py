@@ -216,10 +216,9 @@ def main(values: int) -> None:
         folder = node.directory / 'shop'
         folder.mkdir()
         prepare(folder)
-        login = ['--url', f"ws://{node.ready['listeners']['admin-http']}/ws", '--data-dir', node.data]
-        run_command('contract', 'load', 'realm1', folder / 'shop.yaml', *login, check=True)
-        run_command('validation', 'set', 'realm1', 'enforce', *login, check=True)
-        generate(folder, '--realm', 'realm1', *login)
+        node.administer('contract', 'load', 'realm1', folder / 'shop.yaml')
+        node.administer('validation', 'set', 'realm1', 'enforce')
+        generate(folder, '--realm', 'realm1', *node.login)
         failures = build(folder)
         assert not failures, '\n'.join(failures.values())
         exchange(node, folder, values)

@@ -160,7 +160,7 @@ def main(count: int = 40, first: int = 0) -> None:
             assert program.stdout and program.stdout.readline() == 'ready\n', command
 
         def administer(*arguments: object) -> Any:
-            done = run_command(*arguments, '--url', f"ws://{node.ready['listeners']['admin-http']}/ws", '--data-dir', node.data)
+            done = run_command(*arguments, *node.login)
             assert done.returncode == 0 and not done.stderr, done.stderr
             return done.stdout
 

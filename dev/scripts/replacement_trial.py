@@ -19,8 +19,9 @@ import threading
 import time
 
 from e2e.cluster import stored_items
-from e2e.cluster.load.cluster import MASTER_REALM, Host
+from e2e.cluster.load.cluster import Host
 from harness import kafka_broker
+from harness.admin import MASTER_REALM
 from harness.polling import until
 from harness.wire import Closed, Session, WebSocket, http_get
 

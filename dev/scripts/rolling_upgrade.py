@@ -16,7 +16,6 @@ import json
 import pathlib
 import shutil
 import signal
-import subprocess
 import sys
 
 from harness.node import Node
@@ -41,29 +40,17 @@ signal.signal(signal.SIGTERM, signal.default_int_handler)
 class Upgraded(HomeNode):
     """A node whose program can be replaced while it is stopped."""
 
-    tree = None
-    is_upgraded = False
-
     def upgrade(self, tree):
         """An older version does not read what a newer one has written: its data are kept."""
-        self._kept = self.tree, self.data.with_suffix('.kept')
+        self._kept = self.command, self.data.with_suffix('.kept')
         shutil.copytree(self.data, self._kept[1])
-        self.tree, self.is_upgraded = tree, True
+        self.command, self.options = tree / 'bin/starling', ON_DEMAND
 
     def take_back(self):
-        self.tree, kept = self._kept
-        self.is_upgraded = False
+        self.command, kept = self._kept
+        self.options = []
         shutil.rmtree(self.data)
         kept.rename(self.data)
-
-    def arguments(self):
-        return [str(self.tree / 'bin/starling'), *super().arguments()[1:], *(ON_DEMAND if self.is_upgraded else [])]
-
-    def administer(self, *arguments):
-        """Runs a command of the node's version, and returns what it prints."""
-        return subprocess.run(
-            [self.tree / 'bin/starling', *arguments, '--url', self.url, '--data-dir', self.data, f'--timeout={DEADLINE}s'],
-            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, timeout=DEADLINE, check=True).stdout
 
     def users(self):
         realm, = json.loads(self.administer('export', 'realm1', '--json'))
@@ -113,11 +100,6 @@ async def exchange_during(traffic, work, caller=None):
     await task
 
 
-def stop(node):
-    node.terminate()
-    node.wait()
-
-
 async def replace(nodes, node, change, user, orders):
     """Stops one node, changes it, adds a user on another one and starts it again. Returns the rounds of traffic between the others."""
     others = [each for each in nodes if each is not node]
@@ -131,7 +113,7 @@ async def replace(nodes, node, change, user, orders):
                 answers.add((await caller.call(PROCEDURE))[0][0])
 
         def restart():
-            stop(node)
+            node.stop()
             change(node)
             others[0].administer('user', 'add', 'realm1', user)
             node.start()
@@ -191,7 +173,7 @@ async def visit(nodes, old_node, orders):
         await traffic.check_history()
     print('an old node joined, and exchanged calls and events with all nodes', flush=True)
     async with traffic_between(nodes, orders) as (traffic, _):
-        await exchange_during(traffic, lambda: stop(old_node))
+        await exchange_during(traffic, old_node.stop)
         await close_and_reopen(nodes, traffic)
 
 
@@ -213,7 +195,7 @@ def main(old, new, rounds='1'):
     with contextlib.ExitStack() as opened:
         opened.callback(home.remove)
         for node in (*nodes, old_node):
-            node.tree = pathlib.Path(old).resolve()
+            node.command = pathlib.Path(old).resolve() / 'bin/starling'
             opened.callback(node.remove)
         nodes[0].start().administer('history', 'set', 'realm1', DURABLE_TOPIC, '--durable')
         for node in nodes[1:]:

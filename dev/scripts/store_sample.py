@@ -14,8 +14,6 @@ a browser login, and the folder `five` gets the data of five nodes, of which onl
 import base64
 import contextlib
 import functools
-import hashlib
-import hmac
 import json
 import pathlib
 import shutil
@@ -26,11 +24,10 @@ import time
 import urllib.parse
 import urllib.request
 
-from harness.node import Node
+from harness.node import Node, await_converged, run_command
 from harness import mqtt_packets
 from harness import polling
 from harness import wire
-from harness.node import await_converged
 
 MASTER, SHOP, SSO, CONFIGURED = 'starling.master', 'com.example.shop', 'com.example.people', 'com.example.configured'
 PLANT, CENTRE, ORDERS = 'com.example.plant', 'com.example.centre', 'com.example.orders'
@@ -96,7 +93,7 @@ class SampledNode(Node):
     def __init__(self, tree, *settings):
         written = {'realms': [DECLARED], 'security': {'ticket': {'expiry-time': KEPT, 'max-expiry-time': KEPT}, 'pbkdf-iterations': 5000, 'argon-memory': '1MiB'}}
         super().__init__(json.dumps(written).replace('{', '{{').replace('}', '}}'))
-        self.tree = tree
+        self.tree, self.command = tree, tree / 'bin/starling'
         self.settings = {f'listeners.{name}.bind': '127.0.0.1:0' for name in ('http', 'admin-http', 'raw-tcp')}
         self.settings.update(setting.split('=', 1) for setting in settings)
         if is_known(tree, 'api'):
@@ -110,9 +107,6 @@ class SampledNode(Node):
             self.settings.update({'openid.remember.realms': PORTAL, 'openid.remember.lifetime': '400d', 'mqtt.sessions.max-expiry': KEPT})
         self.told = []
 
-    def arguments(self):
-        return [str(self.tree / 'bin/starling'), *super().arguments()[1:]]
-
     def file(self, name, content):
         path = self.directory / name
         path.write_text(content if isinstance(content, str) else json.dumps(content), encoding='utf-8')
@@ -120,22 +114,14 @@ class SampledNode(Node):
 
     def run(self, *arguments):
         """Runs a command of the node's version against it."""
-        url = f"ws://{self.ready['listeners']['http']}/ws"
-        ended = subprocess.run([self.tree / 'bin/starling', *map(str, arguments), '--url', url], cwd=self.directory, stdin=subprocess.DEVNULL,
-                               capture_output=True, text=True, timeout=300, check=False)
+        ended = run_command(*arguments, '--url', self.url, command=self.command, cwd=self.directory, deadline=300)
         assert ended.returncode == 0, f'{arguments}: {ended.stdout}{ended.stderr}'
         return ended.stdout
 
     @functools.cached_property
     def root(self) -> wire.Session:
         """The administrator's session."""
-        session = wire.Session(wire.RawSocket(self.address('raw-tcp')), join=False)
-        session.send(wire.HELLO, MASTER, {'roles': wire.ROLES, 'authid': 'root', 'authmethods': ['wampcra']})
-        extra = session.expect(wire.CHALLENGE)[2]
-        key = base64.b64encode(hashlib.pbkdf2_hmac('sha256', SECRET.encode(), extra['salt'].encode(), extra['iterations'], extra['keylen']))
-        session.send(wire.AUTHENTICATE, base64.b64encode(hmac.digest(key, extra['challenge'].encode(), 'sha256')).decode(), {})
-        session.expect(wire.WELCOME)
-        return session
+        return wire.Session.log_in(wire.RawSocket(self.address('raw-tcp')), MASTER, 'root', 'wampcra', secret=SECRET)
 
     def call(self, procedure, *arguments, **keywords):
         """Calls a procedure as an administrator."""
@@ -248,11 +234,7 @@ def fill_portal(node: SampledNode) -> dict[str, object]:
     node.call('starling.policy.load', PORTAL, {'name': 'orders', 'uri': 'portal.order', 'wait': '30s'})
     browser = wire.WebSocket(node.address('http'), upgrade=False)
     _, headers = browser.upgrade(['wamp.2.json'], Origin=f"http://{node.ready['listeners']['http']}")
-    with wire.Session(browser, join=False) as session:
-        session.send(wire.HELLO, PORTAL, {'roles': wire.ROLES, 'authid': 'ann', 'authmethods': ['cookie', 'password']})
-        session.expect(wire.CHALLENGE)
-        session.send(wire.AUTHENTICATE, SECRET, {})
-        session.expect(wire.WELCOME)
+    with wire.Session.log_in(browser, PORTAL, 'ann', 'cookie', 'password', secret=SECRET):
         polling.until(lambda: node.call('starling.openid.login.list', PORTAL)['args'][0], 'the login is stored')
     node.ask('starling.contract.get', PORTAL, 'portal')
     node.ask('starling.policy.get', PORTAL, 'orders')
@@ -297,8 +279,7 @@ def fill_depot(node: SampledNode) -> dict[str, object]:
 
 def keep(node, folder, **more):
     """Stops a node, and keeps its data and what it has told."""
-    node.terminate()
-    assert node.wait(300) == 0, node.log()
+    assert node.stop(300) == 0, node.log()
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     shutil.copytree(node.data, folder / 'data', ignore=lambda _, names: {name for name in names if pathlib.Path(name) in NEVER})
@@ -333,8 +314,7 @@ def main(tree, folder):
     with SampledNode(tree, *common, 'node.name=a', f'listeners.cluster.bind={ADDRESSES[0]}') as first:
         with SampledNode(tree, *common, 'node.name=b', f'listeners.cluster.bind={ADDRESSES[1]}', f'cluster.join={ADDRESSES[0]}') as second:
             more = fill(second)
-            second.terminate()
-            assert second.wait(300) == 0, second.log()
+            assert second.stop(300) == 0, second.log()
         first.told = second.told
         keep(first, folder / 'clustered', **more, cluster={'secret': KEY, 'address': ADDRESSES[0]})
     if is_known(tree, 'contract'):

@@ -9,10 +9,9 @@ have to be as before: the script ends with 1 when anything differs.
 import json
 import pathlib
 import shutil
-import subprocess
 import sys
 
-from harness.node import Node
+from harness.node import Node, run_command
 
 DEADLINE = 300  # The machine may be busy.
 Node.startup_deadline = DEADLINE
@@ -47,13 +46,10 @@ class UpgradedNode(Node):
     """A node whose program can be replaced while it is stopped."""
 
     def __init__(self, tree):
-        self.tree = tree
         written = (tree / 'conf/starling.yaml').read_text(encoding='utf-8')
         super().__init__(written.replace('{', '{{').replace('}', '}}').replace('\nrealms: []\n', '\n', 1) + CONFIGURED)
         self.settings = {f'listeners.{name}.bind': '127.0.0.1:0' for name in ('http', 'admin-http', 'raw-tcp')}
-
-    def arguments(self):
-        return [str(self.tree / 'bin/starling'), *super().arguments()[1:]]
+        self.command = tree / 'bin/starling'
 
     def file(self, name, text):
         path = self.directory / name
@@ -63,19 +59,13 @@ class UpgradedNode(Node):
     def run(self, *arguments, check=True):
         """Runs a command of the node's version."""
         slowly = [f'--timeout={DEADLINE}s'] if '--url' in arguments else []
-        ended = subprocess.run(
-            [self.tree / 'bin/starling', *map(str, arguments), *slowly], cwd=self.directory, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-            timeout=DEADLINE, check=False)
+        ended = run_command(*arguments, *slowly, command=self.command, cwd=self.directory, deadline=DEADLINE)
         if check and ended.returncode:
             raise AssertionError(f'{arguments}: {ended.returncode}\n{ended.stdout}{ended.stderr}')
         return ended.stdout if check else ended
 
-    def administer(self, *arguments, check=True):
-        return self.run(*arguments, '--url', self.url, '--data-dir', self.data, check=check)
-
     def stop(self):
-        self.terminate()
-        assert self.wait(DEADLINE) == 0, self.log()
+        assert super().stop(DEADLINE) == 0, self.log()
 
 
 def publishes(node, method, secret, *options, realm=REALM):
@@ -125,7 +115,7 @@ def compare(step, before, after):
 def prepare(node, new):
     """Fills the node, and returns files with the secrets of its users."""
     secrets = {'password': node.file('password', PASSWORD), 'key': node.directory / 'key'}
-    public = subprocess.run([new / 'bin/starling', 'keygen', secrets['key']], capture_output=True, text=True, timeout=DEADLINE, check=True).stdout
+    public = run_command('keygen', secrets['key'], command=new / 'bin/starling', deadline=DEADLINE, check=True).stdout
     node.administer('apply', node.file('shop.json', json.dumps(document(public.strip()))))
     for name in ('ticket', 'revoked'):
         issued = node.run('ticket', 'issue', '--json', '--url', node.url, '--as-realm', REALM, '--device', name, '--authid', 'ann',
@@ -147,7 +137,7 @@ def main(old, new):
         login_secret = login_secret.exists() and shutil.copy(login_secret, node.directory)
         node.stop()
 
-        node.tree = new
+        node.command = new / 'bin/starling'
         node.start()
         compare('upgraded', before, observe(node, secrets))
         node.run('audit', 'verify', '--data-dir', node.data)
@@ -159,7 +149,7 @@ def main(old, new):
 
         # As docs/upgrade.md has it.
         later = node.data.rename(node.data.with_suffix('.later'))
-        node.tree = old
+        node.command = old / 'bin/starling'
         node.run('backup', 'load', next(later.rglob(pathlib.Path(backup).name)), '--data-dir', node.data)
         if login_secret:
             shutil.copy(login_secret, node.data)

@@ -6,7 +6,6 @@ default run takes about 18 minutes. Needs a packaged tree: STARLING_HOME, or the
 """
 
 import base64
-import contextlib
 import hmac
 import http.server
 import json
@@ -17,15 +16,13 @@ import time
 from collections import defaultdict
 from typing import Any
 
-from harness.node import Node, await_converged, run_command
+from harness.cluster import Cluster
+from harness.node import Node, await_converged
 from harness.wire import PUBLISH, PUBLISHED, RawSocket, Session
 
 KEYS_PER_NODE = 10
 DEADLINE = 120
-SETTINGS: dict[str, Any] = {
-    'realms': json.dumps([{'uri': 'shop', 'security_enabled': False}]), 'outbound__allow': '127.0.0.1/32',
-    'cluster__name': 'trial', 'cluster__secret': 'only-for-this-trial', 'listeners__cluster__bind': '127.0.0.1:0',
-}
+REALMS = json.dumps([{'uri': 'shop', 'security_enabled': False}])
 
 
 class Receiver(http.server.ThreadingHTTPServer):
@@ -64,10 +61,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 
 def administer(node: Node, *line: object) -> Any:
-    url = f"ws://{node.ready['listeners']['admin-http']}/ws"
-    done = run_command(*line, '--json', '--timeout', '1m', '--url', url, '--data-dir', node.data, deadline=DEADLINE)
-    assert done.returncode == 0, done.stderr
-    return json.loads(done.stdout)
+    return json.loads(node.administer(*line, '--json'))
 
 
 def publish(nodes: dict[str, Node], published: dict[str, int], seconds: float) -> None:
@@ -85,12 +79,9 @@ def publish(nodes: dict[str, Node], published: dict[str, int], seconds: float) -
 
 
 def main(seconds: int) -> None:
-    with contextlib.ExitStack() as running:
-        receiver = running.enter_context(Receiver())
-        first = running.enter_context(Node(node__name='a', **SETTINGS))
-        nodes = {'a': first}
-        for name in 'bc':
-            nodes[name] = running.enter_context(Node(node__name=name, cluster__join=first.ready['listeners']['cluster'], **SETTINGS))
+    with Receiver() as receiver, Cluster() as cluster:
+        nodes = {name: cluster.add(name, Node(realms=REALMS, outbound__allow='127.0.0.1/32')).start() for name in 'abc'}
+        first = nodes['a']
         await_converged(lambda: administer(first, 'cluster', 'status'), nodes)
         url = f'http://127.0.0.1:{receiver.server_port}/'
         [key] = administer(first, 'webhook', 'add', 'shop', 'orders', 'com.orders', url, '--key', '{{event.kwargs.key}}')

@@ -21,7 +21,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from e2e.cluster.nodes import Home, HomeNode, cluster_port
-from harness.toolchain import jdk
+from harness.memory import live_heap
 from harness.wire import PUBLISH, PUBLISHED, RawSocket, Session, http_get
 
 SUITES = pathlib.Path(__file__).resolve().parents[1]
@@ -167,12 +167,6 @@ def repair_failed_orders(shop: Shop, orders: int) -> None:
           f' and {since.total() - len(faults)} of them were repeated. No other order or consumer was affected.')
 
 
-def live_heap(node: Any) -> int:
-    """Returns the bytes of a node's reachable objects."""
-    histogram = subprocess.run([pathlib.Path(jdk()).with_name('jcmd'), str(node.pid), 'GC.class_histogram'], capture_output=True, text=True, check=True)
-    return int(histogram.stdout.split()[-1])
-
-
 def delay_events(shop: Shop, events: int) -> None:
     """Compares the owner's heap after a tenth of the delayed events and after all, and kills that node."""
     shop.run('consumer', 'create', REALM, 'reminders', REMINDERS, 'com.shop.remind', '--delay', '1d')
@@ -181,7 +175,7 @@ def delay_events(shop: Shop, events: int) -> None:
     for first, end in ((0, events // 10), (events // 10, events)):
         shop.publish(REMINDERS, ((number, {}) for number in range(first, end)))
         wait_for('the delayed events', lambda count=end: shop.consumer('reminders')['delayed'] == count)  # type: ignore[misc]
-        heaps.append(live_heap(owner))
+        heaps.append(live_heap(owner.pid))
     print(f'The owner has {heaps[0] / 1e6:.1f} MB of live heap with {events // 10} delayed events, and {heaps[1] / 1e6:.1f} MB with {events}.')
     assert heaps[1] - heaps[0] < HEAP_BYTES_PER_EVENT_MAX * max(events, 1_000_000)
     owner.kill()

@@ -9,7 +9,7 @@ from harness.node import Node
 from e2e.network.hosts import CLUSTER_PORT
 from harness.toolchain import SMALL_NODE
 from e2e.cluster.traffic import ATTEMPT
-from harness.wire import AUTHENTICATE, CHALLENGE, ERROR, EVENT, HELLO, PUBLISH, PUBLISHED, RESULT, ROLES, WELCOME, RawSocket, Session, http_get
+from harness.wire import ERROR, EVENT, PUBLISH, PUBLISHED, RESULT, RawSocket, Session, http_get
 
 REALM, TOPIC = 'orders', 'com.example.orders'
 USER, PASSWORD = 'shop', 'open sesame'
@@ -28,10 +28,7 @@ class Server(Node):
             cluster__name='trial', cluster__secret='for-the-machines-of-this-trial', cluster__join=f"[{', '.join(one.address for one in machines)}]",
             listeners__cluster__bind=f'{machine.address}:{CLUSTER_PORT}', cluster__link__silence='1s')
         self.name, self.machine, self.log_file, self._members = machine.name, machine, machine.log_file, len(machines)
-        self.environment = {'STARLING_JAVA_OPTS': SMALL_NODE, **os.environ}
-
-    def arguments(self):
-        return self.machine.command(*super().arguments())
+        self.java_options, self.wrapper = os.environ.get('STARLING_JAVA_OPTS', SMALL_NODE), machine.command()
 
     def is_whole(self):
         """Whether it is linked to all others."""
@@ -66,13 +63,7 @@ class Client:
     """Publishes texts, or reads them."""
 
     def __init__(self, connection):
-        connection.send([HELLO, REALM, {'roles': ROLES, 'authmethods': ['ticket'], 'authid': USER}])
-        challenge = connection.receive(ATTEMPT)
-        assert challenge[0] == CHALLENGE, challenge
-        connection.send([AUTHENTICATE, PASSWORD, {}])
-        welcome = connection.receive(ATTEMPT)
-        assert welcome[0] == WELCOME, welcome
-        self._session = Session(connection, join=False)
+        self._session = Session.log_in(connection, REALM, USER, 'ticket', secret=PASSWORD, deadline=ATTEMPT)
         self._waiting = {}
 
     def publish(self, name, text):

@@ -3,10 +3,10 @@
 import os
 import pathlib
 import shutil
-import socket
 import tempfile
 
-from harness.node import COMMAND, Node, run_command
+from harness.node import Node, run_command
+from harness.terminal import is_free
 
 FIRST_CLUSTER_PORT = 18086
 PORTS_OF_A_NODE = range(-6, 1)  # 18080 to 18086, or the same by a multiple of 100 higher
@@ -15,17 +15,9 @@ PORTS_OF_A_NODE = range(-6, 1)  # 18080 to 18086, or the same by a multiple of 1
 def cluster_port():
     """Where the first node will listen for others: in the lowest block of ports that is free, as it finds it itself."""
     for port in range(FIRST_CLUSTER_PORT, FIRST_CLUSTER_PORT + 5_000, 100):
-        if all(_is_free(port + offset) for offset in PORTS_OF_A_NODE):
+        if all(is_free(port + offset) for offset in PORTS_OF_A_NODE):
             return port
     raise AssertionError('no free ports for a cluster')
-
-
-def _is_free(port):
-    try:
-        with socket.create_server(('127.0.0.1', port)):
-            return True
-    except OSError:
-        return False
 
 
 class Home:
@@ -47,10 +39,10 @@ class HomeNode(Node):
 
     def __init__(self, home, name, join=None, **settings):
         super().__init__(data=home.path / 'data' / name)
-        self.further = [part for key, value in settings.items() for part in ('--set', f"{key.replace('__', '.')}={value}")]
+        self.options = [part for key, value in settings.items() for part in ('--set', f"{key.replace('__', '.')}={value}")]
         self.name, self.join = name, join
         self.home, self.environment = home.path, home.environment
 
     def arguments(self):
-        arguments = [str(COMMAND), 'start', '--node', self.name, '--ready-file', str(self.ready_file)]
-        return arguments + self.further + (['--join', self.join] if self.join else [])
+        arguments = [str(self.command), 'start', '--node', self.name, '--ready-file', str(self.ready_file)]
+        return arguments + self.options + (['--join', self.join] if self.join else [])

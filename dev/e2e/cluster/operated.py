@@ -1,21 +1,20 @@
 """Nodes with a configuration, on ports that the system chooses, and the people who look at them."""
 
-import concurrent.futures
 import contextlib
 import time
 
+from harness.cluster import Cluster
 from harness.node import Node, run_command
-from harness.wire import AUTHENTICATE, CHALLENGE, HELLO, RESULT, WELCOME, RawSocket, Session
+from harness.wire import RESULT, RawSocket, Session
 
 PASSWORD = 'open sesame'
 PATIENCE = 60
 CONFIGURATION = '''
-cluster: {{name: operated, secret: 0123456789abcdef, link: {{silence: 1m}}}}
+cluster: {{link: {{silence: 1m}}}}
 listeners:
   http: {{bind: "127.0.0.1:0"}}
   admin-http: {{bind: "127.0.0.1:0"}}
   raw-tcp: {{bind: "127.0.0.1:0"}}
-  cluster: {{bind: "127.0.0.1:0"}}
 '''
 FEATURES = {'progressive_call_results': True, 'call_canceling': True, 'payload_passthru_mode': True}
 ROLES = {'publisher': {}, 'subscriber': {}, 'caller': {'features': FEATURES}, 'callee': {}}
@@ -35,29 +34,16 @@ def until(condition):
 @contextlib.contextmanager
 def cluster(names, **settings):
     """The nodes by their names; the others join the first one."""
-    nodes = {name: OperatedNode(CONFIGURATION, node__name=name, **settings) for name in names}
-    first, *others = nodes.values()
-    try:
-        first.start()
-        for node in others:
-            node.settings['cluster.join'] = first.ready['listeners']['cluster']
-        with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(Node.start, others))
+    with Cluster('operated') as members:
+        nodes = {name: members.add(name, OperatedNode(CONFIGURATION, **settings)) for name in names}
+        members.start()
         yield nodes
-    finally:
-        for node in nodes.values():
-            node.__exit__()
 
 
 class OperatedNode(Node):
 
     def join(self, realm, user, password=PASSWORD, **connection):
-        session = Session(RawSocket(self.address('raw-tcp'), **connection), join=False)
-        session.send(HELLO, realm, {'roles': ROLES, 'authid': user, 'authmethods': ['password']})
-        session.expect(CHALLENGE)
-        session.send(AUTHENTICATE, password, {})
-        session.id = session.expect(WELCOME)[1]
-        return session
+        return Session.log_in(RawSocket(self.address('raw-tcp'), **connection), realm, user, 'password', secret=password, roles=ROLES)
 
     def run(self, user, realm, *arguments):
         """Runs ``starling ARGUMENTS`` as somebody of a realm."""

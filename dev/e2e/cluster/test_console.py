@@ -7,9 +7,9 @@ import pathlib
 import shutil
 import socket
 import subprocess
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from harness.cluster import Cluster
 from harness.node import Node
 
 TESTS = pathlib.Path(__file__).resolve().parents[1] / 'js/console/console.test.mjs'
@@ -18,23 +18,18 @@ TESTS = pathlib.Path(__file__).resolve().parents[1] / 'js/console/console.test.m
 @contextlib.contextmanager
 def cluster():
     """Gives the environment that names three nodes, and a port of this test where no Kafka and no other cluster answers."""
-    with contextlib.ExitStack() as stack:
-        nobody = stack.enter_context(socket.socket())
+    with Cluster('shop') as members, socket.socket() as nobody:
         nobody.bind(('127.0.0.1', 0))
         silent = f'127.0.0.1:{nobody.getsockname()[1]}'
 
         def node(name, **settings):
-            made = Node(
-                node__name=name, cluster__name='shop', cluster__secret='of the test of the console', listeners__cluster__bind='127.0.0.1:0',
+            return members.add(name, Node(
                 cluster__link__silence='1m',  # No node is to count as lost only because the machine is busy.
-                kafka__clients__default__brokers=silent, security__pbkdf_iterations=5000, outbound__allow='127.0.0.1/32', **settings)
-            stack.push(made)
-            return made
+                kafka__clients__default__brokers=silent, security__pbkdf_iterations=5000, outbound__allow='127.0.0.1/32', **settings))
 
-        first = node('a', listeners__mqtt__type='mqtt', listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='com.shop').start()
-        others = [node(name, cluster__join=first.ready['listeners']['cluster']) for name in 'bc']
-        with ThreadPoolExecutor() as pool:
-            list(pool.map(Node.start, others))
+        first = node('a', listeners__mqtt__type='mqtt', listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='com.shop')
+        others = [node(name) for name in 'bc']
+        members.start()
         yield {'STARLING_E2E_CLUSTER': json.dumps({
             'nodes': [each.ready['listeners'] for each in (first, *others)],
             'pids': [each.process.pid for each in (first, *others)],

@@ -9,6 +9,7 @@ import subprocess
 
 import pytest
 
+from harness.cluster import Cluster
 from harness.node import Node
 
 TESTS = pathlib.Path(__file__).resolve().parents[1] / 'js/openid/openid.test.mjs'
@@ -19,19 +20,16 @@ SECRETS = '{login: {env: CLIENT_SECRET, realms: [com.shop]}}'
 @contextlib.contextmanager
 def cluster():
     """Yields the environment that describes two nodes to the tests."""
-    with contextlib.ExitStack() as stack:
+    with Cluster('shop') as members:
 
-        def start(name, **settings):
+        def start(name):
             node = Node(
-                node__name=name, cluster__name='shop', cluster__secret='of the test of browser logins', cluster__link__silence='1m',
-                listeners__cluster__bind='127.0.0.1:0', outbound__allow='127.0.0.0/8', secrets=SECRETS,
-                security__pbkdf_iterations=5000, security__oauth2__timeout='8s', **settings)
+                cluster__link__silence='1m', outbound__allow='127.0.0.0/8', secrets=SECRETS,
+                security__pbkdf_iterations=5000, security__oauth2__timeout='8s')
             node.environment = os.environ | {'CLIENT_SECRET': CLIENT_SECRET}
-            stack.push(node)
-            return node.start()
+            return members.add(name, node).start()
 
-        a = start('a')
-        b = start('b', cluster__join=a.ready['listeners']['cluster'])
+        a, b = start('a'), start('b')
         yield {'CLIENT_SECRET': CLIENT_SECRET, 'STARLING_E2E_CLUSTER': json.dumps({
             'nodes': [{'name': name, 'pid': node.process.pid, **node.ready['listeners']} for name, node in (('a', a), ('b', b))],
             'token': str(a.data / 'bootstrap-token'),

@@ -1,22 +1,17 @@
 """Two nodes with 192 MiB of heap, which serve the realm `shop` as GraphQL."""
 
-import json
-import os
 import time
 
 import pytest
 
-from harness.node import POLL_SECONDS, Node, await_converged
-from harness.wire import CALL, HELLO, RESULT, WELCOME, RawSocket, Session, http_get
+from harness.admin import MASTER_REALM, AdministeredNode
+from harness.cluster import Cluster
+from harness.node import POLL_SECONDS, await_converged
+from harness.wire import http_get
 
 DEADLINE = 60
-ADMINISTERED = {
-    'authmethods': ['trust'], 'users': [{'username': 'root'}],
-    'grants': [{'permissions': ['wamp.call'], 'uri': 'starling.', 'match': 'prefix', 'roles': ['root']}],
-    'sources': [{'usernames': 'all', 'authmethod': 'trust', 'cidr': '127.0.0.0/8'}]}
 REALMS = [
-    {'uri': 'starling.master', **ADMINISTERED},
-    {'uri': 'tenant', **ADMINISTERED},
+    {**MASTER_REALM, 'uri': 'tenant'},
     {'uri': 'shop', 'security_enabled': False, 'event_history': [{'uri': 'com.shop.sold', 'durable': True}]},
 ]
 SCHEMA = """
@@ -35,21 +30,10 @@ type Sale {
 """
 
 
-class Member(Node):
-    def __init__(self, name, **settings):
-        super().__init__(None, None, realms=json.dumps(REALMS), node__name=name, cluster__name='shop', cluster__secret='only-for-this-suite',
-                         listeners__cluster__bind='127.0.0.1:0', **settings)
-        self.environment = {**os.environ, 'STARLING_JAVA_OPTS': f"-Xmx192m {os.environ.get('STARLING_E2E_NODE_OPTS', '')}"}
-
-    def call(self, procedure, *args, realm='starling.master'):
-        """Calls an administrative procedure, and returns its result."""
-        with Session(RawSocket(self.address('raw-tcp')), join=False) as session:
-            session.send(HELLO, realm, {'roles': {'caller': {}}, 'authmethods': ['trust'], 'authid': 'root'})
-            assert session.receive(DEADLINE)[0] == WELCOME
-            session.send(CALL, session.next(), {}, f'starling.{procedure}', args)
-            answer = session.receive(DEADLINE)
-        assert answer[0] == RESULT, answer
-        return answer[3][0]
+class Member(AdministeredNode):
+    def __init__(self):
+        super().__init__(REALMS)
+        self.java_options += ' -Xmx192m'
 
     def await_schema(self):
         """A node that has stored a schema still has to load the library and compile it."""
@@ -61,7 +45,8 @@ class Member(Node):
 
 @pytest.fixture(scope='module')
 def nodes():
-    with Member('a') as a, Member('b', cluster__join=a.ready['listeners']['cluster']) as b:
+    with Cluster('shop') as cluster:
+        a, b = (cluster.add(name, Member()).start() for name in 'ab')
         a.call('graphql.load', 'shop', SCHEMA)
         await_converged(lambda: a.call('cluster.status'), ['a', 'b'])
         b.await_schema()

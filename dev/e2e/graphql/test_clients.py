@@ -6,6 +6,8 @@ import urllib.request
 
 import pytest
 
+from harness.admin import administer, administrator
+
 PROGRAMS = pathlib.Path(__file__).resolve().parents[1] / 'js/graphql'
 
 
@@ -30,10 +32,11 @@ def test_an_http_api_keeps_the_paths_that_have_no_schema(nodes):
         with urllib.request.urlopen(f"http://{nodes[0].ready['listeners']['http']}/graphql/{path}") as response:
             return response.read().decode()
 
-    with pytest.raises(AssertionError, match='may belong to another realm'):
-        nodes[0].call('api.load', api('/[...]'), realm='tenant')
-    nodes[0].call('api.load', api('/[...]'))
-    nodes[0].call('api.load', api('/[...]'), realm='tenant')
+    with administrator(nodes[0], 'tenant') as tenant:
+        with pytest.raises(AssertionError, match='may belong to another realm'):
+            administer(tenant, 'api.load', api('/[...]'))
+        nodes[0].call('api.load', api('/[...]'))
+        administer(tenant, 'api.load', api('/[...]'))
     assert 'mine' in body('v1')
     assert 'Query' in body('shop?query=%7B__typename%7D')
 

@@ -6,6 +6,7 @@ import time
 import pytest
 
 from conftest import DEADLINE, POLL_SECONDS, SCHEMA, Member
+from harness.cluster import Cluster
 from harness.wire import PUBLISH, PUBLISHED, RawSocket, Session, WebSocket
 
 TEXT = 'x' * 3_000_000
@@ -19,7 +20,8 @@ extend type Subscription {
 
 @pytest.fixture(scope='module')
 def node():
-    with Member('alone') as alone:
+    with Cluster('shop') as cluster:
+        alone = cluster.add('alone', Member()).start()
         alone.call('graphql.load', 'shop', SCHEMA + LIVE)
         yield alone
 

@@ -90,7 +90,7 @@ def second_node(files: pathlib.Path, node: Node) -> Iterator[Node]:
     with Node(CONFIG.replace('FILES', str(files)), node__name='b', cluster__join=joins) as started:
         yield started
     # While its only other member is missing, the first node refuses persistent sessions.
-    run_command('cluster', 'forget', 'b', '--url', f"ws://{node.ready['listeners']['admin-http']}/ws", '--data-dir', node.data, check=True)
+    run_command('cluster', 'forget', 'b', *node.login, check=True)
 
 
 @pytest.fixture

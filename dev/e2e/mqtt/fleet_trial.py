@@ -38,10 +38,7 @@ class Broker(Node):
             listeners__mqtt__bind=f'127.0.0.1:{MQTT_PORT}', listeners__mqtt__realm='realm1',
             listeners__admin_http__bind=f'127.0.0.1:{ADMIN_PORT}')
         self.switch, self.name = switch, name
-        self.environment = {'STARLING_JAVA_OPTS': SMALL_NODE, **os.environ}
-
-    def arguments(self) -> list[str]:
-        return [*self.switch.on(self.name), *super().arguments()]
+        self.java_options, self.wrapper = os.environ.get('STARLING_JAVA_OPTS', SMALL_NODE), switch.on(name)
 
     def metric(self, name: str, label: str = '') -> float:
         lines = self.switch.within(self.name, lambda: http_get(('127.0.0.1', ADMIN_PORT), '/metrics'))[2].decode().splitlines()

@@ -26,7 +26,7 @@ def token(subject, lifetime=600):
 
 
 def administer(node, *arguments):
-    return run_command(*arguments, '--data-dir', node.data, '--url', f"ws://{node.ready['listeners']['admin-http']}/ws")
+    return run_command(*arguments, *node.login)
 
 
 def publish(node, topic, *login):

@@ -108,7 +108,7 @@ class Host(Node):
 
     def __init__(self, network, name, others):
         super().__init__()
-        self.name, self.network = name, network
+        self.name, self.network, self.wrapper = name, network, network.inside(name)
         self.settings = {
             'node.name': name,
             'cluster.name': 'network',
@@ -123,9 +123,6 @@ class Host(Node):
             'listeners.raw-unix.bind': str(self.directory / 'raw.sock'),
             'realms': f'[{{uri: {REALM}, security_enabled: false}}]',
         }
-
-    def arguments(self):
-        return self.network.inside(self.name) + super().arguments()
 
     @contextlib.contextmanager
     def small_disk(self, megabytes=64):

@@ -5,6 +5,7 @@ import contextlib
 import pytest
 
 from e2e.postgres.outbox_node import DEADLINE, OutboxNode
+from harness.cluster import Cluster
 from harness.node import await_converged
 from harness.polling import until
 from harness.snippets import find
@@ -63,9 +64,8 @@ def nodes(database):
         'plain__url': f'{database.pool_url}?sslmode=require',
     }
     settings = {f'postgres__connections__{name}': value for name, value in connections.items()}
-    settings.update(cluster__name='trial', cluster__secret='only-for-this-trial', listeners__cluster__bind='127.0.0.1:0')
-    with (OutboxNode(database.pool_url, node__name='a', **settings) as a,
-          OutboxNode(database.pool_url, node__name='b', cluster__join=a.ready['listeners']['cluster'], **settings) as b):
+    with Cluster() as cluster:
+        a, b = (cluster.add(name, OutboxNode(database.pool_url, **settings)).start() for name in 'ab')
         await_converged(lambda: a.call('cluster.status'), ['a', 'b'])
         yield a, b
 

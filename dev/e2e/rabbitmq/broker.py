@@ -8,11 +8,12 @@ import signal
 import socket
 import subprocess
 import tempfile
-import time
 from collections.abc import Callable
 from typing import Any, Self, TypeVar
 
 import pika
+
+from harness import polling
 
 INSTALLATION = pathlib.Path(os.environ.get('RABBITMQ_INSTALLATION', pathlib.Path(__file__).resolve().parents[1] / 'target/rabbitmq'))
 DEADLINE = 240  # seconds; generous, because the machine may be busy
@@ -23,12 +24,7 @@ Value = TypeVar('Value')
 
 
 def until(condition: Callable[[], Value], what: str) -> Value:
-    """Polls until a condition has a true value, and returns that value."""
-    end = time.monotonic() + DEADLINE
-    while not (value := condition()):
-        assert time.monotonic() < end, f'not within {DEADLINE} s: {what}'
-        time.sleep(0.2)
-    return value
+    return polling.until(condition, what, DEADLINE, pause=0.2)
 
 
 def _reserve_port() -> socket.socket:

@@ -35,7 +35,7 @@ def compare(broker: Broker, total: int) -> Iterator[str]:
     channel = broker.channel()
     channel.queue_declare('cost', durable=True)
     shop = Shop(broker)
-    shop.environment = {**os.environ, 'STARLING_JAVA_OPTS': f'{cpu.JAVA_OPTION} {os.environ.get("STARLING_JAVA_OPTS", "")}'}
+    shop.java_options += f' {cpu.JAVA_OPTION}'
     with shop, subprocess.Popen(list(map(str, command)), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
         def bare(verb: str) -> float:
             def work() -> None:

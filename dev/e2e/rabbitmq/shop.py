@@ -4,39 +4,21 @@ import json
 from typing import Any
 
 from e2e.rabbitmq.broker import DEADLINE, Broker, until
-from harness.node import Node
-from harness.wire import CALL, EVENT, HELLO, PUBLISH, PUBLISHED, RESULT, WELCOME, RawSocket, Session
+from harness.admin import AdministeredNode
+from harness.wire import EVENT, PUBLISH, PUBLISHED, RawSocket, Session
 
 REALMS = [
-    {'uri': 'starling.master', 'authmethods': ['trust'], 'users': [{'username': 'root'}],
-     'grants': [{'permissions': ['wamp.call'], 'uri': 'starling.', 'match': 'prefix', 'roles': ['root']}],
-     'sources': [{'usernames': 'all', 'authmethod': 'trust', 'cidr': '127.0.0.0/8'}]},
     {'uri': 'shop', 'security_enabled': False, 'event_history': [{'uri': 'durable.', 'match': 'prefix', 'durable': True}]},
 ]
 BURST = 500
 
 
-class RefusedError(Exception):
-    """A procedure has returned an error."""
-
-
-class Shop(Node):
+class Shop(AdministeredNode):
     def __init__(self, broker: Broker, **settings: object) -> None:
-        super().__init__(None, None, realms=json.dumps(REALMS), rabbitmq__connections__default__urls=broker.url, **settings)
+        super().__init__(REALMS, rabbitmq__connections__default__urls=broker.url, **settings)
 
     def session(self) -> Any:
         return Session(RawSocket(self.address('raw-tcp')), 'shop')
-
-    def call(self, procedure: str, *args: object, **kwargs: object) -> Any:
-        """Calls an administrative procedure, and returns its result."""
-        with Session(RawSocket(self.address('raw-tcp')), join=False) as session:
-            session.send(HELLO, 'starling.master', {'roles': {'caller': {}}, 'authmethods': ['trust'], 'authid': 'root'})
-            assert session.receive(DEADLINE)[0] == WELCOME
-            session.send(CALL, session.next(), {}, f'starling.{procedure}', args, kwargs)
-            answer = session.receive(DEADLINE)
-        if answer[0] != RESULT:
-            raise RefusedError(answer)
-        return answer[3][0] if len(answer) > 3 and answer[3] else None
 
     def status(self, rule: str) -> dict[str, Any]:
         rows: list[dict[str, Any]] = self.call('rabbitmq.status')

@@ -6,8 +6,8 @@ import pika
 import pytest
 
 from e2e.rabbitmq.broker import DEADLINE, MESSAGE_SIZE, until
-from e2e.rabbitmq.shop import RefusedError, Shop, messages
-from harness.wire import PUBLISH
+from e2e.rabbitmq.shop import Shop, messages
+from harness.wire import PUBLISH, RefusedError
 
 TRACE = '00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01'
 

@@ -1,6 +1,5 @@
 """Messages cross in both directions while the broker and a node fail. None may be lost or reordered."""
 
-import contextlib
 import json
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -9,6 +8,7 @@ import pika
 
 from e2e.rabbitmq.broker import Broker, until
 from e2e.rabbitmq.shop import Shop, messages
+from harness.cluster import Cluster
 from harness.node import await_converged
 
 RULE = {
@@ -17,7 +17,6 @@ RULE = {
     'out': [{'topic': 'durable.trial.out', 'exchange': '', 'routing_key': 'trial.out', 'durable': True}],
     'in': [{'queue': 'trial.in', 'topic': 'durable.trial.in', 'declare': {'type': 'quorum'}}],
 }
-CLUSTER = {'cluster__name': 'trial', 'cluster__secret': 'only-for-this-trial', 'listeners__cluster__bind': '127.0.0.1:0'}
 PHASES = 4
 
 
@@ -43,9 +42,8 @@ def faults(broker: Broker, total: int, restart: Callable[[], None]) -> Iterator[
     """Runs the trial on a cluster of two nodes, and yields its results. `restart` restarts the broker."""
     size = total // PHASES
     phases = [range(first, first + size) for first in range(0, size * PHASES, size)]
-    with contextlib.ExitStack() as running:
-        a = running.enter_context(Shop(broker, node__name='a', **CLUSTER))
-        b = running.enter_context(Shop(broker, node__name='b', cluster__join=a.ready['listeners']['cluster'], **CLUSTER))
+    with Cluster() as cluster:
+        a, b = (cluster.add(name, Shop(broker)).start() for name in 'ab')
         channel = broker.channel()
         channel.queue_declare('trial.out', durable=True, arguments={'x-queue-type': 'quorum'})
         channel.connection.close()

@@ -8,16 +8,7 @@ import sys
 import threading
 
 from harness.node import Node
-from harness.wire import (
-    AUTHENTICATE,
-    CHALLENGE,
-    EVENT,
-    HELLO,
-    ROLES,
-    WELCOME,
-    RawSocket,
-    Session,
-)
+from harness.wire import EVENT, RawSocket, Session
 from test_restart import SUITES, restart
 
 DEADLINE = 60
@@ -61,12 +52,7 @@ class Client:
 
 
 def join(daemon):
-    session = Session(RawSocket(daemon.address('raw-tcp')), join=False)
-    session.send(HELLO, 'shop', {'roles': ROLES, 'authid': 'app', 'authmethods': ['ticket']})
-    session.expect(CHALLENGE)
-    session.send(AUTHENTICATE, 'secret', {})
-    session.expect(WELCOME)
-    return session
+    return Session.log_in(RawSocket(daemon.address('raw-tcp')), 'shop', 'app', 'ticket', secret='secret')
 
 
 def publish(daemon, *orders):

@@ -70,10 +70,9 @@ class Client:
 
 def restart(daemon, end):
     """At the same addresses."""
-    listeners = daemon.ready['listeners']
+    daemon.keep_ports()
     end(daemon)
     daemon.wait()
-    daemon.settings.update({f'listeners.{name}.bind': address for name, address in listeners.items() if not address.startswith('/')})
     daemon.start()
 
 

@@ -2,7 +2,6 @@
 
 import concurrent.futures
 import json
-import os
 import re
 import signal
 import socket
@@ -56,7 +55,7 @@ def test_a_node_finds_the_others_when_their_name_is_known_a_moment_late(tmp_path
     with Node(**cluster) as first, concurrent.futures.ThreadPoolExecutor() as pool:
         port = first.address('cluster')[1]
         late = Node(**cluster, node__name='late', cluster__join=f'first.example:{port}', cluster__wait='1m')
-        late.environment = {**os.environ, 'STARLING_JAVA_OPTS': f'-Djdk.net.hosts.file={hosts} -Djava.security.properties={forever}'}
+        late.java_options = f'-Djdk.net.hosts.file={hosts} -Djava.security.properties={forever}'
         try:
             started = pool.submit(late.start)
             while not started.done() and not (late.log_file.exists() and 'its DNS record' in late.log()):
@@ -170,8 +169,7 @@ def test_signal_drains_with_goodbye_where_it_is_set(signal_number):
 def test_drain_ends_although_clients_do_not_answer():
     with Node(limits__drain_goodbye='true') as daemon:
         silent = [Session(flavour.connect(daemon)) for flavour in FLAVOURS]
-        daemon.terminate()
-        assert daemon.wait() == 0
+        assert daemon.stop() == 0
         for session in silent:
             assert session.expect(GOODBYE)[2] == 'wamp.close.system_shutdown'
             session.connection.expect_end()

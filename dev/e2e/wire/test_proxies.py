@@ -21,6 +21,5 @@ def test_the_node_says_once_what_to_set_and_the_setting_helps() -> None:
     for settings, scheme, warnings in (({}, 'http://', 1), (trusting, 'https://', 0)):
         with Node(**settings) as node:
             assert all(advertised(node).startswith(scheme) for _ in range(3))
-            node.terminate()
-            node.wait()
+            node.stop()
             assert node.log().count(WARNING) == warnings

@@ -45,8 +45,7 @@ def test_data_and_configuration_are_taken_over_and_a_backup_brings_them_back(nod
     assert exported(node) != before
 
     for made in (next(node.data.rglob(pathlib.Path(backup).name)), STORED / 'clear/backup'):
-        node.terminate()
-        assert node.wait() == 0
+        assert node.stop() == 0
         node.data = node.directory / made.name
         loaded = run_command('backup', 'load', made, '--data-dir', node.data, deadline=120)
         assert loaded.returncode == 0, loaded.stderr

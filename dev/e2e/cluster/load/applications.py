@@ -5,7 +5,7 @@ import socket
 import threading
 from typing import Any
 
-from e2e.cluster.load.cluster import Cluster, RefusedError, expect
+from e2e.cluster.load.cluster import Site, expect
 from e2e.cluster.load.ledger import Account, Ledger
 from harness.wire import ERROR, EVENT, INVOCATION, PUBLISH, PUBLISHED, REGISTER, REGISTERED, SUBSCRIBE, SUBSCRIBED, YIELD, Closed
 
@@ -18,7 +18,7 @@ POISON_ONE_IN = 97
 
 
 class Application:
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Site) -> None:
         self._cluster = cluster
         self._choices = cluster.fork_choices()
         self._stopped = threading.Event()
@@ -44,8 +44,8 @@ class Application:
 
     def _run(self) -> None:
         while not self._stopped.wait(RETRY_SECONDS):
-            # `wire` reports a timeout and a refused upgrade as an AssertionError.
-            with contextlib.suppress(OSError, Closed, RefusedError, AssertionError), self._choices.choice(self._cluster.hosts).join(REALM, USER) as session:
+            # `wire` reports timeouts and refusals as AssertionError.
+            with contextlib.suppress(OSError, Closed, AssertionError), self._choices.choice(self._cluster.hosts).join(REALM, USER) as session:
                 self._session = session
                 self.work(session)
 
@@ -53,7 +53,7 @@ class Application:
 class Publisher(Application):
     """Publishes numbered orders, each of which is also retained."""
 
-    def __init__(self, cluster: Cluster, ledger: Ledger) -> None:
+    def __init__(self, cluster: Site, ledger: Ledger) -> None:
         super().__init__(cluster)
         self._ledger = ledger
 
@@ -68,7 +68,7 @@ class Publisher(Application):
 class Follower(Application):
     """Follows a durable topic, and resumes after the position of the last event that it has seen."""
 
-    def __init__(self, cluster: Cluster, topic: str, account: Account) -> None:
+    def __init__(self, cluster: Site, topic: str, account: Account) -> None:
         super().__init__(cluster)
         self.missed = 0
         self._topic, self._account, self._position = topic, account, 'earliest'
@@ -86,7 +86,7 @@ class Follower(Application):
 class Worker(Application):
     """Processes the events of the consumer. Some always fail."""
 
-    def __init__(self, cluster: Cluster, account: Account) -> None:
+    def __init__(self, cluster: Site, account: Account) -> None:
         super().__init__(cluster)
         self._account = account
 

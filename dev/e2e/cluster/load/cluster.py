@@ -1,16 +1,16 @@
 """Packaged nodes on loopback, as clients and an administrator reach them."""
 
-import concurrent.futures
 import glob
-import json
 import os
 import random
 import shutil
 import signal
 from typing import Any
 
-from harness.node import Node, await_converged
-from harness.wire import CALL, HELLO, RESULT, WELCOME, Session, WebSocket
+from harness.admin import AdministeredNode
+from harness.cluster import Cluster
+from harness.node import await_converged
+from harness.wire import RefusedError, Session, WebSocket
 
 FAKETIME = next(iter(glob.glob('/usr/lib/*/faketime/libfaketimeMT.so.1')), '')
 DEADLINE = 120  # seconds; generous, since the machine may be busy
@@ -21,18 +21,6 @@ ROLES = {
     'subscriber': {'features': {'subscription_revocation': True}},
     'callee': {'features': {'registration_revocation': True}},
 }
-TRUST = {'usernames': 'all', 'authmethod': 'trust', 'cidr': '127.0.0.0/8'}
-MASTER_REALM = {
-    'uri': 'starling.master',
-    'authmethods': ['trust'],
-    'users': [{'username': 'root'}],
-    'grants': [{'permissions': ['wamp.call'], 'uri': 'starling.', 'match': 'prefix', 'roles': ['root']}],
-    'sources': [TRUST],
-}
-
-
-class RefusedError(Exception):
-    """The router has answered with ABORT or ERROR."""
 
 
 class Host:
@@ -40,9 +28,7 @@ class Host:
 
     def __init__(self, name: str, **settings: str) -> None:
         self.name = name
-        self.node = Node(
-            config=None, data=None, node__name=name, realms=json.dumps([MASTER_REALM]),
-            security__pbkdf_iterations=5_000, security__argon_memory='1MiB', **settings)
+        self.node = AdministeredNode([], node__name=name, security__pbkdf_iterations=5_000, security__argon_memory='1MiB', **settings)
         self._snapshot = self.node.directory / 'snapshot'
 
     def is_up(self) -> bool:
@@ -50,16 +36,14 @@ class Host:
 
     def start(self) -> None:
         if not self.is_up():
-            for listener, address in self.node.start().ready['listeners'].items():
-                self.node.settings[f'listeners.{listener}.bind'] = address
+            self.node.start().keep_ports()
 
     def kill(self) -> None:
         self.node.kill()
 
     def stop(self) -> None:
         """Stops the node in an orderly way."""
-        self.node.terminate()
-        self.node.wait(DEADLINE)
+        self.node.stop(DEADLINE)
 
     def restart_with_clock(self, offset: str | None) -> None:
         """Restarts the node with an offset in libfaketime's notation, such as `+8d`, or with the true time."""
@@ -84,47 +68,36 @@ class Host:
 
     def join(self, realm: str, user: str) -> Any:
         """Returns a `wire.Session`."""
-        session = Session(WebSocket(self.node.address('http')), join=False)
-        try:
-            session.send(HELLO, realm, {'roles': ROLES, 'authmethods': ['trust'], 'authid': user})
-            expect(session, WELCOME)
-        except BaseException:
-            session.close()
-            raise
-        return session
+        return Session.log_in(WebSocket(self.node.address('http')), realm, user, 'trust', roles=ROLES, deadline=DEADLINE)
 
     def call(self, procedure: str, *args: object, **kwargs: object) -> Any:
         """Calls an administrative procedure, and returns its result."""
-        with self.join('starling.master', 'root') as session:
-            session.send(CALL, session.next(), {}, f'starling.{procedure}', args, kwargs)
-            result = expect(session, RESULT)
-            return result[3][0] if len(result) > 3 and result[3] else None
+        return self.node.call(procedure, *args, **kwargs)
 
 
-def expect(session: Any, code: int) -> list[Any]:
+def expect(session: Any, code: int) -> Any:
     """Returns the next message if it has this type."""
-    message: list[Any] = session.receive(DEADLINE)
-    if message[0] != code:
-        raise RefusedError(message)
-    return message
+    return session.expect(code, deadline=DEADLINE)
 
 
-class Cluster:
+class Site:
     """One node, or several that join the first."""
 
     def __init__(self, name: str, size: int, choices: random.Random) -> None:
-        clustered = {'cluster__name': name, 'cluster__secret': 'only-for-this-trial', 'listeners__cluster__bind': '127.0.0.1:0'}
-        self.hosts = [Host(f'{name}-{number}', **(clustered if size > 1 else {})) for number in range(size)]
+        self.hosts = [Host(f'{name}-{number}') for number in range(size)]
+        self._cluster = Cluster(name)
+        if size > 1:
+            for host in self.hosts:
+                self._cluster.add(host.name, host.node)
         self._choices = choices
 
     def start(self) -> None:
         """Starts the nodes that are down."""
-        first, *others = self.hosts
-        first.start()
-        for host in others:
-            host.node.settings['cluster.join'] = first.node.ready['listeners']['cluster']
-        with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(Host.start, others))
+        self.hosts[0].start()
+        if self._cluster.nodes:
+            self._cluster.start()
+        for host in self.hosts:
+            host.node.keep_ports()
 
     def fork_choices(self) -> random.Random:
         """Returns a seeded generator for another thread, whose timing then cannot change this cluster's choices."""

@@ -4,8 +4,9 @@ import concurrent.futures
 import random
 
 from e2e.cluster.load.applications import ORDERS, PROCEDURE, REALM, USER, Follower, Publisher, Worker
-from e2e.cluster.load.cluster import TRUST, Cluster
+from e2e.cluster.load.cluster import Site
 from e2e.cluster.load.ledger import Account, Ledger
+from harness.admin import TRUST
 
 PREFIX, DEAD_LETTERS = 'com.shop.', 'com.billing.dead'
 CONSUMER, BRIDGE = 'billing', 'centre'
@@ -17,7 +18,7 @@ def grant(user: str, *permissions: str) -> dict[str, object]:
     return {'roles': [user], 'permissions': permissions, 'uri': 'com.', 'match': 'prefix'}
 
 
-def _create_realm(cluster: Cluster, checked_topic: str) -> None:
+def _create_realm(cluster: Site, checked_topic: str) -> None:
     """The invariant reads `checked_topic`, so its events must not expire."""
     cluster.change('realm.create', {
         'uri': REALM,
@@ -32,7 +33,7 @@ def _create_realm(cluster: Cluster, checked_topic: str) -> None:
 class Deployment:
     def __init__(self, site_size: int, choices: random.Random) -> None:
         self.choices = choices
-        self.site, self.centre = Cluster('site', site_size, choices), Cluster('centre', 1, choices)
+        self.site, self.centre = Site('site', site_size, choices), Site('centre', 1, choices)
         self.ledger = Ledger()
         self.followed, self.consumed, self.bridged = Account('the follower'), Account('the consumer'), Account('the bridge')
         self.follower = Follower(self.site, ORDERS, self.followed)
@@ -49,7 +50,7 @@ class Deployment:
 
     def start(self) -> None:
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(Cluster.start, (self.site, self.centre)))
+            list(pool.map(Site.start, (self.site, self.centre)))
         _create_realm(self.centre, ORDERS)
         self.create_realm()
         self.create_bridge()

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Iterator
 
 from e2e.cluster.load.applications import ORDERS, REALM, USER
-from e2e.cluster.load.cluster import FAKETIME, Cluster
+from e2e.cluster.load.cluster import FAKETIME, Site
 from e2e.cluster.load.deployment import BRIDGE, BRIDGE_USER, CONSUMER, PERMISSIONS, PREFIX, Deployment, grant
 
 Steps = Iterator[None]
@@ -121,7 +121,7 @@ def revoke_bridge_grant(on: Deployment) -> Steps:
     yield from _revoke(on.centre, grant(BRIDGE_USER, 'wamp.publish'))
 
 
-def _revoke(cluster: Cluster, revoked: dict[str, object]) -> Steps:
+def _revoke(cluster: Site, revoked: dict[str, object]) -> Steps:
     cluster.change('grant.revoke', REALM, revoked)
     yield
     cluster.change('grant.create', REALM, revoked)
