@@ -23,7 +23,7 @@ cluster=(--set cluster.name=bench --set "cluster.secret=$secret" --set listeners
 start_node "${cluster[@]}" --set node.name=one
 pid_one=$starling_pid
 rs_one=$rs
-join=127.0.0.1:$(port_of cluster)
+join=$(address_of cluster)
 start_node "${cluster[@]}" --set node.name=two --set "cluster.join=[\"$join\"]"
 pid_two=$starling_pid
 rs_two=$rs

@@ -7,9 +7,11 @@ node=${STARLING_HOME:-$here/distribution/target/starling}
 java=$node/runtime/bin/java
 work=$(mktemp -d)
 pids=()
+# shellcheck source=dev/harness/node.sh
+. "$here/dev/harness/node.sh"
 
 stop_all() {
-  for pid in "${pids[@]}"; do
+  for pid in "${pids[@]}" ${node_pid:+"$node_pid"}; do
     kill "$pid" 2>/dev/null || true
     wait "$pid" 2>/dev/null || true
   done
@@ -25,20 +27,13 @@ await() { # waits until a command succeeds, 20 s at most
   done
 }
 
-port_of() { sed -n "s/.*\"$1\" *: *\"[^\"]*:\([0-9]*\)\".*/\1/p" "$work/ready.json"; }
-
 start_node() { # start_node OPTIONS...: sets starling_pid, rs, ws and admin
-  [ -x "$node/bin/starling" ] || { echo "build first: ./mvnw -B package -DskipTests" >&2; exit 2; }
-  rm -f "$work/ready.json"
-  "$node/bin/starling" start --data-dir "$work/data${#pids[@]}" --ready-file "$work/ready.json" \
-    --set listeners.http.bind=127.0.0.1:0 --set listeners.admin-http.bind=127.0.0.1:0 \
-    --set listeners.raw-tcp.bind=127.0.0.1:0 --set limits.pending-calls=10000 "$@" > "$work/starling.log" 2>&1 &
-  pids+=($!)
-  await test -s "$work/ready.json"
-  starling_pid=$(sed -n 's/.*"pid" *: *\([0-9]*\).*/\1/p' "$work/ready.json")
-  rs=rs://127.0.0.1:$(port_of raw-tcp)
-  ws=ws://127.0.0.1:$(port_of http)/ws
-  admin=http://127.0.0.1:$(port_of admin-http)
+  launch_node "$node" "$work/node${#pids[@]}" --set limits.pending-calls=10000 "$@"
+  pids+=("$node_pid")
+  starling_pid=$node_pid
+  rs=rs://$(address_of raw-tcp)
+  ws=ws://$(address_of http)/ws
+  admin=http://$(address_of admin-http)
 }
 
 start_nats() { # sets nats_pid and nats, both empty when it is not installed

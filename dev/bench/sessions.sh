@@ -67,7 +67,7 @@ if part memory; then
     case $transport in
       rs) url=$rs ;;
       ws) url=$ws ;;
-      tls-*) url=rss://127.0.0.1:$(port_of raw-tls) ;;
+      tls-*) url=rss://$(address_of raw-tls) ;;
     esac
     drive warm "$starling_pid" "$url" connect --sessions 2000 --pending 128 --hold 0.1
     sh -c "$(look "$work/before")" > /dev/null

@@ -12,37 +12,22 @@ sessions=${1:-19000}
 shift || true
 tree=${TREE:-$(dirname "$0")/../../distribution/target/starling}
 work=$(mktemp -d)
-pids=()
-stop_all() {
-  for pid in "${pids[@]}"; do
-    kill "$pid" 2>/dev/null || true
-    wait "$pid" 2>/dev/null || true
-  done
-  rm -rf "$work"
-}
-trap stop_all EXIT
+trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
+# shellcheck source=dev/harness/node.sh
+. "$(dirname "$0")/../harness/node.sh"
 
 pause() { read -r -t "$1" <> <(:) || true; }
-spent() { awk '{ print ($14 + $15) * 10 }' "/proc/$node/stat"; } # in milliseconds
+spent() { awk '{ print ($14 + $15) * 10 }' "/proc/$node_pid/stat"; } # in milliseconds
 
-"$tree/bin/starling" start --data-dir "$work/data" --ready-file "$work/ready.json" --set limits.connections-per-address=0 --set limits.connections=1000000 \
-  --set listeners.http.bind=127.0.0.1:0 --set listeners.admin-http.bind=127.0.0.1:0 --set listeners.raw-tcp.bind=127.0.0.1:0 "$@" > "$work/log" 2>&1 &
-node=$!
-pids+=("$node")
-until [ -s "$work/ready.json" ]; do
-  kill -0 "$node" || { cat "$work/log"; exit 1; }
-  pause 0.1
-done
-address() { sed -n 's/.*"'"$1"'" *: *"\([^"]*:[0-9]*\)".*/\1/p' "$work/ready.json"; }
+launch_node "$tree" "$work" --set limits.connections-per-address=0 --set limits.connections=1000000 "$@"
 if ((sessions + 1000 > $(ulimit -n))); then
-  node --no-deprecation "$(dirname "$0")/http2-sessions.mjs" "http://$(address http)/ws" "$sessions" > "$work/load" 2>&1 &
+  node --no-deprecation "$(dirname "$0")/http2-sessions.mjs" "http://$(address_of http)/ws" "$sessions" > "$work/load" 2>&1 &
   is_open() { grep -q ready "$work/load"; }
 else
-  "$tree/bin/starling" bench connect --url "rs://$(address raw-tcp)" --sessions "$sessions" --warmup off --timeout 60s --hold 10m > "$work/load" 2>&1 &
-  is_open() { (($(find "/proc/$node/fd" 2>/dev/null | wc -l) > sessions)); }
+  "$tree/bin/starling" bench connect --url "rs://$(address_of raw-tcp)" --sessions "$sessions" --warmup off --timeout 60s --hold 10m > "$work/load" 2>&1 &
+  is_open() { (($(find "/proc/$node_pid/fd" 2>/dev/null | wc -l) > sessions)); }
 fi
 load=$!
-pids+=("$load")
 until is_open; do
   kill -0 "$load" || { cat "$work/load"; exit 1; }
   pause 0.5
@@ -52,8 +37,8 @@ pause 2
 before=$(spent)
 after=$before
 begin=$(date +%s%N)
-kill -TERM "$node"
-while kill -0 "$node" 2>/dev/null; do
+kill -TERM "$node_pid"
+while kill -0 "$node_pid" 2>/dev/null; do
   after=$(spent 2>/dev/null || echo "$after")
   pause 0.02
 done

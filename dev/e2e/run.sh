@@ -92,19 +92,21 @@ if [[ -z $claims ]]; then
   mkdir -p "$results"
 fi
 work=$(mktemp -d "${TMPDIR:-/tmp}/starling-e2e.XXXXXX")
-daemon=
+node_pid=
+# shellcheck source=dev/harness/node.sh
+. "$root/dev/harness/node.sh"
 
 stop_daemon() {
-  [[ -n $daemon ]] || return 0
-  kill -TERM "$daemon" 2>/dev/null
+  [[ -n $node_pid ]] || return 0
+  kill -TERM "$node_pid" 2>/dev/null
   local tries
   for ((tries = 0; tries < 300; tries++)); do
-    kill -0 "$daemon" 2>/dev/null || break
+    kill -0 "$node_pid" 2>/dev/null || break
     sleep 0.1
   done
-  kill -KILL "$daemon" 2>/dev/null
-  wait "$daemon" 2>/dev/null
-  daemon=
+  kill -KILL "$node_pid" 2>/dev/null
+  wait "$node_pid" 2>/dev/null
+  node_pid=
 }
 
 finish() {
@@ -117,27 +119,9 @@ trap 'exit 143' TERM
 
 # start_daemon NAME: STARLING_E2E_READY_FILE then names its ready-file
 start_daemon() {
-  local directory=$work/$1 tries
-  mkdir -p "$directory"
-  export STARLING_E2E_READY_FILE=$directory/ready.json
-  STARLING_JAVA_OPTS=${STARLING_JAVA_OPTS:-$STARLING_E2E_NODE_OPTS} "$STARLING_HOME/bin/starling" start --data-dir "$directory/data" --ready-file "$STARLING_E2E_READY_FILE" \
-    --set listeners.http.bind=127.0.0.1:0 \
-    --set listeners.admin-http.bind=127.0.0.1:0 \
-    --set listeners.raw-tcp.bind=127.0.0.1:0 \
-    --set "listeners.raw-unix.bind=$directory/raw.sock" \
-    --set security.autobahn-scram=true \
-    --set security.pbkdf-iterations=5000 \
-    --set "realms=$(tr '\n' ' ' <"$here/realms.json")" \
-    </dev/null >"$directory/log.txt" 2>&1 &
-  daemon=$!
-  for ((tries = 0; tries < 600; tries++)); do
-    [[ -s $STARLING_E2E_READY_FILE ]] && return 0
-    kill -0 "$daemon" 2>/dev/null || break
-    sleep 0.1
-  done
-  echo "the daemon for $1 did not become ready:" >&2
-  tail -n 40 "$directory/log.txt" >&2
-  return 1
+  export STARLING_E2E_READY_FILE=$work/$1/ready.json
+  launch_node "$STARLING_HOME" "$work/$1" --set "listeners.raw-unix.bind=$work/$1/raw.sock" \
+    --set security.autobahn-scram=true --set security.pbkdf-iterations=5000 --set "realms=$(tr '\n' ' ' <"$here/realms.json")"
 }
 
 # note SUITE failure|skipped WHAT: a suite as a whole, in the words of the reports, so that it is counted
@@ -420,9 +404,9 @@ for suite in "${suites[@]}"; do
   elif start_daemon "$suite"; then
     "run_$suite"
     status=$?
-    if ! kill -0 "$daemon" 2>/dev/null; then
+    if ! kill -0 "$node_pid" 2>/dev/null; then
       note "$suite" failure "the daemon died"
-      tail -n 40 "$work/$suite/log.txt"
+      tail -n 40 "$work/$suite/log"
       status=1
     fi
     stop_daemon

@@ -2,40 +2,41 @@
 # To be sourced by scripts that put load on a packaged node whose memory is limited. The limit needs a control group, which
 # only root can make. Sets $work, a folder that is removed at the end, and $java, which runs the programs of these scripts.
 tree=${tree:-distribution/target/starling}
-[ -x "$tree/bin/starling" ] || { echo "no $tree/bin/starling: ./mvnw -B package -DskipTests" >&2; exit 1; }
+# shellcheck source=dev/harness/node.sh
+. dev/harness/node.sh
 jdk=$(sh .mvn/find-jdk.sh)
 java=${jdk:+$jdk/bin/}java
 
 work=$(mktemp -d)
-daemon=
-group=
+node_pid=
+node_cgroup=
 
 finish() {
-  [ -z "$daemon" ] || kill "$daemon" 2>/dev/null || true
+  [ -z "$node_pid" ] || kill "$node_pid" 2>/dev/null || true
   wait
-  [ -z "$group" ] || rmdir "$group" || true
+  [ -z "$node_cgroup" ] || rmdir "$node_cgroup" || true
   rm -rf "$work"
 }
 trap finish EXIT
 trap 'exit 1' INT TERM
 
-# limit_memory MEGABYTES: of the processes that join $group; version 2 of control groups, or 1.
+# limit_memory MEGABYTES: of the processes that join $node_cgroup; version 2 of control groups, or 1.
 limit_memory() {
   name=starling-limited-$$
   for file in /sys/fs/cgroup/$name/memory.max /sys/fs/cgroup/memory/$name/memory.limit_in_bytes; do
-    group=${file%/*}
-    if mkdir "$group" 2>/dev/null; then
+    node_cgroup=${file%/*}
+    if mkdir "$node_cgroup" 2>/dev/null; then
       if [ -f "$file" ] && echo $(($1 << 20)) 2>/dev/null > "$file"; then
         return 0
       fi
-      rmdir "$group"
+      rmdir "$node_cgroup"
     fi
   done
-  group=
+  node_cgroup=
   return 1
 }
 
-# start_limited MEGABYTES: starts a node with the configuration $work/node.yaml as $daemon; it writes $work/ready.json.
+# start_limited MEGABYTES: starts a node with the configuration $work/node.yaml as $node_pid; it writes $work/ready.json.
 start_limited() {
   if limit_memory "$1"; then
     echo "The daemon runs in a control group of $1 MB."
@@ -44,20 +45,7 @@ start_limited() {
     echo "No control group can be made here: the daemon has $(($1 / 4)) MB of heap and as much for buffers instead."
     export STARLING_JAVA_OPTS="-Xmx$(($1 / 4))m -XX:MaxDirectMemorySize=$(($1 / 4))m ${STARLING_JAVA_OPTS:-}"
   fi
-  (
-    [ -z "$group" ] || sh -c 'echo "$PPID"' > "$group/cgroup.procs"
-    exec "$tree/bin/starling" start --config "$work/node.yaml" --ready-file "$work/ready.json"
-  ) > "$work/log" 2>&1 &
-  daemon=$!
-  tries=0
-  until [ -s "$work/ready.json" ]; do
-    tries=$((tries + 1))
-    if [ "$tries" -gt 120 ] || ! kill -0 "$daemon" 2>/dev/null; then
-      cat "$work/log" >&2
-      exit 1
-    fi
-    sleep 1
-  done
+  launch_node "$tree" "$work" --config "$work/node.yaml"
 }
 
 # load PROGRAM ARGUMENT...: runs a Java program beside the node.
