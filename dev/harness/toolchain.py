@@ -3,7 +3,8 @@
 import pathlib
 import subprocess
 
-SHORT_LIVED = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC']  # The optimizing JIT would use most of a short run's CPU time.
+_OPTIONS = pathlib.Path(__file__).with_name('short-lived.options').read_text(encoding='utf-8').splitlines()
+SHORT_LIVED = [*(line for line in _OPTIONS if line.startswith('-')), '-XX:+UseSerialGC']
 SMALL_NODE = ' '.join([*SHORT_LIVED, '-Xmx256m'])  # STARLING_JAVA_OPTS for trials that kill their nodes often
 
 

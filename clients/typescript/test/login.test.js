@@ -32,7 +32,10 @@ const realm = (uri) => ({
 })
 let node
 before(async () => {
-  node = await startNode({ home: HOME, config: { realms: [realm('shop'), realm('other')] } })
+  node = await startNode({
+    home: HOME,
+    config: { realms: [realm('shop'), realm('other')], security: { 'pbkdf-iterations': 5000 } },
+  })
 })
 after(() => node.stop())
 beforeEach(() => window.sessionStorage.clear())

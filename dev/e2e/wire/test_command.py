@@ -55,7 +55,7 @@ def test_a_node_finds_the_others_when_their_name_is_known_a_moment_late(tmp_path
     with Node(**cluster) as first, concurrent.futures.ThreadPoolExecutor() as pool:
         port = first.address('cluster')[1]
         late = Node(**cluster, node__name='late', cluster__join=f'first.example:{port}', cluster__wait='1m')
-        late.java_options = f'-Djdk.net.hosts.file={hosts} -Djava.security.properties={forever}'
+        late.java_options += f' -Djdk.net.hosts.file={hosts} -Djava.security.properties={forever}'
         try:
             started = pool.submit(late.start)
             while not started.done() and not (late.log_file.exists() and 'its DNS record' in late.log()):
