@@ -3,14 +3,17 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.starling.cli.Names;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.node.NodeInternals;
 import io.starling.testing.FullTier;
 import io.starling.testing.Sweep;
 import io.starling.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -29,6 +32,8 @@ class ProcedureIsolationTest extends TwoTenants {
   private static final Pattern READS =
       Pattern.compile(
           "\\.(list|get|find|count|status|export|diff|check|lookup|match|grants|is_\\w+)$|\\.why\\.");
+
+  private static final Pattern NOT_CALLABLE = Pattern.compile("\\.(error\\.|close\\.|on_)");
 
   private static final Pattern LONG_ALIAS = Pattern.compile("com\\.(leapsight\\.)?bondy\\.");
 
@@ -71,7 +76,7 @@ class ProcedureIsolationTest extends TwoTenants {
     String before = kept();
     WampClient client = join(realm, who);
     int answered = 0;
-    for (String procedure : names()) {
+    for (String procedure : procedures()) {
       client = rejoined(client, realm, who);
       List<Function<Names, List<?>>> forms = formsFor(procedure);
       List<Answers> answers = askConcurrently(client, procedure);
@@ -110,6 +115,16 @@ class ProcedureIsolationTest extends TwoTenants {
     assertThat(kept()).isEqualTo(before);
     assertThat(theirs.session().orElseThrow().id()).isEqualTo(ofTheirs.session());
     assertThat(theirs.call("com.shop.buy").join().value()).isEqualTo(SECRET + "answer");
+  }
+
+  /** The sources also name errors and topics. Only the long tier calls those in all forms. */
+  private Set<String> procedures() {
+    Set<String> names = names();
+    if (Tier.current() != Tier.LONG) {
+      Set<String> declared = NodeInternals.procedures(node).uris();
+      names.removeIf(name -> !declared.contains(name) && NOT_CALLABLE.matcher(name).find());
+    }
+    return names;
   }
 
   /**
