@@ -3,8 +3,6 @@ package io.starling.postgres;
 import io.starling.kit.data.ClusterIdentity;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +18,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: confined to one thread, which it blocks.
  */
 final class Ownership {
-
-  /** Outlasts the failover between two nodes of the owner. */
-  static final Duration LEASE = Duration.ofSeconds(15);
-
-  static final Duration RENEWAL = Duration.ofSeconds(2);
-
-  /** A living owner renews within this time, even while it waits to retry. */
-  private static final Duration RENEWAL_MAX = Duration.ofSeconds(8);
 
   /** What a cluster has found out about a table. */
   enum Role {
@@ -73,34 +63,25 @@ final class Ownership {
     record Refused(String reason) implements Access {}
   }
 
-  /** The signs of another owner, which have not changed since a time. */
-  private record Watch(Table.Owner owner, @Nullable Long row, long sinceNanos) {}
-
   private final Cluster cluster;
   private final TableName name;
-  private final Duration lease;
-  private final Duration renewalMax;
-  private final LongSupplier nanos;
-  private long nextRenewal;
-  private boolean hasWritten;
+  private final TableLease lease;
+  private final OwnerWatch watch;
   private boolean hasLooked;
   private boolean hasSeenUnreachableMember;
-  private @Nullable Watch watch;
 
   Ownership(Cluster cluster, TableName name, Duration pollInterval, LongSupplier nanos) {
     this.cluster = cluster;
     this.name = name;
-    this.lease = LEASE.plus(pollInterval);
-    this.renewalMax = RENEWAL_MAX.plus(pollInterval);
-    this.nanos = nanos;
-    this.nextRenewal = nanos.getAsLong();
+    this.lease = new TableLease(() -> cluster.identity().id(), pollInterval, nanos);
+    this.watch = new OwnerWatch(this::isOurs, nanos);
   }
 
   /** Starts using a new connection. The database may have been down for the owner too. */
   void connected(Table table) throws IOException {
-    watch = null;
+    watch.reset();
     if (mayRenew(table.owner())) {
-      renew(table); // An outbox that cannot publish still keeps its table.
+      lease.renew(table); // An outbox that cannot publish still keeps its table.
     }
     table.commit();
   }
@@ -120,7 +101,7 @@ final class Ownership {
               + " nodes, or restart this node if that member has stopped");
     }
     if (mayRenew(owner)) {
-      return renew(table) ? granted() : new Access.Undecided();
+      return lease.renew(table) ? granted() : new Access.Undecided();
     }
     if (isOurs(owner)) {
       return checkForCopy(table);
@@ -135,20 +116,18 @@ final class Ownership {
     if (owner.cluster() == null && (role == Role.OWNER || !isRestored)) {
       return claim(table);
     }
-    Watch unchanged = watch(table);
-    if (unchanged == null) {
+    if (watch.seesWork(table)) {
       cluster.setRole(Role.OUTSIDER);
       return ownedByAnother(owner);
     }
-    if (owner.cluster() == null && unchanged.row == null) {
-      watch = null;
+    if (owner.cluster() == null && !watch.hasRow()) {
+      watch.reset();
       return new Access.Undecided();
     }
-    boolean hasWaited = !isRestored || nanos.getAsLong() - unchanged.sinceNanos >= lease.toNanos();
-    if (!hasWaited) {
+    if (isRestored && !watch.hasLasted(lease.length())) {
       return new Access.Refused(
           "this cluster was restored from a backup, and waits "
-              + lease.toSeconds()
+              + lease.length().toSeconds()
               + " s to see whether another cluster reads the table");
     }
     return owner.isExpired() && table.tryLock() ? claim(table) : ownedByAnother(owner);
@@ -167,8 +146,7 @@ final class Ownership {
 
   /** A valid lease from before this node's start belongs to a crashed process, or to a copy. */
   private Access checkForCopy(Table table) throws IOException {
-    Watch unchanged = watch(table);
-    if (unchanged == null) {
+    if (watch.seesWork(table)) {
       if (cluster.hasOtherMembers()) {
         hasSeenUnreachableMember = true; // A stored role would block the other members too.
       } else {
@@ -176,7 +154,7 @@ final class Ownership {
       }
       return check(table);
     }
-    return nanos.getAsLong() - unchanged.sinceNanos >= renewalMax.toNanos() && table.tryLock()
+    return watch.hasLasted(lease.renewalMax()) && table.tryLock()
         ? claim(table)
         : new Access.Refused(
             "this node waits a few seconds to see whether its last process, or a copy, still reads"
@@ -191,23 +169,10 @@ final class Ownership {
     return isOurs(owner)
         && cluster.role() != Role.COPY
         && !yieldsToMember()
-        && (hasWritten
+        && (lease.wasWritten()
             || owner.isExpired()
             || cluster.role() == Role.OUTSIDER
             || !cluster.mayBeCopy());
-  }
-
-  /** Returns null if the owner has worked since the last call. */
-  private @Nullable Watch watch(Table table) throws IOException {
-    Table.Owner owner = table.owner();
-    Watch before = watch;
-    if (before == null || isOurs(owner) != isOurs(before.owner)) {
-      watch = new Watch(owner, table.nextPending(Long.MIN_VALUE).orElse(null), nanos.getAsLong());
-    } else if (!Objects.equals(owner.lease(), before.owner.lease())
-        || (before.row != null && !table.nextPending(before.row).equals(Optional.of(before.row)))) {
-      watch = null;
-    }
-    return watch;
   }
 
   private boolean isOurs(Table.Owner owner) {
@@ -220,24 +185,11 @@ final class Ownership {
     if (!owner.isWritable()) {
       return owner.cluster() == null ? granted() : ownedByAnother(owner);
     }
-    return writeLease(table) ? granted() : new Access.Undecided();
-  }
-
-  private boolean renew(Table table) throws IOException {
-    return !table.owner().isWritable() || nanos.getAsLong() - nextRenewal < 0 || writeLease(table);
-  }
-
-  /** Commits at once, so that a failed batch cannot undo the lease. */
-  private boolean writeLease(Table table) throws IOException {
-    boolean isWritten = table.setOwner(cluster.identity().id(), lease);
-    table.commit();
-    nextRenewal = nanos.getAsLong() + RENEWAL.toNanos();
-    hasWritten |= isWritten;
-    return isWritten;
+    return lease.write(table) ? granted() : new Access.Undecided();
   }
 
   private Access granted() {
-    watch = null;
+    watch.reset();
     if (cluster.role() != Role.OWNER) {
       cluster.setRole(Role.OWNER);
     }

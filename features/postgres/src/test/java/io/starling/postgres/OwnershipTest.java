@@ -124,7 +124,7 @@ class OwnershipTest {
   void aClusterThatHasSeenTheOwnerTakesOverOnlyWithThePrintedStatement() throws IOException {
     assertThat(production.mayRead()).isTrue();
     assertThat(restored.mayRead()).isFalse();
-    nanos += Ownership.RENEWAL.toNanos();
+    nanos += TableLease.RENEWAL.toNanos();
     assertThat(production.mayRead()).isTrue();
     assertThat(restored.mayRead()).isFalse();
 
@@ -153,7 +153,7 @@ class OwnershipTest {
     assertThat(production.mayRead()).isTrue();
     copy.ownership.connected(table);
     assertThat(copy.mayRead()).isFalse();
-    nanos += Ownership.RENEWAL.toNanos();
+    nanos += TableLease.RENEWAL.toNanos();
     assertThat(production.mayRead()).isTrue();
     assertThat(copy.mayRead()).isFalse();
 
@@ -171,7 +171,7 @@ class OwnershipTest {
     copy.isMember = true;
     assertThat(production.mayRead()).isTrue();
     assertThat(copy.mayRead()).isFalse();
-    nanos += Ownership.RENEWAL.toNanos();
+    nanos += TableLease.RENEWAL.toNanos();
     assertThat(production.mayRead()).isTrue();
     assertThat(copy.mayRead()).isFalse();
     expireLease();
@@ -319,7 +319,7 @@ class OwnershipTest {
 
   private boolean mayReadAfterWaiting(Reader reader) throws IOException {
     assertThat(reader.mayRead()).isFalse();
-    nanos += Ownership.LEASE.toNanos();
+    nanos += TableLease.LENGTH.toNanos();
     return reader.mayRead();
   }
 
