@@ -46,6 +46,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
     this.documents = new DocumentStore<>(new OutboxKind(), node.documents(), this);
     this.runner = new JobRunner<>(node, OutboxKind.NAME, null, (outbox, _) -> run(outbox));
     runner.requireProtocol(PROTOCOL);
+    runner.includePaused(); // A paused outbox reserves its table.
     node.onLink((_, _) -> hasMetMember = true);
     documents.open();
   }

@@ -4,7 +4,6 @@ import io.starling.kit.data.ClusterIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether this cluster may take rows from a table. The owner renews a lease in the
@@ -213,20 +212,31 @@ final class Ownership {
     return new Access.Refused(problem + "; to move the table to this cluster, " + remedy);
   }
 
-  /** Keeps the table without renewals, for a pause of any length. */
-  void reserve(Table table) throws IOException {
-    endRenewals(table, null);
+  /**
+   * Keeps the table without renewals, for a pause of any length. Returns false if a later attempt
+   * is needed, as while the lease of a crashed process lasts.
+   */
+  boolean reserve(Table table) throws IOException {
+    boolean isDone =
+        !hasLease(table)
+            || table.owner().isReserved()
+            || (mayRenew(table.owner()) && table.setOwner(cluster.identity().id(), null));
+    table.commit();
+    return isDone;
   }
 
   /** Ends the lease now, so that a successor need not wait for it. */
   void release(Table table) throws IOException {
-    endRenewals(table, Duration.ZERO);
-  }
-
-  private void endRenewals(Table table, @Nullable Duration remaining) throws IOException {
-    if (mayRenew(table.owner()) && table.owner().isWritable()) {
-      table.setOwner(cluster.identity().id(), remaining);
+    if (hasLease(table) && mayRenew(table.owner())) {
+      table.setOwner(cluster.identity().id(), Duration.ZERO);
     }
     table.commit();
+  }
+
+  private boolean hasLease(Table table) throws IOException {
+    return cluster.role() != Role.COPY
+        && table.isClaimed()
+        && isOurs(table.owner())
+        && table.owner().isWritable();
   }
 }

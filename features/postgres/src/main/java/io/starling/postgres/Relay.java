@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves the rows of one table into its realm. A row is deleted only after the router has
- * acknowledged it, so a failure at any point repeats at most one batch.
+ * acknowledged it, so a failure at any point repeats at most one batch. The relay of a paused
+ * outbox only reserves the table.
  *
  * <p>Threads: safe for all. It runs on its own virtual thread.
  */
@@ -89,6 +90,9 @@ final class Relay implements Job {
   }
 
   void start() {
+    if (document.isPaused()) {
+      report(Status.State.PAUSED, "");
+    }
     thread.start();
   }
 
@@ -103,18 +107,18 @@ final class Relay implements Job {
   }
 
   /** A relay can outlive its realm by a moment, and must not publish into its successor. */
+  @SuppressWarnings("ReferenceEquality") // The successor's document can be equal.
   private boolean isWanted() {
-    return !isStopping && document.equals(documents.find(document.realm(), document.id()));
+    return !isStopping && document == documents.find(document.realm(), document.id());
   }
 
   private void run() {
     while (isWanted()) {
-      try (Table table = databases.open(document.content())) {
-        ownership.connected(table);
-        try (RowPublisher publisher = new RowPublisher(node, document)) {
-          while (isWanted()) {
-            pause(poll(table, publisher));
-          }
+      try {
+        if (document.isPaused()) {
+          reserveTable();
+        } else {
+          readTable();
         }
       } catch (IOException e) {
         counts = null;
@@ -132,15 +136,38 @@ final class Relay implements Job {
     leaveTable();
   }
 
+  private void readTable() throws IOException, InterruptedException {
+    try (Table table = databases.open(document.content())) {
+      ownership.connected(table);
+      try (RowPublisher publisher = new RowPublisher(node, document)) {
+        while (isWanted()) {
+          pause(poll(table, publisher));
+        }
+      }
+    }
+  }
+
+  private void reserveTable() throws IOException {
+    try (Table table = databases.open(document.content())) {
+      while (isWanted() && !ownership.reserve(table)) {
+        pause(blocked("another process of this cluster has the lease"));
+      }
+    }
+    report(Status.State.PAUSED, "");
+    while (!isStopping) {
+      LockSupport.park();
+    }
+  }
+
   /** Unless another relay of this cluster follows, the lease is no longer renewed. */
   private void leaveTable() {
     Document<OutboxKeys> next = documents.find(document.realm(), document.id());
     boolean isPaused = next != null && next.isPaused();
     boolean isLast = next == null || (next.equals(document) && node.memberNames().size() == 1);
-    if (isPaused || isLast) {
+    if (isPaused ? !document.isPaused() : isLast) {
       try (Table table = databases.open(document.content())) {
         if (isPaused) {
-          ownership.reserve(table);
+          ownership.reserve(table); // The node may stop before the next relay starts.
         } else {
           ownership.release(table);
         }
@@ -164,7 +191,7 @@ final class Relay implements Job {
       throws IOException, InterruptedException {
     publisher.verify();
     return switch (ownership.check(table)) {
-      case Access.Granted _ -> moveRows(table, publisher);
+      case Access.Granted _ -> isWanted() ? moveRows(table, publisher) : Duration.ZERO;
       case Access.Undecided _ -> {
         table.commit();
         report(Status.State.IDLE, "");
@@ -232,7 +259,11 @@ final class Relay implements Job {
   }
 
   private Duration blocked(String problem) {
-    report(Status.State.BLOCKED, problem);
+    if (document.isPaused()) {
+      report(Status.State.PAUSED, "the table is not reserved yet: " + problem);
+    } else {
+      report(Status.State.BLOCKED, problem);
+    }
     return retries.next();
   }
 

@@ -32,6 +32,9 @@ final class StoredRole implements Ownership.Cluster {
   private final BooleanSupplier mayBeCopy;
   private Ownership.@Nullable Role unsaved;
 
+  /** Outlasts the outbox's deletion, so that an outsider's last poll does not take the table. */
+  private SecretStore.@Nullable Entry lastSeen;
+
   StoredRole(
       FeatureContext node,
       Document<OutboxKeys> outbox,
@@ -41,6 +44,7 @@ final class StoredRole implements Ownership.Cluster {
     this.outbox = outbox;
     this.isCurrent = isCurrent;
     this.mayBeCopy = mayBeCopy;
+    this.lastSeen = find(node.identity().id());
   }
 
   /** Removes the role, in the transaction that deletes its outbox. */
@@ -83,7 +87,7 @@ final class StoredRole implements Ownership.Cluster {
     if (unsaved != null) {
       return unsaved;
     }
-    SecretStore.Entry saved = find(identity().id());
+    SecretStore.Entry saved = findOwn();
     return Stream.of(Ownership.Role.values())
         .filter(role -> saved != null && saved.value().equals(json(role)))
         .findFirst()
@@ -92,14 +96,16 @@ final class StoredRole implements Ownership.Cluster {
 
   @Override
   public void setRole(Ownership.Role role) {
-    String key = key(node, outbox, identity().id());
+    SecretStore.Entry entry =
+        new SecretStore.Entry(
+            outbox.realm(), KIND, key(node, outbox, identity().id()), json(role), null);
+    lastSeen = entry;
     try {
       node.secrets()
           .change(
               writing -> {
                 if (isCurrent.getAsBoolean()) {
-                  writing.putUnmetered(
-                      new SecretStore.Entry(outbox.realm(), KIND, key, json(role), null));
+                  writing.putUnmetered(entry);
                 }
                 return true;
               });
@@ -111,6 +117,15 @@ final class StoredRole implements Ownership.Cluster {
           .addKeyValue("error", FailureText.of(notSaved))
           .log("cannot save which cluster owns an outbox table");
     }
+  }
+
+  private SecretStore.@Nullable Entry findOwn() {
+    String cluster = identity().id();
+    SecretStore.Entry saved = find(cluster);
+    if (saved != null || lastSeen == null || !lastSeen.id().equals(key(node, outbox, cluster))) {
+      lastSeen = saved;
+    }
+    return lastSeen;
   }
 
   private SecretStore.@Nullable Entry find(String cluster) {

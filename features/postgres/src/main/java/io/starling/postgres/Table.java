@@ -38,7 +38,15 @@ public interface Table extends AutoCloseable {
    * @param isWritable false if the columns or the privilege to update them are missing
    */
   record Owner(
-      @Nullable String cluster, @Nullable String lease, boolean isExpired, boolean isWritable) {}
+      @Nullable String cluster, @Nullable String lease, boolean isExpired, boolean isWritable) {
+
+    boolean isReserved() {
+      return "infinity".equals(lease);
+    }
+  }
+
+  /** Returns whether any realm has used the table. Only this request claims it for no realm. */
+  boolean isClaimed() throws IOException;
 
   /** Returns the owner at the start of the transaction. */
   Owner owner() throws IOException;

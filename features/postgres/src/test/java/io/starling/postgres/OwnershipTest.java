@@ -14,7 +14,9 @@ import io.starling.settings.Secret;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -257,7 +259,7 @@ class OwnershipTest {
 
   @Test
   void aSecondNodeRemembersALivingOwnerAcrossRestarts(@TempDir Path first, @TempDir Path second)
-      throws IOException {
+      throws IOException, SQLException {
     try (TestNode _ = start(first)) {
       await().until(() -> !database.run("SELECT 1 FROM outbox_owner WHERE cluster > ''").isEmpty());
       try (TestNode other = start(second)) {
@@ -269,25 +271,56 @@ class OwnershipTest {
 
     try (TestNode other = start(second)) {
       WampClient root = awaitStatus(other, "does not take it over");
+      deleteDuringAPoll(root);
       assertThat(database.run("SELECT id FROM outbox")).hasSize(1);
 
-      root.call("starling.postgres.delete", "app").join();
       root.call("starling.postgres.load", "{name: app, realm: shop, table: outbox}").join();
       await().until(() -> database.run("SELECT id FROM outbox").isEmpty());
+      root.call("starling.postgres.pause", "app").join();
+      awaitLease("= 'infinity'");
     }
   }
 
+  private static void deleteDuringAPoll(WampClient root) throws SQLException {
+    String relay;
+    try (Connection gate = database.connect();
+        Statement statement = gate.createStatement()) {
+      statement.execute("BEGIN; LOCK outbox_owner");
+      relay =
+          await()
+              .until(
+                  () -> database.run("SELECT pid FROM pg_locks WHERE NOT granted"),
+                  it -> !it.isEmpty())
+              .getFirst();
+      root.call("starling.postgres.delete", "app").join();
+    }
+    await().until(() -> !database.run("SELECT pid FROM pg_stat_activity").contains(relay));
+  }
+
   @Test
-  void aNodeReservesTheTableOfAPausedOutbox(@TempDir Path folder) throws IOException {
+  void aPauseReservesTheTableOnceItCanAndUntilTheDeletion(@TempDir Path folder) throws IOException {
     database.run("INSERT INTO outbox (topic) VALUES ('com.a')");
     try (TestNode node = start(folder)) {
       await().until(() -> database.run("SELECT id FROM outbox").isEmpty());
-
+      database.run("REVOKE SELECT ON outbox_owner FROM relay");
       node.administrator().call("starling.postgres.pause", "app").join();
+      WampClient root = awaitStatus(node, "state=paused");
 
-      await()
-          .until(() -> database.run("SELECT lease_until FROM outbox_owner").contains("infinity"));
+      database.run("GRANT SELECT ON outbox_owner TO relay");
+      awaitLease("= 'infinity'");
+
+      root.call("starling.postgres.delete", "app").join();
+      awaitLease("<= now()");
     }
+  }
+
+  private static void awaitLease(String condition) {
+    await()
+        .until(
+            () ->
+                database
+                    .run("SELECT lease_until " + condition + " FROM outbox_owner")
+                    .contains("t"));
   }
 
   @Test

@@ -72,6 +72,13 @@ final class JdbcTable implements Table {
   }
 
   @Override
+  public boolean isClaimed() throws IOException {
+    boolean isClaimed = !beginAndReadOwner().isEmpty();
+    commit();
+    return isClaimed;
+  }
+
+  @Override
   public Owner owner() throws IOException {
     if (!isInTransaction) {
       beginAsOwner();

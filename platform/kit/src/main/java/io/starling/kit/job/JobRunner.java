@@ -77,6 +77,7 @@ public final class JobRunner<T, J extends Job> {
   private boolean isSaveDeferred;
 
   private long savedAt;
+  private volatile boolean includesPaused;
 
   // Guarded by this.
   private final Assignments<DocumentId, Checkpoint> assignments;
@@ -115,6 +116,11 @@ public final class JobRunner<T, J extends Job> {
    */
   public void requireProtocol(int first) {
     node.onLink((member, protocol) -> update(() -> linked(member, protocol < first)));
+  }
+
+  /** Runs jobs for paused documents too. Call it while the feature is opened. */
+  public void includePaused() {
+    includesPaused = true;
   }
 
   /** Takes the changes of the documents. Call it from {@code DocumentHandler.changed}. */
@@ -323,7 +329,9 @@ public final class JobRunner<T, J extends Job> {
     synchronized (this) {
       lease = assignments.lease(key);
     }
-    if (lease != null && !stored.document().isPaused() && !running.containsKey(key)) {
+    if (lease != null
+        && (includesPaused || !stored.document().isPaused())
+        && !running.containsKey(key)) {
       try {
         Checkpoint saved = savedCheckpoint(key);
         J job = starter.start(stored.document(), saved.values());
