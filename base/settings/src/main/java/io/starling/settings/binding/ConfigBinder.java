@@ -1,16 +1,13 @@
 package io.starling.settings.binding;
 
-import io.starling.settings.FileTrouble;
 import io.starling.settings.HomePath;
 import io.starling.settings.KeySpec;
 import io.starling.settings.Origin;
 import io.starling.settings.Placeholder;
 import io.starling.settings.Schema;
 import io.starling.settings.Secret;
-import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Binds the node's configuration, whose {@link Value}s know where they were written. */
 final class ConfigBinder extends Binder {
-  private static final Pattern LINE_END = Pattern.compile("\\r?\\n\\z");
 
   /** How {@code {file: PATH}} begins, whatever slip is in it. */
   private static final Pattern LIKE_FILE =
@@ -122,7 +118,7 @@ final class ConfigBinder extends Binder {
 
   private @Nullable Object secret(Value written, Location at) {
     if (at.children().size() == 1 && at.child("file").value() instanceof String file) {
-      return at.child("file").attempt(() -> secretFile(HomePath.of(file)));
+      return at.child("file").attempt(() -> SecretFile.read(HomePath.of(file)));
     }
     String text = at.value() instanceof String scalar ? scalar : written.written();
     boolean hasKeys =
@@ -135,20 +131,6 @@ final class ConfigBinder extends Binder {
         .or(() -> LIKE_FILE.matcher(text).matches() ? Optional.of(NO_FILE) : Optional.empty())
         .ifPresent(at::error);
     return Secret.of(text);
-  }
-
-  private static Secret secretFile(Path file) {
-    try {
-      String text = LINE_END.matcher(TextFile.read(file)).replaceFirst("");
-      if (text.isBlank()) {
-        throw new IllegalArgumentException(
-            "'" + file + "' is empty; write the secret into this file");
-      }
-      return Secret.from(file, text);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "'" + file + "' cannot be read: " + FileTrouble.reason(e), e);
-    }
   }
 
   private static Value.@Nullable Fault faultOf(Location at) {

@@ -10,10 +10,8 @@ import io.starling.kit.http.Upstreams;
 import io.starling.kit.secret.SecretMask;
 import io.starling.router.port.Tracer;
 import io.starling.settings.Secret;
-import java.io.IOException;
+import io.starling.settings.binding.SecretFile;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,15 +160,7 @@ final class ServerRequests implements AutoCloseable {
 
   /** Returns a secret as its file has it now: others change it while the node runs. */
   private static String present(Secret secret) {
-    Path file = secret.file();
-    if (file != null) {
-      try {
-        return Files.readString(file).strip();
-      } catch (IOException gone) {
-        // Then it is as it was.
-      }
-    }
-    return secret.reveal();
+    return secret.file() == null ? secret.reveal() : SecretFile.reread(secret).reveal().strip();
   }
 
   @Override

@@ -1,12 +1,10 @@
 package io.starling.kit.secret;
 
 import io.starling.settings.ConfigException;
-import io.starling.settings.FileTrouble;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
-import io.starling.settings.binding.TextFile;
+import io.starling.settings.binding.SecretFile;
 import io.starling.wamp.uri.Uri;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,14 +46,9 @@ public record SecretSettings(
       return Secret.of(value);
     }
     try {
-      String value = TextFile.read(file).replaceFirst("\\r?\\n\\z", "");
-      if (value.isBlank()) {
-        throw ConfigException.of(key + ".file", "'" + file + "' is empty");
-      }
-      return Secret.from(file, value);
-    } catch (IOException e) {
-      throw ConfigException.of(
-          key + ".file", "'" + file + "' cannot be read: " + FileTrouble.reason(e));
+      return SecretFile.read(file);
+    } catch (IllegalArgumentException e) {
+      throw ConfigException.of(key + ".file", String.valueOf(e.getMessage()));
     }
   }
 }

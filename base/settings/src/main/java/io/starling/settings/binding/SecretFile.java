@@ -1,0 +1,48 @@
+package io.starling.settings.binding;
+
+import io.starling.settings.FileTrouble;
+import io.starling.settings.Secret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Reads files that contain one secret. */
+public final class SecretFile {
+
+  private static final Pattern LINE_END = Pattern.compile("\\r?\\n\\z");
+
+  private SecretFile() {}
+
+  /**
+   * Returns a file's content without its line end.
+   *
+   * @throws IllegalArgumentException if the file is empty or cannot be read
+   */
+  public static Secret read(Path file) {
+    try {
+      String text = LINE_END.matcher(TextFile.read(file)).replaceFirst("");
+      if (text.isBlank()) {
+        throw new IllegalArgumentException(
+            "'" + file + "' is empty; write the secret into this file");
+      }
+      return Secret.from(file, text);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "'" + file + "' cannot be read: " + FileTrouble.reason(e), e);
+    }
+  }
+
+  /**
+   * Reads a secret's file again. The secret stays as it is if it came from no file or from a pipe,
+   * or if the file is now empty or unreadable.
+   */
+  public static Secret reread(Secret secret) {
+    Path file = secret.file();
+    try {
+      return file != null && Files.isRegularFile(file) ? read(file) : secret;
+    } catch (IllegalArgumentException _) {
+      return secret;
+    }
+  }
+}
