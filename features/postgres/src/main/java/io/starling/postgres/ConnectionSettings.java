@@ -3,6 +3,7 @@ package io.starling.postgres;
 import io.starling.kit.http.ClientTls;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
+import io.starling.settings.binding.SecretFile;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,15 @@ public record ConnectionSettings(
   /** Validates the URL. */
   public ConnectionSettings {
     DatabaseUrl.parse(url, password, tls);
+  }
+
+  /** Returns these settings with the current content of their secrets' files. */
+  ConnectionSettings reread() {
+    return new ConnectionSettings(
+        SecretFile.reread(url),
+        password == null ? null : SecretFile.reread(password),
+        tls,
+        pollInterval);
   }
 
   DatabaseUrl parsed() {

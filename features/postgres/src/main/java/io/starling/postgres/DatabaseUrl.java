@@ -1,139 +1,127 @@
 package io.starling.postgres;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.starling.kit.http.ClientTls;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Secret;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a connection's URL. The driver never gets the URL itself, because its parameters can
  * name classes and files.
  *
- * @param servers each as {@code host:port}
+ * @param parameters all except the password, by libpq's names
  */
 public record DatabaseUrl(
-    List<String> servers,
+    List<Server> servers,
     String database,
     String user,
     @Nullable Secret password,
     String sslMode,
-    String channelBinding,
-    ClientTls tls) {
+    ClientTls tls,
+    Map<String, String> parameters) {
 
-  private static final Pattern SYNTAX =
-      Pattern.compile(
-          "postgres(?:ql)?://(?<user>[^:@/]+)(?::(?<password>[^@/]*))?"
-              + "@(?<servers>[^@/]+)/(?<database>[^/?#\\s]+)(?:\\?(?<query>.*))?");
-  private static final Pattern SERVER =
-      Pattern.compile("(?<host>[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(?<port>\\d{1,5}))?");
-  private static final Pattern LOOPBACK = Pattern.compile("(localhost|127(\\.\\d+){3}|\\[::1]):.*");
+  private static final Pattern HOST = Pattern.compile("[\\w.-]+|\\[[\\p{XDigit}:.]+]");
+  private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
 
-  /** The supported parameters of libpq, as regular expressions that an error can show. */
-  private static final List<String> PARAMETERS =
-      List.of(
-          "sslmode=(disable|require|verify-ca|verify-full)",
-          "sslrootcert=system",
-          "channel_binding=(disable|prefer|require)",
-          "target_session_attrs=(read-write|primary)");
+  /**
+   * One of a URL's servers.
+   *
+   * @param host a name, an address, or the folder of a Unix socket
+   */
+  public record Server(String host, int port) {
+
+    /** Returns whether the host is the folder of a Unix socket. */
+    public boolean isSocket() {
+      return host.startsWith("/");
+    }
+
+    boolean isLocal() {
+      return isSocket() || LOOPBACK.matcher(host).matches();
+    }
+
+    @Override
+    public String toString() {
+      return host + ":" + port;
+    }
+  }
 
   /** The errors do not quote the URL, because it can contain a password. */
   static DatabaseUrl parse(Secret text, @Nullable Secret password, @Nullable ClientTls tls) {
-    Matcher url = SYNTAX.matcher(text.reveal().strip());
-    if (!url.matches()) {
-      throw ConfigException.of(
-          "url",
-          "expected postgresql:// followed by user:password@host:port/database;"
-              + " write @ in a password as %40, and / as %2F");
+    Map<String, String> parameters = ConnectionString.parse(text.reveal().strip());
+    parameters.forEach(UrlParameters::check);
+    String user = parameters.get("user");
+    if (user == null) {
+      throw ConfigException.of("url", "has no user; add the parameter user, or write user@host");
     }
-    String written = decode(Objects.requireNonNullElse(url.group("password"), ""));
-    if (!written.isEmpty() && password != null) {
+    String written = parameters.remove("password");
+    if (written != null && password != null) {
       throw ConfigException.of("password", "the URL has a password too; remove one of them");
     }
-    List<String> servers =
-        Stream.of(url.group("servers").split(",", -1)).map(DatabaseUrl::parseServer).toList();
-    Map<String, String> parameters = parseQuery(url.group("query"));
+    List<Server> servers = parseServers(parameters);
+    TlsChoice choice = new TlsChoice(parameters, tls);
     return new DatabaseUrl(
         servers,
-        decode(url.group("database")),
-        decode(url.group("user")),
-        written.isEmpty() ? password : Secret.of(written),
-        chooseSslMode(parameters, servers, tls),
-        parameters.getOrDefault("channel_binding", "prefer"),
-        Objects.requireNonNullElse(tls, ClientTls.DEFAULT));
+        parameters.getOrDefault("dbname", user),
+        user,
+        written == null ? password : Secret.of(written),
+        choice.mode(servers),
+        choice.files(),
+        Map.copyOf(parameters));
   }
 
-  /** Returns {@code host:port,host:port/database}, with the database percent-encoded. */
-  public String address() {
-    return String.join(",", servers) + "/" + URLEncoder.encode(database, UTF_8);
+  /**
+   * Returns whether two URLs are known to lead to one database. A provider's proxy can choose the
+   * database by the options, or by the end of the user's name.
+   */
+  boolean isSameDatabase(DatabaseUrl other) {
+    return servers.equals(other.servers)
+        && database.equals(other.database)
+        && Objects.equals(parameters.get("options"), other.parameters.get("options"))
+        && userSuffix().equals(other.userSuffix());
   }
 
-  private static String parseServer(String text) {
-    Matcher server = SERVER.matcher(text);
-    if (!server.matches()) {
-      throw ConfigException.of("url", "expected host or host:port, with commas between several");
+  private String userSuffix() {
+    return user.replaceFirst("[^.@]*", "");
+  }
+
+  private static List<Server> parseServers(Map<String, String> parameters) {
+    String[] hosts = parameters.getOrDefault("host", "").split(",", -1);
+    String[] ports = parameters.getOrDefault("port", "").split(",", -1);
+    if (ports.length != 1 && ports.length != hosts.length) {
+      throw ConfigException.of("url", "expected one port, or one for each host");
     }
-    int port = Integer.parseInt(Objects.requireNonNullElse(server.group("port"), "5432"));
+    return IntStream.range(0, hosts.length)
+        .mapToObj(i -> new Server(parseHost(hosts[i]), parsePort(ports[i % ports.length])))
+        .toList();
+  }
+
+  private static String parseHost(String text) {
+    if (text.startsWith("/")) {
+      return text;
+    }
+    String host = text.contains(":") && !text.startsWith("[") ? "[" + text + "]" : text;
+    if (!HOST.matcher(host).matches()) {
+      throw ConfigException.of(
+          "url",
+          "expected host, host:port or the folder of a Unix socket, with commas between several");
+    }
+    return host.toLowerCase(Locale.ROOT);
+  }
+
+  private static int parsePort(String text) {
+    if (text.isEmpty()) {
+      return 5432;
+    }
+    int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
     if (port < 1 || port > 65_535) {
       throw ConfigException.of("url", "the port must be from 1 to 65535");
     }
-    return server.group("host").toLowerCase(Locale.ROOT) + ":" + port;
-  }
-
-  private static Map<String, String> parseQuery(@Nullable String query) {
-    if (query == null) {
-      return Map.of();
-    }
-    Map<String, String> parameters = new HashMap<>();
-    for (String parameter : query.split("&", -1)) {
-      if (PARAMETERS.stream().noneMatch(parameter::matches)) {
-        throw ConfigException.of(
-            "url", "remove all parameters except " + String.join(", ", PARAMETERS));
-      }
-      String[] nameAndValue = parameter.split("=", 2);
-      if (parameters.put(nameAndValue[0], nameAndValue[1]) != null) {
-        throw ConfigException.of("url", "has " + nameAndValue[0] + " twice");
-      }
-    }
-    return parameters;
-  }
-
-  private static String chooseSslMode(
-      Map<String, String> parameters, List<String> servers, @Nullable ClientTls tls) {
-    boolean needsBinding = "require".equals(parameters.get("channel_binding"));
-    boolean trustsSystem = parameters.containsKey("sslrootcert");
-    boolean isLocal = servers.stream().allMatch(LOOPBACK.asMatchPredicate());
-    boolean needsTls = !isLocal || tls != null || needsBinding || trustsSystem;
-    String mode = parameters.getOrDefault("sslmode", needsTls ? "verify-full" : "disable");
-    if (tls != null && !mode.startsWith("verify")) {
-      throw ConfigException.of(
-          "tls", "has no effect with sslmode=" + mode + "; use sslmode=verify-full");
-    }
-    if (needsBinding && mode.equals("disable")) {
-      throw ConfigException.of("url", "channel_binding=require needs TLS; remove sslmode=disable");
-    }
-    if (trustsSystem && (!mode.equals("verify-full") || (tls != null && tls.ca() != null))) {
-      throw ConfigException.of("url", "sslrootcert=system needs sslmode=verify-full and no tls.ca");
-    }
-    return mode;
-  }
-
-  private static String decode(String part) {
-    try {
-      return URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
-    } catch (IllegalArgumentException _) {
-      throw ConfigException.of("url", "has an invalid escape; write % as %25");
-    }
+    return port;
   }
 }

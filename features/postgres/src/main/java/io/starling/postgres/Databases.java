@@ -2,6 +2,7 @@ package io.starling.postgres;
 
 import io.starling.kit.FeatureLibrary;
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.settings.ConfigException;
 import io.starling.wamp.retry.CircuitBreaker;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,13 +21,21 @@ final class Databases {
     final TableClient client =
         FeatureLibrary.load("postgres", TableClient.class, "postgres.connections");
     final CircuitBreaker breaker = new CircuitBreaker(3, Duration.ofSeconds(1));
-    final DatabaseUrl url;
-    final Duration pollInterval;
+    volatile ConnectionSettings settings;
     volatile String lastError = "";
 
     Database(ConnectionSettings settings) {
-      this.url = settings.parsed();
-      this.pollInterval = settings.pollInterval();
+      this.settings = settings;
+    }
+
+    DatabaseUrl currentUrl() throws IOException {
+      try {
+        ConnectionSettings current = settings.reread();
+        settings = current;
+        return current.parsed();
+      } catch (ConfigException e) {
+        throw new IOException("the connection's file has become invalid: " + e.getMessage(), e);
+      }
     }
   }
 
@@ -50,19 +59,22 @@ final class Databases {
 
   /** Returns whether two outboxes read the same table, as far as the URLs show. */
   boolean shareTable(OutboxKeys one, OutboxKeys other) {
-    return address(one).equals(address(other))
-        && TableName.of(one.table()).equals(TableName.of(other.table()));
+    return TableName.of(one.table()).equals(TableName.of(other.table()))
+        && shareDatabase(one.connection(), other.connection());
   }
 
-  private String address(OutboxKeys outbox) {
-    Database database = byName.get(outbox.connection());
-    return database == null ? outbox.connection() : database.url.address();
+  private boolean shareDatabase(String one, String other) {
+    Database first = byName.get(one);
+    Database second = byName.get(other);
+    return first == null || second == null
+        ? one.equals(other)
+        : first.settings.parsed().isSameDatabase(second.settings.parsed());
   }
 
   /** Returns zero if the outbox's connection is not configured. */
   Duration pollInterval(OutboxKeys outbox) {
     Database database = byName.get(outbox.connection());
-    return database == null ? Duration.ZERO : database.pollInterval;
+    return database == null ? Duration.ZERO : database.settings.pollInterval();
   }
 
   Table open(OutboxKeys outbox) throws IOException {
@@ -73,7 +85,7 @@ final class Databases {
     }
     try {
       Table table =
-          database.client.open(database.url, TableName.of(outbox.table()), outbox.realm());
+          database.client.open(database.currentUrl(), TableName.of(outbox.table()), outbox.realm());
       database.breaker.succeeded();
       return table;
     } catch (IOException e) {

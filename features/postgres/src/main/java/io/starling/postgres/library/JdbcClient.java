@@ -1,58 +1,140 @@
 package io.starling.postgres.library;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.starling.kit.http.ClientTls;
 import io.starling.kit.secret.SecretMask;
 import io.starling.postgres.DatabaseUrl;
+import io.starling.postgres.DatabaseUrl.Server;
 import io.starling.postgres.Table;
 import io.starling.postgres.TableClient;
 import io.starling.postgres.TableName;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceLoader;
+import java.util.TimeZone;
 import java.util.logging.Level;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.ssl.WrappedFactory;
 
 /** Connects with PostgreSQL's JDBC driver. */
 public final class JdbcClient implements TableClient {
 
+  /** The parameters that the driver implements, with its names for them. */
+  private static final Map<String, String> PASSED_ON =
+      Map.of(
+          "application_name", "ApplicationName",
+          "channel_binding", "channelBinding",
+          "options", "options",
+          "require_auth", "requireAuth",
+          "sslnegotiation", "sslNegotiation");
+
+  private static final int LOGIN_SECONDS = 10;
+
   /** The driver creates its socket factory by name, on the connecting thread. */
-  private static final ScopedValue<ClientTls> TLS = ScopedValue.newInstance();
+  private static final ScopedValue<SSLContext> TLS = ScopedValue.newInstance();
 
   /** Gives the driver the certificates of the connection that is being opened. */
   public static final class TlsSockets extends WrappedFactory {
 
     /** Called by the driver. */
-    public TlsSockets() throws SSLException {
-      factory = TLS.get().context().getSocketFactory();
+    public TlsSockets() {
+      factory = TLS.get().getSocketFactory();
     }
   }
 
   private final Driver driver =
       ServiceLoader.load(Driver.class, JdbcClient.class.getClassLoader()).findFirst().orElseThrow();
 
+  /** Is tried first, so that an unreachable server does not delay each new connection. */
+  private volatile @Nullable Server lastUsed;
+
   /** Called by {@link java.util.ServiceLoader}. */
   public JdbcClient() throws SQLException {
     driver.getParentLogger().setLevel(Level.OFF); // It would repeat errors on standard error.
+    // The driver always sends Java's default zone, and a server refuses a name that it does not
+    // know. Only the log uses the local zone, and has read it by now.
+    TimeZone.setDefault(TimeZone.getTimeZone(ZoneOffset.UTC));
   }
 
   @Override
   public Table open(DatabaseUrl url, TableName table, String realm) throws IOException {
     SecretMask mask = SecretMask.of(url.password() == null ? List.of() : List.of(url.password()));
+    List<Server> servers = new ArrayList<>(url.servers());
+    Server preferred = lastUsed;
+    servers.sort(Comparator.comparing(it -> !it.equals(preferred)));
+    List<String> problems = new ArrayList<>();
+    for (Server server : servers) {
+      try {
+        Connection connection = prepared(connect(url, server));
+        lastUsed = server;
+        return new JdbcTable(connection, table, realm, mask);
+      } catch (SQLException e) {
+        String prefix = servers.size() > 1 || server.isSocket() ? server + ": " : "";
+        problems.add(prefix + SqlErrors.failure(e, mask).getMessage());
+      }
+    }
+    throw new IOException(String.join("; ", problems));
+  }
+
+  private Connection connect(DatabaseUrl url, Server server) throws IOException, SQLException {
+    Properties all = properties(url);
+    if (server.isSocket()) {
+      all.setProperty("socketFactory", UnixSockets.class.getName());
+      all.setProperty("socketFactoryArg", server.host() + "/.s.PGSQL." + server.port());
+      all.setProperty("sslmode", "disable");
+    }
+    String address =
+        "jdbc:postgresql://"
+            + (server.isSocket() ? "localhost" : server.toString())
+            + "/"
+            + URLEncoder.encode(url.database(), UTF_8);
+    if (!url.sslMode().startsWith("verify")) {
+      return driver.connect(address, all);
+    }
+    all.setProperty("sslfactory", TlsSockets.class.getName());
+    return ScopedValue.where(TLS, context(url.tls())).call(() -> driver.connect(address, all));
+  }
+
+  private static SSLContext context(ClientTls tls) throws IOException {
     try {
-      Connection connection =
-          ScopedValue.where(TLS, url.tls())
-              .call(() -> driver.connect("jdbc:postgresql://" + url.address(), properties(url)));
-      connection.setAutoCommit(false);
+      return tls.context();
+    } catch (SSLException | IllegalArgumentException e) {
+      throw new IOException(
+          "cannot use tls.ca, tls.certificate or tls.key (in a URL: sslrootcert, sslcert or"
+              + " sslkey): "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  /** Asks the server whether it accepts writes, because a pool's login does not show that. */
+  private static Connection prepared(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
       connection.setNetworkTimeout(
           Runnable::run, (int) Table.SILENCE_MAX.plusSeconds(10).toMillis());
-      return new JdbcTable(connection, table, realm, mask);
+      if (statement
+          .executeQuery("SELECT WHERE current_setting('transaction_read_only')::bool")
+          .next()) {
+        throw SqlErrors.readOnly();
+      }
+      connection.setAutoCommit(false);
+      return connection;
     } catch (SQLException e) {
-      throw JdbcTable.failure(e, mask);
+      connection.close();
+      throw e;
     }
   }
 
@@ -60,18 +142,23 @@ public final class JdbcClient implements TableClient {
     Properties all = new Properties();
     all.setProperty("user", url.user());
     all.setProperty("password", url.password() == null ? "" : url.password().reveal());
-    all.setProperty("ApplicationName", "starling");
+    all.setProperty(
+        "ApplicationName", url.parameters().getOrDefault("fallback_application_name", "starling"));
     all.setProperty("sslmode", url.sslMode());
-    if (url.sslMode().startsWith("verify")) {
-      all.setProperty("sslfactory", TlsSockets.class.getName());
-    }
-    all.setProperty("channelBinding", url.channelBinding());
-    if (url.servers().size() > 1) { // A single standby reports a clearer error by itself.
-      all.setProperty("targetServerType", "primary");
-    }
+    url.parameters()
+        .forEach(
+            (name, value) -> {
+              if (PASSED_ON.containsKey(name)) {
+                all.setProperty(PASSED_ON.get(name), value);
+              }
+            });
     all.setProperty("gssEncMode", "disable");
-    all.setProperty("socketTimeout", "10"); // In seconds, and only for the login.
+    int seconds = Integer.parseInt(url.parameters().getOrDefault("connect_timeout", "0"));
+    String timeout = String.valueOf(seconds == 0 ? LOGIN_SECONDS : seconds);
+    all.setProperty("connectTimeout", timeout);
+    all.setProperty("socketTimeout", timeout); // Only for the login.
     all.setProperty("prepareThreshold", "0"); // Named statements fail with transaction pooling.
+    all.setProperty("preferQueryMode", "extendedForPrepared"); // A script is one message.
     all.setProperty("logServerErrorDetail", "false"); // The details can quote a row.
     return all;
   }

@@ -17,6 +17,7 @@ import io.starling.node.config.LogSettings;
 import io.starling.settings.VisibleText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -33,9 +34,14 @@ import org.slf4j.LoggerFactory;
  * an XML file.
  */
 public final class Logging extends ContextAwareBase implements Configurator {
+  /** Read once, because the PostgreSQL outbox sets Java's default zone to UTC. */
+  private static final ZoneId LOCAL_ZONE = ZoneId.systemDefault();
+
   /** What clients have said is in messages and their keys, and has to stay in its line. */
   private static final String PATTERN =
-      "%d{\"yyyy-MM-dd'T'HH:mm:ss.SSSXXX\"} %-5level %logger{0} - %line(%msg %kvp){}%n%trace";
+      "%d{\"yyyy-MM-dd'T'HH:mm:ss.SSSXXX\", \""
+          + LOCAL_ZONE
+          + "\"} %-5level %logger{0} - %line(%msg %kvp){}%n%trace";
 
   private static final Pattern BEGIN_OF_LINE = Pattern.compile("^(?=.)", Pattern.MULTILINE);
 
