@@ -48,6 +48,9 @@ public interface Table extends AutoCloseable {
   /** Returns whether any realm has used the table. Only this request claims it for no realm. */
   boolean isClaimed() throws IOException;
 
+  /** Returns those of {@link TableName#WIDE_ROLES} that can use one of the two tables. */
+  List<String> wideRoles() throws IOException;
+
   /** Returns the owner at the start of the transaction. */
   Owner owner() throws IOException;
 

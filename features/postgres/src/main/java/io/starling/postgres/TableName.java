@@ -15,6 +15,11 @@ public record TableName(String schema, String table) {
   static final String EXPECTED =
       "table or schema.table, in lower case; up to 55 characters for the table";
 
+  /** Selects PUBLIC, and the roles that the HTTP APIs of hosted databases give to their clients. */
+  public static final String WIDE_ROLES =
+      "SELECT 'public' UNION SELECT rolname FROM pg_roles"
+          + " WHERE rolname IN ('anon', 'anonymous', 'authenticated', 'web_anon')";
+
   /** Parses {@code table} or {@code schema.table}. */
   public static TableName of(String name) {
     if (!name.matches(PATTERN)) {
@@ -35,7 +40,8 @@ public record TableName(String schema, String table) {
   }
 
   /**
-   * Returns the SQL that creates both tables. It locks them in the same order as a running outbox.
+   * Returns the SQL that creates both tables. It locks them in the same order as the outboxes of
+   * older releases.
    */
   public String definition() {
     return String.format(
@@ -75,9 +81,19 @@ public record TableName(String schema, String table) {
         );
         CREATE INDEX IF NOT EXISTS %2$s_pending ON %1$s (id) WHERE error IS NULL;
         CREATE INDEX IF NOT EXISTS %2$s_failed ON %1$s (id) WHERE error IS NOT NULL;
+        -- A role that can insert a row can publish. Hosted services open new tables to their web clients.
+        DO $$
+        DECLARE wide name;
+        BEGIN
+          FOR wide IN %4$s LOOP
+            EXECUTE format('REVOKE ALL ON %3$s, %1$s FROM %%I CASCADE', wide);
+            EXECUTE format('REVOKE ALL ON SEQUENCE %%s FROM %%I CASCADE', pg_get_serial_sequence('%1$s', 'id'), wide);
+          END LOOP;
+        END $$;
         """,
         quoted(),
         table,
-        owner().quoted());
+        owner().quoted(),
+        WIDE_ROLES);
   }
 }

@@ -4,41 +4,21 @@ import io.starling.kit.secret.SecretMask;
 import io.starling.postgres.Row;
 import io.starling.postgres.Table;
 import io.starling.postgres.TableName;
-import io.starling.wamp.text.FailureText;
+import io.starling.postgres.library.SqlSession.Step;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The SQL of an outbox table. */
 final class JdbcTable implements Table {
-
-  /**
-   * Starts each transaction. A queue's statistics are always outdated, so the planner must be kept
-   * from sorting a whole backlog for each batch. Without {@code row_security}, a policy that would
-   * hide rows causes an error.
-   */
-  private static final String BEGIN =
-      String.format(
-          Locale.ROOT,
-          """
-          SET TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE;
-          SELECT set_config('idle_in_transaction_session_timeout', '%1$ds', true),
-            set_config('statement_timeout', '%1$ds', true), set_config('row_security', 'off', true),
-            set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true),
-            set_config('jit', 'off', true)
-          """,
-          SILENCE_MAX.toSeconds());
 
   /** The first key of the advisory lock: "STAR" in ASCII. The second key is the table's OID. */
   private static final int LOCK_CLASS = 0x5354_4152;
@@ -49,41 +29,30 @@ final class JdbcTable implements Table {
   /** A reader polls about 30 times in a window, and a blocked outbox much less often. */
   private static final int POLLS_MIN = 6;
 
-  @FunctionalInterface
-  private interface Step<I, O> {
-    O apply(I input) throws SQLException;
-  }
-
-  private final Connection connection;
+  private final SqlSession session;
+  private final Transactions transactions;
   private final String table;
-  private final String ownerTable;
-  private final String realm;
-  private final SecretMask mask;
-  private boolean isInTransaction;
-  private boolean isFirstReader;
-  private Owner owner = new Owner(null, null, true, false);
 
   JdbcTable(Connection connection, TableName name, String realm, SecretMask mask) {
-    this.connection = connection;
+    this.session = new SqlSession(connection, name, mask);
+    this.transactions = new Transactions(session, name, realm);
     this.table = name.quoted();
-    this.ownerTable = name.owner().quoted();
-    this.realm = realm;
-    this.mask = mask;
   }
 
   @Override
   public boolean isClaimed() throws IOException {
-    boolean isClaimed = !beginAndReadOwner().isEmpty();
-    commit();
-    return isClaimed;
+    return transactions.isClaimed();
+  }
+
+  @Override
+  public List<String> wideRoles() throws IOException {
+    transactions.join();
+    return Privileges.wideRoles(session);
   }
 
   @Override
   public Owner owner() throws IOException {
-    if (!isInTransaction) {
-      beginAsOwner();
-    }
-    return owner;
+    return transactions.join();
   }
 
   @Override
@@ -104,7 +73,7 @@ final class JdbcTable implements Table {
   /** Two windows must agree, because a reader that has stopped can report its last polls late. */
   @Override
   public boolean isPolledByAnother() throws IOException {
-    if (isFirstReader) {
+    if (transactions.isFirstReader()) {
       return false;
     }
     long before = 0;
@@ -120,7 +89,7 @@ final class JdbcTable implements Table {
 
   /** Every release reads the owner table in each transaction, and applications never read it. */
   private long countPollsAfter(double seconds) throws IOException {
-    execute("SELECT pg_sleep(?), pg_stat_clear_snapshot()", PreparedStatement::execute, seconds);
+    query("SELECT pg_sleep(?), pg_stat_clear_snapshot()", _ -> true, seconds);
     String sql = "SELECT seq_scan FROM pg_stat_all_tables WHERE relid = '{owner}'::regclass";
     return query(sql, row -> row.getLong(1)).stream().findFirst().orElse(0L);
   }
@@ -246,54 +215,12 @@ final class JdbcTable implements Table {
 
   @Override
   public void commit() throws IOException {
-    isInTransaction = false;
-    try {
-      connection.commit();
-    } catch (SQLException e) {
-      throw failure(e, mask);
-    }
+    transactions.commit();
   }
 
   @Override
   public void close() throws IOException {
-    try {
-      connection.close();
-    } catch (SQLException e) {
-      throw failure(e, mask);
-    }
-  }
-
-  /** A claim is committed by itself, so that a failed batch cannot undo it after publishing. */
-  private void beginAsOwner() throws IOException {
-    List<String> realms = beginAndReadOwner();
-    if (realms.isEmpty()) {
-      isFirstReader =
-          update("INSERT INTO {owner} (realm) VALUES (?) ON CONFLICT DO NOTHING", realm) > 0;
-      commit();
-      realms = beginAndReadOwner();
-    }
-    if (!realms.equals(List.of(realm))) {
-      commit();
-      throw new IOException("the table belongs to another realm, which is named in " + ownerTable);
-    }
-  }
-
-  private List<String> beginAndReadOwner() throws IOException {
-    isInTransaction = true;
-    execute(BEGIN, PreparedStatement::execute);
-    // The row is read as JSON, because an older table has only the realm.
-    return query(
-        """
-        SELECT realm, fields->>'cluster', fields->>'lease_until',
-          (fields->>'lease_until')::timestamptz > now(),
-          fields->'lease_until' IS NOT NULL AND has_table_privilege(owner.tableoid, 'UPDATE')
-        FROM {owner} AS owner, to_jsonb(owner) AS fields
-        """,
-        row -> {
-          owner =
-              new Owner(row.getString(2), row.getString(3), !row.getBoolean(4), row.getBoolean(5));
-          return row.getString(1);
-        });
+    session.close();
   }
 
   private static Object array(Collection<Long> ids) {
@@ -302,52 +229,12 @@ final class JdbcTable implements Table {
 
   private <T> List<T> query(String sql, Step<ResultSet, T> reader, @Nullable Object... parameters)
       throws IOException {
-    return execute(
-        sql,
-        statement -> {
-          try (ResultSet result = statement.executeQuery()) {
-            List<T> rows = new ArrayList<>();
-            while (result.next()) {
-              rows.add(reader.apply(result));
-            }
-            return rows;
-          }
-        },
-        parameters);
+    transactions.join();
+    return session.query(sql, reader, parameters);
   }
 
   private long update(String sql, @Nullable Object... parameters) throws IOException {
-    return execute(sql, PreparedStatement::executeLargeUpdate, parameters);
-  }
-
-  private <T> T execute(String sql, Step<PreparedStatement, T> step, @Nullable Object... parameters)
-      throws IOException {
-    if (!isInTransaction) {
-      beginAsOwner();
-    }
-    try (PreparedStatement statement =
-        connection.prepareStatement(sql.replace("{table}", table).replace("{owner}", ownerTable))) {
-      for (int i = 0; i < parameters.length; i++) {
-        statement.setObject(i + 1, parameters[i]);
-      }
-      return step.apply(statement);
-    } catch (SQLException e) {
-      throw failure(e, mask);
-    }
-  }
-
-  /** The result has no cause, because a cause's message is not masked. */
-  static IOException failure(SQLException error, SecretMask mask) {
-    Throwable root = error;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
-    String detail =
-        switch (String.valueOf(error.getSQLState())) {
-          case "42P01", "42703" ->
-              "; create the table with the SQL from 'starling postgres schema'";
-          default -> error.getCause() == null ? "" : " (" + FailureText.of(root) + ")";
-        };
-    return new IOException(mask.hide("PostgreSQL: " + error.getMessage() + detail));
+    transactions.join();
+    return session.update(sql, parameters);
   }
 }
