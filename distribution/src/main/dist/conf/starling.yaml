@@ -539,6 +539,7 @@ postgres:
                                        #     password: {file: secret}
                                        #     tls: { ca: ca.pem, certificate: node.pem, key: node.key}
                                        #     poll-interval: 50ms
+                                       #     max-age: 1m
 
 rabbitmq:
   connections: {}                      # see docs/rabbitmq.md; like

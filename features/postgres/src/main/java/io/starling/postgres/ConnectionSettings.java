@@ -22,7 +22,13 @@ public record ConnectionSettings(
             min = "5ms",
             max = "1m",
             doc = "Time between two reads of an empty table.")
-        Duration pollInterval) {
+        Duration pollInterval,
+    @Key(
+            fallback = "1m",
+            min = "1s",
+            max = "1d",
+            doc = "Time after which a connection is replaced, so that it follows a moved DNS name.")
+        Duration maxAge) {
 
   /** Validates the URL. */
   public ConnectionSettings {
@@ -35,7 +41,8 @@ public record ConnectionSettings(
         SecretFile.reread(url),
         password == null ? null : SecretFile.reread(password),
         tls,
-        pollInterval);
+        pollInterval,
+        maxAge);
   }
 
   DatabaseUrl parsed() {

@@ -66,7 +66,7 @@ final class Databases {
   private boolean shareDatabase(String one, String other) {
     Database first = byName.get(one);
     Database second = byName.get(other);
-    return first == null || second == null
+    return (first == null || second == null)
         ? one.equals(other)
         : first.settings.parsed().isSameDatabase(second.settings.parsed());
   }
@@ -75,6 +75,10 @@ final class Databases {
   Duration pollInterval(OutboxKeys outbox) {
     Database database = byName.get(outbox.connection());
     return database == null ? Duration.ZERO : database.settings.pollInterval();
+  }
+
+  Duration maxAge(OutboxKeys outbox) throws IOException {
+    return of(outbox).settings.maxAge();
   }
 
   Table open(OutboxKeys outbox) throws IOException {

@@ -53,6 +53,7 @@ final class Relay implements Job {
   private final Totals totals;
   private final MemoryAccount memory;
   private final Ownership ownership;
+  private final RelayConnection connection;
   private final Thread thread = Thread.ofVirtual().name("starling-postgres").unstarted(this::run);
   private final Backoff.Retries retries = BACKOFF.start(new Random());
   private long nextCount = System.nanoTime();
@@ -86,6 +87,7 @@ final class Relay implements Job {
             TableName.of(document.content().table()),
             databases.pollInterval(document.content()),
             System::nanoTime);
+    this.connection = new RelayConnection(databases, document.content());
     this.memory = node.budget().account(document.realm(), MemoryHolder.BRIDGES);
   }
 
@@ -137,11 +139,11 @@ final class Relay implements Job {
   }
 
   private void readTable() throws IOException, InterruptedException {
-    try (Table table = databases.open(document.content())) {
-      ownership.connected(table);
+    try (connection) {
+      ownership.connected(connection.table());
       try (RowPublisher publisher = new RowPublisher(node, document)) {
         while (isWanted()) {
-          pause(poll(table, publisher));
+          pause(poll(connection.table(), publisher));
         }
       }
     }
@@ -237,7 +239,7 @@ final class Relay implements Job {
       return blocked(batch.refusal);
     }
     retries.reset();
-    report(batch.hasProgress() ? Status.State.FLOWING : Status.State.IDLE, "");
+    report(batch.hasProgress() ? Status.State.FLOWING : Status.State.IDLE, connection.warning());
     if (batch.hasProgress()) {
       return batch.refusal == null ? Duration.ZERO : retries.next();
     }
