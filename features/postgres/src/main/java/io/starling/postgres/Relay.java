@@ -35,7 +35,7 @@ final class Relay implements Job {
   private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
   private static final Backoff BACKOFF =
       Backoff.doubling(Duration.ofMillis(100), Duration.ofSeconds(5));
-  private static final Duration COUNT_PERIOD = Duration.ofSeconds(2);
+  private static final Duration COUNT_PERIOD = TableLease.RENEWAL;
   private static final Duration STOP_MAX = Duration.ofSeconds(3);
 
   /** What an outbox has done on this node. It outlives edits and pauses. */
@@ -60,6 +60,9 @@ final class Relay implements Job {
 
   /** Shrinks after a refusal, so that a rate limit does not refuse whole batches. */
   private int rowsMax = Batch.ROWS_MAX;
+
+  /** Whether the last transaction owned the table, and found it empty. */
+  private boolean isIdle;
 
   private volatile boolean isStopping;
   private volatile @Nullable Status status;
@@ -139,6 +142,7 @@ final class Relay implements Job {
   }
 
   private void readTable() throws IOException, InterruptedException {
+    isIdle = false;
     try (connection) {
       ownership.connected(connection.table());
       try (RowPublisher publisher = new RowPublisher(node, document)) {
@@ -188,10 +192,19 @@ final class Relay implements Job {
     }
   }
 
-  /** Runs one transaction, and returns the pause before the next. */
+  /** Moves at most one batch, and returns the pause before the next poll. */
   private Duration poll(Table table, RowPublisher publisher)
       throws IOException, InterruptedException {
     publisher.verify();
+    long start = System.nanoTime();
+    if (isIdle && !table.mayHaveRows()) {
+      Duration pause = idlePause(start);
+      if (System.nanoTime() - nextCount >= 0) {
+        confirmIdle(table);
+      }
+      return pause;
+    }
+    isIdle = false;
     return switch (ownership.check(table)) {
       case Access.Granted _ -> isWanted() ? moveRows(table, publisher) : Duration.ZERO;
       case Access.Undecided _ -> {
@@ -205,6 +218,20 @@ final class Relay implements Job {
         yield blocked(reason);
       }
     };
+  }
+
+  /** Counts the rows and renews the lease, in one transaction. */
+  private void confirmIdle(Table table) throws IOException {
+    counts = table.count();
+    isIdle = ownership.check(table) instanceof Access.Granted;
+    table.commit();
+    nextCount = System.nanoTime() + COUNT_PERIOD.toNanos();
+    report(Status.State.IDLE, connection.warning());
+  }
+
+  /** Dead rows that cannot be vacuumed make even an empty table slow to search. */
+  private Duration idlePause(long searchStart) {
+    return databases.pollInterval(document.content()).plusNanos(System.nanoTime() - searchStart);
   }
 
   private Duration moveRows(Table table, RowPublisher publisher)
@@ -223,7 +250,7 @@ final class Relay implements Job {
     }
     long start = System.nanoTime();
     Batch batch = new Batch(table.peek(rowsMax), node.messageSize(), memory.itemLimit());
-    Duration searchTime = Duration.ofNanos(System.nanoTime() - start);
+    Duration idlePause = idlePause(start);
     if (!batch.ids.isEmpty()) {
       try (Reservation _ = memory.reserve(batch.memory)) {
         publisher.publish(table.read(batch.ids), batch);
@@ -243,8 +270,8 @@ final class Relay implements Job {
     if (batch.hasProgress()) {
       return batch.refusal == null ? Duration.ZERO : retries.next();
     }
-    // Dead rows that cannot be vacuumed make even an empty table slow to read.
-    return databases.pollInterval(document.content()).plus(searchTime);
+    isIdle = true;
+    return idlePause;
   }
 
   private void commit(Table table, Batch batch) throws IOException {

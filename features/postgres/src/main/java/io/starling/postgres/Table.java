@@ -45,8 +45,14 @@ public interface Table extends AutoCloseable {
     }
   }
 
-  /** Returns whether any realm has used the table. Only this request claims it for no realm. */
+  /** Returns whether any realm has used the table. It does not claim the table. */
   boolean isClaimed() throws IOException;
+
+  /**
+   * Returns false if no row is pending. It is one small request between transactions, and does not
+   * check the realm.
+   */
+  boolean mayHaveRows() throws IOException;
 
   /** Returns those of {@link TableName#WIDE_ROLES} that can use one of the two tables. */
   List<String> wideRoles() throws IOException;

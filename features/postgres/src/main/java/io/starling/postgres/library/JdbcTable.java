@@ -20,6 +20,17 @@ import org.jspecify.annotations.Nullable;
 /** The SQL of an outbox table. */
 final class JdbcTable implements Table {
 
+  /**
+   * The result has no columns, because providers charge for traffic. It scans the owner table for
+   * {@link #isPolledByAnother}, and gives up a lock long before a deadlock would be detected.
+   */
+  private static final String POLL =
+      """
+      SET LOCAL lock_timeout = 100;
+      SELECT FROM {owner} HAVING count(realm) <> 1
+      OR (SELECT true FROM {table} WHERE error IS NULL ORDER BY id LIMIT 1)
+      """;
+
   /** The first key of the advisory lock: "STAR" in ASCII. The second key is the table's OID. */
   private static final int LOCK_CLASS = 0x5354_4152;
 
@@ -32,6 +43,7 @@ final class JdbcTable implements Table {
   private final SqlSession session;
   private final Transactions transactions;
   private final String table;
+  private @Nullable String poll;
 
   JdbcTable(Connection connection, TableName name, String realm, SecretMask mask) {
     this.session = new SqlSession(connection, name, mask);
@@ -42,6 +54,18 @@ final class JdbcTable implements Table {
   @Override
   public boolean isClaimed() throws IOException {
     return transactions.isClaimed();
+  }
+
+  @Override
+  public boolean mayHaveRows() throws IOException {
+    if (poll == null) {
+      // A serializable poll could make the application's transactions fail.
+      List<String> level =
+          session.tryScriptAlone("SHOW transaction_isolation", row -> row.getString(1));
+      poll = List.of("read committed").equals(level) ? POLL : Transactions.READ_COMMITTED + POLL;
+    }
+    List<Boolean> rows = session.tryScriptAlone(poll, _ -> true);
+    return rows == null || !rows.isEmpty();
   }
 
   @Override
@@ -87,7 +111,7 @@ final class JdbcTable implements Table {
     return true;
   }
 
-  /** Every release reads the owner table in each transaction, and applications never read it. */
+  /** Every release reads the owner table in each poll, and applications never read it. */
   private long countPollsAfter(double seconds) throws IOException {
     query("SELECT pg_sleep(?), pg_stat_clear_snapshot()", _ -> true, seconds);
     String sql = "SELECT seq_scan FROM pg_stat_all_tables WHERE relid = '{owner}'::regclass";
