@@ -25,10 +25,15 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** A private PostgreSQL on loopback, from Debian's programs. Its superuser is {@code admin}. */
+/**
+ * A private PostgreSQL on loopback. Its superuser is {@code admin}, and only a user named {@code
+ * guarded} needs a password. The programs are Debian's, unless {@code -Dstarling.postgres} names
+ * another folder with one installation in each subfolder.
+ */
 public final class PostgresServer implements AutoCloseable {
 
-  private static final File VERSIONS = new File("/usr/lib/postgresql");
+  private static final File VERSIONS =
+      new File(System.getProperty("starling.postgres", "/usr/lib/postgresql"));
 
   private final String directory = "/tmp/starling-postgres-" + UUID.randomUUID();
 
@@ -62,6 +67,31 @@ public final class PostgresServer implements AutoCloseable {
         .max(Comparator.naturalOrder());
   }
 
+  /** Starts a server that replicates this running one. */
+  public PostgresServer startStandby() {
+    PostgresServer standby = new PostgresServer();
+    standby.start("pg_basebackup -D $PGDATA -R --checkpoint fast --no-sync -d " + url("admin"));
+    return standby;
+  }
+
+  /** Runs a client program, such as {@code pg_dump}, which must succeed. */
+  public void runProgram(String name, String... arguments) throws IOException {
+    List<String> command =
+        new ArrayList<>(List.of(programs().orElseThrow() + "/" + name, "--dbname", url("admin")));
+    command.addAll(List.of(arguments));
+    Process program = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(program.getInputStream().readAllBytes(), UTF_8);
+    assertThat(program.onExit().join().exitValue()).as(output).isZero();
+  }
+
+  public String socketFolder() {
+    return directory + "/pg_stat_tmp"; // A base backup skips this folder.
+  }
+
+  public int port() {
+    return port;
+  }
+
   public String address() {
     return "127.0.0.1:" + port;
   }
@@ -82,7 +112,7 @@ public final class PostgresServer implements AutoCloseable {
   /** Runs SQL, and returns the first column of its result. */
   public synchronized List<String> run(String sql, String... parameters) {
     if (server == null) {
-      start();
+      start("initdb --username admin --auth trust --encoding UTF8 --no-locale --no-sync");
     }
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {
@@ -100,17 +130,19 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   /** The script cleans up when its input ends, so even a killed test leaves nothing behind. */
-  private void start() {
+  private void start(String creation) {
     String script =
         """
         set -e
         trap 'rm -rf "$PGDATA"' EXIT
-        "$0/initdb" --username admin --auth trust --encoding UTF8 --no-locale --no-sync >/dev/null
-        "$0/pg_ctl" start --silent --log "$PGDATA/log" -o "-F -h 127.0.0.1 -k ''"
+        "$0"/%s >/dev/null
+        sed -i '1i host all guarded all scram-sha-256' "$PGDATA/pg_hba.conf"
+        "$0/pg_ctl" start --silent --log "$PGDATA/log" -o "-F -h 127.0.0.1 -k $PGDATA/pg_stat_tmp"
         echo ready
         cat
         "$0/pg_ctl" stop --silent --mode immediate
-        """;
+        """
+            .formatted(creation);
     File programs =
         programs()
             .orElseThrow(() -> new AssertionError("PostgreSQL is missing; run dev/e2e/setup.sh"));
