@@ -1,9 +1,9 @@
 package io.starling.postgres;
 
 import io.starling.kit.http.ClientTls;
+import io.starling.kit.secret.SecretRotation;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
-import io.starling.settings.binding.SecretFile;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +38,8 @@ public record ConnectionSettings(
   /** Returns these settings with the current content of their secrets' files. */
   ConnectionSettings reread() {
     return new ConnectionSettings(
-        SecretFile.reread(url),
-        password == null ? null : SecretFile.reread(password),
+        SecretRotation.reread(url),
+        password == null ? null : SecretRotation.reread(password),
         tls,
         pollInterval,
         maxAge);

@@ -3,7 +3,6 @@ package io.starling.settings.binding;
 import io.starling.settings.FileTrouble;
 import io.starling.settings.Secret;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -30,19 +29,6 @@ public final class SecretFile {
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "'" + file + "' cannot be read: " + FileTrouble.reason(e), e);
-    }
-  }
-
-  /**
-   * Reads a secret's file again. The secret stays as it is if it came from no file or from a pipe,
-   * or if the file is now empty or unreadable.
-   */
-  public static Secret reread(Secret secret) {
-    Path file = secret.file();
-    try {
-      return file != null && Files.isRegularFile(file) ? read(file) : secret;
-    } catch (IllegalArgumentException _) {
-      return secret;
     }
   }
 }

@@ -8,9 +8,9 @@ import io.starling.documents.json.Json;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.http.Upstreams;
 import io.starling.kit.secret.SecretMask;
+import io.starling.kit.secret.SecretRotation;
 import io.starling.router.port.Tracer;
 import io.starling.settings.Secret;
-import io.starling.settings.binding.SecretFile;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,7 +160,7 @@ final class ServerRequests implements AutoCloseable {
 
   /** Returns a secret as its file has it now: others change it while the node runs. */
   private static String present(Secret secret) {
-    return secret.file() == null ? secret.reveal() : SecretFile.reread(secret).reveal().strip();
+    return secret.file() == null ? secret.reveal() : SecretRotation.reread(secret).reveal().strip();
   }
 
   @Override
