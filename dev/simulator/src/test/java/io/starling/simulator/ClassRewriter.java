@@ -57,6 +57,7 @@ final class ClassRewriter {
           Machine.class,
           Monitors.class,
           Randomness.class,
+          RealTime.class,
           Sockets.class,
           Threads.class,
           TimedWaits.class,
