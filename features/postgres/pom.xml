@@ -14,6 +14,10 @@
   <name>Starling :: postgres</name>
   <description>The PostgreSQL outbox</description>
 
+  <properties>
+    <argLine>${starling.test.jvm-flags} ${starling.test.simulator-flags}</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>
@@ -98,6 +102,12 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-node</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-simulator</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -25,10 +25,13 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +53,9 @@ final class DurableHistory implements NumberedHistory {
   private final ReplicatedLog<Entry> log;
   private final LocalLogs files;
   private final Searches searches;
+
+  /** The batches of other nodes that wait for the disk. */
+  private final Set<CompletableFuture<?>> arriving = ConcurrentHashMap.newKeySet();
 
   private volatile @Nullable StoredNames names;
   private volatile CompletableFuture<?> namesRead = CompletableFuture.completedFuture(null);
@@ -85,13 +91,24 @@ final class DurableHistory implements NumberedHistory {
   }
 
   /** Stores events of another node; see {@link HistoryStorage#keep}. */
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
   void keep(String sender, byte[] marked, LongConsumer then) {
     long generation = log.generation();
     ByteBuffer message = incarnation.open(marked, generation);
     if (message == null) {
       then.accept(HistoryStorage.REFUSED);
     } else {
-      log.receive(sender, generation, message, then);
+      CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
+      arriving.add(stored);
+      log.receive(
+          sender,
+          generation,
+          message,
+          last -> {
+            arriving.remove(stored);
+            stored.complete(null);
+            then.accept(last);
+          });
     }
   }
 
@@ -310,9 +327,10 @@ final class DurableHistory implements NumberedHistory {
         });
   }
 
-  /** Returns a future that is done when the names that were on disk are told. */
-  CompletableFuture<?> namesRead() {
-    return namesRead;
+  @Override
+  public CompletableFuture<?> whenNamesAreKnown() {
+    return CompletableFuture.allOf(
+        Stream.concat(Stream.of(namesRead), arriving.stream()).toArray(CompletableFuture[]::new));
   }
 
   /**

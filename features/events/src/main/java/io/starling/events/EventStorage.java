@@ -271,7 +271,9 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
    */
   public void awaitNames() {
     CompletableFuture.allOf(
-            open.values().stream().map(DurableHistory::namesRead).toArray(CompletableFuture[]::new))
+            open.values().stream()
+                .map(DurableHistory::whenNamesAreKnown)
+                .toArray(CompletableFuture[]::new))
         .completeOnTimeout(null, NAMES_SECONDS, TimeUnit.SECONDS)
         .join();
   }

@@ -11,7 +11,9 @@ import io.starling.router.port.RefusalKind;
 import io.starling.router.port.TaskUris;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.User;
+import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
+import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.Serializer;
@@ -28,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +55,9 @@ final class RowPublisher implements AutoCloseable {
   private final UserSession session;
   private final Serializer json = new Serializers().of(SerializerFormat.JSON);
   private long chain;
+
+  /** How many more rows may repeat a batch of an earlier session, on this node or another. */
+  private int rowsInDoubt = 10 * Batch.ROWS_MAX;
 
   RowPublisher(FeatureContext node, Document<OutboxKeys> document)
       throws IOException, InterruptedException {
@@ -125,6 +131,10 @@ final class RowPublisher implements AutoCloseable {
     Outbox<Row, Long> outbox = new Outbox<>(PACING, System::nanoTime, ThreadLocalRandom.current());
     rows.forEach(row -> outbox.add(row, 0, null));
     long start = System.nanoTime();
+    if (rowsInDoubt > 0) {
+      await(session.lookUpIds(rows.stream().flatMap(this::planned).toList()), start);
+      verify();
+    }
     session.beginBatch(SUBSCRIBER_PATIENCE);
     do {
       chain++;
@@ -145,6 +155,24 @@ final class RowPublisher implements AutoCloseable {
         && System.nanoTime() - start < SENDING_MAX.toNanos());
     await(session.endBatch(), start);
     verify();
+    rowsInDoubt = Math.max(0, rowsInDoubt - batch.done.size());
+  }
+
+  /** Notes that no row is pending, so that no later row can be a repetition. */
+  void caughtUp() {
+    rowsInDoubt = 0;
+  }
+
+  private Stream<Publish> planned(Row row) {
+    try {
+      return row.isTask()
+          ? Stream.empty()
+          : Stream.of(
+              new Publish(
+                  1, row.options(document.id(), chain), Uri.of(row.topic()), Payload.EMPTY));
+    } catch (IllegalArgumentException | ProtocolViolation _) {
+      return Stream.empty(); // Sending sets the row aside.
+    }
   }
 
   private CompletableFuture<CallOutcome> send(Row row) {

@@ -241,6 +241,11 @@ public final class Broker implements MetaEvents {
     return publications.publish(event, ingressBatch);
   }
 
+  /** Finds out which of a session's next publications are already stored; see {@link IdLookup}. */
+  public CompletableFuture<?> lookUpIds(Peer publisher, List<Publish> planned) {
+    return publications.lookUpIds(publisher, planned);
+  }
+
   /** Publishes a testament of a session that has just been closed. */
   public void execute(Peer testator, Publish testament) {
     publications.execute(testator, testament);

@@ -21,6 +21,7 @@ import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Retained;
+import io.starling.router.port.RoutingSettings;
 import io.starling.router.port.Span;
 import io.starling.router.port.Told;
 import io.starling.router.port.Tracer;
@@ -38,9 +39,12 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.TopicFilters;
 import io.starling.wamp.uri.Uri;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +61,7 @@ final class Publications implements MetaEvents {
   private final Histories histories;
   private final Repetitions repetitions;
   private final Recorder recorder;
+  private final IdLookup lookup;
   private final Limits limits;
   private final OutletFeed outlet;
   private final Deliveries deliveries;
@@ -80,6 +85,7 @@ final class Publications implements MetaEvents {
     this.histories = histories;
     this.repetitions = new Repetitions(loop, named);
     this.recorder = new Recorder(loop, histories);
+    this.lookup = new IdLookup(loop, named, repetitions, recorder);
     this.limits = loop.limits();
     this.outlet = outlet;
     this.deliveries = deliveries;
@@ -90,7 +96,22 @@ final class Publications implements MetaEvents {
   /** Adds what other nodes tell of publications. */
   void addTo(MetaProcedures procedures) {
     repetitions.addTo(procedures);
+    lookup.addTo(procedures);
     writes.addTo(procedures);
+  }
+
+  /** A stored write is left out, because its event does not prove that its value was stored. */
+  CompletableFuture<?> lookUpIds(Peer publisher, List<Publish> planned) {
+    RoutingSettings routing = rules.settings().routing();
+    return lookup.lookUp(
+        planned.stream()
+            .filter(it -> isOpenToPublishers(it.topic()) && !RetainedWrites.isStored(it.options()))
+            .flatMap(
+                it ->
+                    Stream.ofNullable(
+                        Name.of(
+                            publisher.principal(), it.topic(), it.options().attributes(), routing)))
+            .toList());
   }
 
   /**

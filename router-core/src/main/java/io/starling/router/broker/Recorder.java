@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,42 @@ final class Recorder {
       }
     }
     return later;
+  }
+
+  /** Like {@link #whenStored}, for several topics. Completes with false after any failure. */
+  CompletableFuture<Boolean> whenAllStored(List<Uri> uris) {
+    CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
+    for (EventHistory history : durableOf(uris)) {
+      CompletableFuture<Boolean> one = new CompletableFuture<>();
+      if (history.whenStored(failure -> one.complete(failure == null)) == Taken.LATER) {
+        all = all.thenCombine(one, Boolean::logicalAnd);
+      }
+    }
+    return all;
+  }
+
+  /** See {@link EventHistory#whenNamesAreKnown}. */
+  CompletableFuture<?> whenNamesAreKnown(List<Uri> uris) {
+    return CompletableFuture.allOf(
+        durableOf(uris).stream()
+            .map(EventHistory::whenNamesAreKnown)
+            .toArray(CompletableFuture[]::new));
+  }
+
+  boolean isDurable(Uri topic) {
+    return !durableOf(List.of(topic)).isEmpty();
+  }
+
+  private List<EventHistory> durableOf(List<Uri> uris) {
+    if (!isThere()) {
+      return List.of();
+    }
+    return uris.stream()
+        .flatMap(uri -> of(uri).stream())
+        .filter(History::isDurable)
+        .map(History::events)
+        .distinct()
+        .toList();
   }
 
   /** Returns whether the events of a topic are on disk in one history, and in no other. */

@@ -39,10 +39,15 @@ final class Repetitions extends Timer {
         Signature.of(Argument.TEXT, Argument.TEXT, Argument.TEXT, Argument.ID),
         call -> {
           Name name = new Name(call.text(0), Uri.of(call.text(1)), call.text(2));
-          named.recall(name, call.id(3), loop.now());
-          added();
+          recall(name, call.id(3));
           call.result();
         });
+  }
+
+  /** Remembers a publication that is safe on another node. */
+  void recall(Name name, long publication) {
+    named.recall(name, publication, loop.now());
+    added();
   }
 
   /** Returns the first publication of a name, which may be this one. */

@@ -340,6 +340,13 @@ public final class NamedPublications {
     }
   }
 
+  /** Returns the id of a name's publication; 0 if there is none, or if another system lacks it. */
+  public synchronized long publicationOf(Name name) {
+    PublisherIds ids = tables.get(new Owner(name));
+    Named first = ids == null ? null : ids.find(PublisherIds.hash(name));
+    return first != null && first.elsewhere().getNow(Named.REFUSED) == null ? first.id() : 0;
+  }
+
   /** Returns whether a publication of this age may be repeated still. */
   public static boolean mayBeRepeated(Name name, long ageMillis) {
     return !name.publisher().isEmpty()

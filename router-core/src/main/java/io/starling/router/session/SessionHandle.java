@@ -27,7 +27,9 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -242,6 +244,14 @@ public final class SessionHandle {
   public void beginBatch(Duration patience) {
     session.batch =
         new IngressBatch(new IngressWait(session.loop().drawPublicationId(), patience.toMillis()));
+  }
+
+  /**
+   * Asks all nodes for the deduplication ids of publications that a failed node may have stored.
+   * Only their topics and options matter. Publish them after the result has completed.
+   */
+  public CompletableFuture<?> lookUpIds(List<Publish> planned) {
+    return session.realm().broker().lookUpIds(session, planned);
   }
 
   /**

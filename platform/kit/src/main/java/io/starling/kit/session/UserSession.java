@@ -19,6 +19,7 @@ import io.starling.wamp.message.Error;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Invocation;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.Revocation;
 import io.starling.wamp.message.SubscribeOptions;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -134,9 +136,22 @@ public final class UserSession implements AutoCloseable {
 
   /** Ends a batch whose publications are answered, and completes when its subscribers have room. */
   public CompletableFuture<@Nullable Void> endBatch() {
+    return withHandle(SessionHandle::endBatch);
+  }
+
+  /** See {@link SessionHandle#lookUpIds}. */
+  public CompletableFuture<@Nullable Void> lookUpIds(List<Publish> planned) {
+    return withHandle(
+        (handle, end) -> {
+          var _ = handle.lookUpIds(planned).thenRun(end);
+        });
+  }
+
+  /** Starts work that reports its end. It ends at once if the session has ended. */
+  private CompletableFuture<@Nullable Void> withHandle(BiConsumer<SessionHandle, Runnable> work) {
     CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     Runnable end = () -> ended.complete(null);
-    if (!execute(() -> handle().ifPresentOrElse(it -> it.endBatch(end), end))) {
+    if (!execute(() -> handle().ifPresentOrElse(it -> work.accept(it, end), end))) {
       end.run();
     }
     return ended;

@@ -80,6 +80,13 @@ public interface EventHistory {
    */
   default void tellNames(NamedPublications to) {}
 
+  /**
+   * Completes once {@link #tellNames} has covered the events that have reached this node so far.
+   */
+  default CompletableFuture<?> whenNamesAreKnown() {
+    return CompletableFuture.completedFuture(null);
+  }
+
   /** Searches where it may wait: at once for a history in memory. */
   default <T extends @Nullable Object> CompletableFuture<T> search(Supplier<T> search) {
     return CompletableFuture.completedFuture(search.get());
