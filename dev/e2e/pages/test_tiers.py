@@ -14,6 +14,7 @@ JUNIT_TEST = re.compile(r'^ +@(Test|ParameterizedTest|TestFactory|RepeatedTest|A
 # Test files that another file starts, and a word by which that file names them.
 STARTED_BY = {
     'dev/e2e/js/console/console.test.mjs': ('dev/e2e/cluster/test_console.py', 'console.test.mjs'),
+    'dev/e2e/js/console/outbox.test.mjs': ('dev/e2e/postgres/test_failed_rows.py', 'outbox.test.mjs'),
     'dev/e2e/js/openid/openid.test.mjs': ('dev/e2e/cluster/test_openid.py', 'openid.test.mjs'),
     'dev/e2e/frameworks/projects/javascript/jest/shop.test.js': ('dev/e2e/frameworks/test_javascript.py', 'jest'),
     'dev/e2e/testcontainers/ConfiguredTest.java': ('dev/e2e/containers/test_testcontainers.py', 'ConfiguredTest'),

@@ -19,14 +19,20 @@ const PAGES = new Map([
   ['certificate', to('listeners')],
   ['config', to('configuration')],
   ['kafka', to('kafka')],
-  ['postgres', to('documents', 'postgres')],
   ['rabbitmq', to('documents', 'rabbitmq')],
 ])
 
-function Subject({ name, subject }: { name: string; subject: string }) {
+function pageOf(name: string, subject: string): string | undefined {
   const [, webhook, realm] = /^webhook (\S+) in (\S+)$/.exec(subject) ?? []
-  const href =
-    webhook && realm ? to('realms', realm, 'webhooks', webhook) : PAGES.get(name.replace(/_.*/, ''))
+  if (webhook && realm) {
+    return to('realms', realm, 'webhooks', webhook)
+  }
+  const feature = name.replace(/_.*/, '')
+  return feature === 'postgres' ? to('documents', feature, subject) : PAGES.get(feature)
+}
+
+function Subject({ name, subject }: { name: string; subject: string }) {
+  const href = pageOf(name, subject)
   return href ? <a href={href}>{subject}</a> : subject
 }
 

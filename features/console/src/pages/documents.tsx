@@ -7,12 +7,13 @@ import { isObject } from '../json'
 import { FRESH, LIVE, useLoad } from '../load'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
+import { FailedRows } from '../parts/failed-rows'
 import { type Labels, LabelTable } from '../parts/labels'
 import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { go, to } from '../route'
-import { capital, plain, rate } from '../text'
+import { capital, counted, plain, rate } from '../text'
 import { EditSchema } from './graphql'
 
 /** An item of `KIND.status`, or a document. */
@@ -44,9 +45,22 @@ const LABELS: Record<string, string> = { pending: 'Backlog', rate: 'Per second' 
 
 const labelOf = (key: string) => LABELS[key] ?? capital(key.replaceAll('_', ' '))
 
-function State({ of: { state, paused, problem } }: { of: Fields }) {
+const failedRows = (kind: DocumentKind, { failed }: Fields) =>
+  kind.name === 'postgres' && typeof failed === 'number' ? failed : undefined
+
+function State({ kind, of: status }: { kind: DocumentKind; of: Fields }) {
+  const { state, paused, problem } = status
   const text = String(state ?? (paused ? 'paused' : problem ? 'blocked' : 'active'))
-  return <Tag mood={MOODS[text] ?? 'plain'}>{text}</Tag>
+  const mood = MOODS[text] ?? 'plain'
+  const failed = failedRows(kind, status)
+  return failed ? (
+    <>
+      <Tag mood={mood === 'good' ? 'plain' : mood}>{text}</Tag>{' '}
+      <Tag mood="warning">{counted(failed, 'failed row')}</Tag>
+    </>
+  ) : (
+    <Tag mood={mood}>{text}</Tag>
+  )
 }
 
 function shown(value: unknown): ComponentChildren {
@@ -128,7 +142,7 @@ function columns(rows: Fields[], { kind, path }: Place): Column<Fields>[] {
       title: 'State',
       cell: (row) => (
         <>
-          <State of={row} />
+          <State kind={kind} of={row} />
           {!!row.problem && <div class="quiet words">{plain(row.problem)}</div>}
         </>
       ),
@@ -195,7 +209,7 @@ function One({ name, ...place }: Place & { name: string }) {
             />
             <Facts
               of={[
-                ['State', <State of={row} />],
+                ['State', <State kind={kind} of={row} />],
                 ...factsOf(kind, row).map((key): [string, ComponentChildren] => [
                   labelOf(key),
                   shown(row[key]),
@@ -203,6 +217,7 @@ function One({ name, ...place }: Place & { name: string }) {
               ]}
             />
             {isObject(row.labels) && <LabelTable labels={row.labels as Labels} />}
+            {kind.name === 'postgres' && <FailedRows name={name} total={failedRows(kind, row)} />}
           </>
         )}
       </Of>

@@ -1,0 +1,100 @@
+// The rows that a PostgreSQL outbox has set aside, and their repair.
+import { useState } from 'preact/hooks'
+import { ask, call } from '../api'
+import { FRESH, LIVE, useLoad } from '../load'
+import { useMay } from '../rights'
+import { count } from '../text'
+import { Change, Opener } from './change'
+import { Of, Section } from './page'
+import { Table } from './table'
+import { Uri } from './uri'
+
+/** An item of `postgres.failed`. */
+interface Row {
+  id: number
+  action: string
+  topic: string
+  error: string
+}
+
+interface Outbox {
+  name: string
+  /** The number of failed rows; undefined while the table is not counted. */
+  total: number | undefined
+}
+
+/** `postgres.failed` returns at most this many rows. */
+const ROWS_MAX = 100
+
+let latest: Promise<unknown> = Promise.resolve()
+
+/** A node refuses a realm's second request to its database while the first one runs. */
+function inTurn<T>(request: () => Promise<T>): Promise<T> {
+  const answer = latest.then(request, request)
+  latest = answer
+  return answer
+}
+
+export function FailedRows(outbox: Outbox) {
+  return useMay('postgres.failed') && outbox.total !== 0 && <Rows {...outbox} />
+}
+
+function Rows({ name, total }: Outbox) {
+  // A retried row can fail again before the total changes.
+  const [retries, setRetries] = useState(0)
+  const rows = useLoad(
+    () => inTurn(() => call<Row[]>('postgres.failed', [name])),
+    [name, total, retries],
+    retries ? LIVE : FRESH,
+  )
+  const onDone = () => setRetries(retries + 1)
+  return (
+    <Section
+      title="Failed rows"
+      about="Correct a row or the cause of its error, and retry it. To discard a row, delete it with SQL."
+      actions={!!rows.value?.length && <Retry name={name} onDone={onDone} />}
+    >
+      <Of loaded={rows}>
+        {(value) => (
+          <>
+            <Table
+              rows={value}
+              keyOf={(row) => row.id}
+              empty="The table has no failed rows."
+              columns={[
+                { title: 'Id', isTight: true, cell: (row) => row.id },
+                { title: 'Action', isTight: true, cell: (row) => row.action },
+                { title: 'Topic', cell: (row) => <Uri of={row.topic} /> },
+                { title: 'Error', cell: (row) => <span class="words">{row.error}</span> },
+                {
+                  title: 'Retry',
+                  isAct: true,
+                  cell: (row) => <Retry name={name} id={row.id} onDone={onDone} />,
+                },
+              ]}
+            />
+            {value.length === ROWS_MAX && <p class="quiet">These are the first {count(ROWS_MAX)} rows.</p>}
+          </>
+        )}
+      </Of>
+    </Section>
+  )
+}
+
+function Retry({ name, id, onDone }: { name: string; id?: number; onDone: () => void }) {
+  const label = id === undefined ? 'Retry all' : 'Retry'
+  return (
+    <Opener label={label} does="postgres.retry">
+      {(close) => (
+        <Change
+          title={id === undefined ? `Retry all failed rows of ${name}?` : `Retry row ${id}?`}
+          verb={label}
+          difference={<p>A retried row arrives after the rows that have overtaken it.</p>}
+          apply={() => inTurn(() => ask('postgres.retry', [name], { id }))}
+          onDone={onDone}
+          close={close}
+        />
+      )}
+    </Opener>
+  )
+}
