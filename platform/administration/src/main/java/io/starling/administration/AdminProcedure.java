@@ -7,10 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The declaration of an administrative procedure, from which follow its names, the check of its
- * arguments, its path over HTTP and its row in the manual.
+ * arguments, its path over HTTP, its OpenAPI description and its row in the manual.
  *
  * <pre>{@code
  * ofRealm("user.update", this::update, text("name"), object("changes"))
+ *     .accepts("UserChanges")
+ *     .returns("User")
  *     .tells("user.updated")
  *     .at("PUT /realms/{realm}/users/{name}")
  * }</pre>
@@ -54,6 +56,12 @@ public final class AdminProcedure {
     @Nullable Object run(AdminCall call);
   }
 
+  /** The {@link #resultShape} of a procedure without a result. */
+  public static final String NOTHING = "null";
+
+  /** The shape of a result or an object argument that has not been declared. */
+  public static final String UNDECLARED = "any";
+
   private final String name;
   private final Scope scope;
   private final Work work;
@@ -61,6 +69,8 @@ public final class AdminProcedure {
   private final List<Argument> keywords = new ArrayList<>();
   private final List<HttpPath> paths = new ArrayList<>();
   private final List<String> oldNames = new ArrayList<>();
+  private String resultShape = UNDECLARED;
+  private String objectShape = UNDECLARED;
   private @Nullable String topic;
   private boolean isReplicated;
   private boolean showsPayloads;
@@ -98,6 +108,38 @@ public final class AdminProcedure {
   /** Declares a procedure for any session, about itself. */
   static AdminProcedure ofSession(String name, Work work, Argument... arguments) {
     return new AdminProcedure(name, Scope.SELF, work, arguments);
+  }
+
+  /**
+   * Declares the result. A shape is parsed only when the OpenAPI description is requested.
+   *
+   * @param shape such as {@code Key {id: string, retired_at: integer | null, tags?: string[]}[]};
+   *     {@code docs/internals/shapes.md} has the notation
+   */
+  public AdminProcedure returns(String shape) {
+    resultShape = shape;
+    return this;
+  }
+
+  /** Declares that there is no result. */
+  public AdminProcedure returnsNothing() {
+    return returns(NOTHING);
+  }
+
+  /** Declares the {@linkplain #returns shape} of the positional object or document argument. */
+  public AdminProcedure accepts(String shape) {
+    objectShape = shape;
+    return this;
+  }
+
+  /** Returns what {@link #returns} has declared. */
+  public String resultShape() {
+    return resultShape;
+  }
+
+  /** Returns what {@link #accepts} has declared. */
+  public String objectShape() {
+    return objectShape;
   }
 
   /** Adds keyword arguments. */
