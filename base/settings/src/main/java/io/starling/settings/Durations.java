@@ -1,9 +1,12 @@
 package io.starling.settings;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The written form of durations: a whole number with a unit, or {@code off} for none. */
 public final class Durations {
@@ -35,6 +38,22 @@ public final class Durations {
           "is not a duration; write it like 500ms, 10s, 2m or 1h" + hint);
     }
     return unit.multipliedBy(Long.parseLong(matcher.group(1)));
+  }
+
+  /**
+   * Reads an argument that is either the written form or a bare number, whose fraction is dropped.
+   *
+   * @param unit the unit of a bare number, at most a second
+   * @return empty if the value is negative, or is neither
+   */
+  public static Optional<Duration> of(@Nullable Object value, ChronoUnit unit) {
+    return switch (value) {
+      case Number number when number.doubleValue() >= 0 ->
+          Optional.of(Duration.of(number.longValue(), unit));
+      case String text when FORM.matcher(text).matches() || text.equals("off") ->
+          Optional.of(parse(text));
+      case null, default -> Optional.empty();
+    };
   }
 
   /** Returns the shortest form that {@link #parse} reads as the same duration. */

@@ -1,14 +1,27 @@
 package io.starling.settings;
 
+import static java.time.temporal.ChronoUnit.MILLIS;
+import static java.time.temporal.ChronoUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DurationsTest {
+
+  @Test
+  void onlyABareNumberTakesTheUnitOfItsArgument() {
+    assertThat(Durations.of(5L, SECONDS)).contains(Duration.ofSeconds(5));
+    assertThat(Durations.of(5L, MILLIS)).contains(Duration.ofMillis(5));
+    assertThat(Durations.of("5s", MILLIS)).contains(Duration.ofSeconds(5));
+    assertThat(List.<Object>of("5", "-5s", -0.5, Double.NaN, true))
+        .allMatch(value -> Durations.of(value, SECONDS).isEmpty());
+  }
 
   @ParameterizedTest
   @CsvSource({

@@ -140,6 +140,8 @@ final class Shop implements AutoCloseable {
             switch (argument.kind()) {
               case TEXT -> "one";
               case NUMBER -> 1L;
+              case DURATION -> "1s";
+              case INSTANT, UNIX_MILLIS -> "2026-11-20T10:30:00Z";
               case FLAG -> false;
               case ARRAY -> List.of();
               case OBJECT, DOCUMENT -> Map.of("name", "two");

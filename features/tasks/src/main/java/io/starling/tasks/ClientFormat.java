@@ -2,6 +2,8 @@ package io.starling.tasks;
 
 import io.starling.administration.TimeRange;
 import io.starling.router.port.ServiceCall;
+import io.starling.settings.Durations;
+import io.starling.settings.TextForm;
 import io.starling.tasks.run.Reply;
 import io.starling.tasks.run.Request;
 import io.starling.tasks.run.Selection;
@@ -11,6 +13,8 @@ import io.starling.tasks.state.Phase;
 import io.starling.wamp.message.EncodedPayload.Transcodings.Part;
 import io.starling.wamp.message.EncodedValue;
 import io.starling.wamp.message.Payload;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,6 +59,22 @@ final class ClientFormat {
           throw new IllegalArgumentException(
               keyword + ": expected a number from " + min + " to " + max);
     };
+  }
+
+  /** Returns a duration in milliseconds, which is also the unit of a bare number. */
+  static long millis(ServiceCall call, String keyword, long fallback, Duration max) {
+    Object value = call.kwargs().get(keyword);
+    return value == null
+        ? fallback
+        : Durations.of(value, ChronoUnit.MILLIS)
+            .filter(time -> time.compareTo(max) <= 0)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        keyword
+                            + ": expected a duration such as 5s, of at most "
+                            + TextForm.format(max)))
+            .toMillis();
   }
 
   /** Reads the keywords {@code procedure}, {@code state} and {@code owner}. */

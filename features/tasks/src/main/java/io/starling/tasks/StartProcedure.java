@@ -12,7 +12,6 @@ import io.starling.router.port.Services;
 import io.starling.router.port.TaskUris;
 import io.starling.router.port.Validator;
 import io.starling.router.port.ValueMemory;
-import io.starling.settings.TextForm;
 import io.starling.tasks.run.Request;
 import io.starling.tasks.run.TaskIds;
 import io.starling.tasks.run.TaskSettings;
@@ -150,7 +149,13 @@ final class StartProcedure implements Services.Service {
     }
     UUID plainId = key == null ? UUID.randomUUID() : idOf(call.realm(), mandate, key);
     UUID id = scopes.idOf(plainId, mandate.caller().endpoint(), source);
-    return new Request.Start(id, mandate, delayMillis(call), policy.deadline(), input, plainId);
+    return new Request.Start(
+        id,
+        mandate,
+        ClientFormat.millis(call, "delay", 0, DELAY_MAX),
+        policy.deadline(),
+        input,
+        plainId);
   }
 
   private static Object argument(ServiceCall call, int index, Object fallback) {
@@ -192,18 +197,6 @@ final class StartProcedure implements Services.Service {
             mandate.procedure().text(),
             text);
     return TaskIds.of(node.loginSecret().hmac(Json.write(name)));
-  }
-
-  private static long delayMillis(ServiceCall call) {
-    if (!(call.kwargs().get("delay") instanceof String)) {
-      return ClientFormat.number(call, "delay", 0, 0, DELAY_MAX.toMillis());
-    }
-    Duration delay =
-        (Duration) TextForm.of(Duration.class).parse().apply(ClientFormat.text(call, "delay"));
-    if (delay.isNegative() || delay.compareTo(DELAY_MAX) > 0) {
-      throw new IllegalArgumentException("delay: expected at most 365 days");
-    }
-    return delay.toMillis();
   }
 
   private void validate(ServiceCall call, Uri procedure, Payload payload, Runnable ifValid) {

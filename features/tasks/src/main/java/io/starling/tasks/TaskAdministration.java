@@ -1,6 +1,7 @@
 package io.starling.tasks;
 
 import static io.starling.administration.Argument.flag;
+import static io.starling.administration.Argument.instant;
 import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
@@ -96,8 +97,8 @@ final class TaskAdministration {
         text("procedure"),
         text("state"),
         text("owner"),
-        text("since"),
-        text("until"),
+        instant("since"),
+        instant("until"),
         flag("unread"));
   }
 

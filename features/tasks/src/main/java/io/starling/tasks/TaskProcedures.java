@@ -11,6 +11,7 @@ import io.starling.tasks.run.TaskSettings;
 import io.starling.tasks.state.Caller;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.UUID;
@@ -81,7 +82,8 @@ final class TaskProcedures implements Services {
 
   private void follow(ServiceCall call, Caller caller) {
     long wait =
-        ClientFormat.number(call, "wait", Request.Follow.WAIT_MAX, 0, Request.Follow.WAIT_MAX);
+        ClientFormat.millis(
+            call, "wait", Request.Follow.WAIT_MAX, Duration.ofMillis(Request.Follow.WAIT_MAX));
     Request.Follow request =
         new Request.Follow(
             idOf(call), caller, ClientFormat.text(call, "after"), call.takesProgress() ? 0 : wait);

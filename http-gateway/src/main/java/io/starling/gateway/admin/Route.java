@@ -127,7 +127,8 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
             case "false" -> false;
             default -> throw ApiError.invalid(name + ": expected true or false");
           };
-      case TEXT, ARRAY, OBJECT, DOCUMENT -> text;
+      case DURATION, UNIX_MILLIS -> text.matches("[+-]?\\d+") ? number(name, text) : text;
+      case TEXT, INSTANT, ARRAY, OBJECT, DOCUMENT -> text;
     };
   }
 

@@ -4,6 +4,11 @@ import io.starling.router.port.ServiceCall;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentProblem;
+import io.starling.settings.Durations;
+import io.starling.settings.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -243,6 +248,38 @@ public final class AdminCall {
       case Long number when number > 0 -> number;
       default -> throw AdminException.invalid(name + ": expected a positive integer");
     };
+  }
+
+  /** Returns a positive duration, rounded up to whole seconds. */
+  public long secondsKeyword(String name, long otherwise) {
+    Object value = call.kwargs().get(name);
+    if (value == null || value instanceof Number) {
+      return numberKeyword(name, otherwise);
+    }
+    return Durations.of(value, ChronoUnit.SECONDS)
+        .filter(Duration::isPositive)
+        .map(time -> time.minusNanos(1).toSeconds() + 1)
+        .orElseThrow(
+            () ->
+                AdminException.invalid(name + ": expected a positive duration such as 30s or 5m"));
+  }
+
+  /** Returns an instant, which can be counted in milliseconds if the caller has given it. */
+  public Instant instantKeyword(String name, Instant otherwise) {
+    String text = textKeyword(name);
+    return text == null
+        ? otherwise
+        : Instants.parse(text)
+            .filter(Instants::fitsMillis)
+            .orElseThrow(
+                () -> AdminException.invalid(name + ": " + Instants.EXPECTED + ", found " + text));
+  }
+
+  /** Returns an instant in milliseconds since 1970, which is also the unit of a bare number. */
+  public long unixMillisKeyword(String name, long otherwise) {
+    return call.kwargs().get(name) instanceof Number
+        ? numberKeyword(name, otherwise)
+        : instantKeyword(name, Instant.ofEpochMilli(otherwise)).toEpochMilli();
   }
 
   private static AdminException wrong(int index, String expected) {

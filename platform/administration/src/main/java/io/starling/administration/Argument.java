@@ -14,6 +14,12 @@ public record Argument(String name, Kind kind, boolean isOptional) {
     TEXT,
     /** An integer. */
     NUMBER,
+    /** A string such as {@code 5s}, or an integer number of seconds. */
+    DURATION,
+    /** An ISO 8601 string with a date, a time and an offset. */
+    INSTANT,
+    /** An {@link #INSTANT}, or an integer number of milliseconds since 1970. */
+    UNIX_MILLIS,
     /** True or false. */
     FLAG,
     /** A list. */
@@ -32,6 +38,21 @@ public record Argument(String name, Kind kind, boolean isOptional) {
   /** Returns an argument that is an integer. */
   public static Argument number(String name) {
     return new Argument(name, Kind.NUMBER, false);
+  }
+
+  /** Returns an argument for {@link AdminCall#secondsKeyword}. */
+  public static Argument duration(String name) {
+    return new Argument(name, Kind.DURATION, false);
+  }
+
+  /** Returns an argument for {@link AdminCall#instantKeyword}. */
+  public static Argument instant(String name) {
+    return new Argument(name, Kind.INSTANT, false);
+  }
+
+  /** Returns an argument for {@link AdminCall#unixMillisKeyword}. */
+  public static Argument unixMillis(String name) {
+    return new Argument(name, Kind.UNIX_MILLIS, false);
   }
 
   /** Returns an argument that is true or false. */

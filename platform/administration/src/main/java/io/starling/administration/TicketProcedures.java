@@ -2,8 +2,8 @@ package io.starling.administration;
 
 import static io.starling.administration.AdminProcedure.ofUser;
 import static io.starling.administration.Argument.array;
+import static io.starling.administration.Argument.duration;
 import static io.starling.administration.Argument.flag;
-import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
 import io.starling.router.port.Principal;
@@ -63,7 +63,7 @@ final class TicketProcedures {
     return List.of(
         ofUser("ticket.issue", this::issue)
             .keywords(
-                number("expiry_time_secs"),
+                duration("expiry_time_secs"),
                 flag("allow_sso"),
                 text("client_id"),
                 text("client_ticket"),
@@ -113,7 +113,7 @@ final class TicketProcedures {
     }
     String device = name(call, "device_id");
     long seconds =
-        call.numberKeyword("expiry_time_secs", tickets.settings().expiryTime().toSeconds());
+        call.secondsKeyword("expiry_time_secs", tickets.settings().expiryTime().toSeconds());
     Duration longest = tickets.settings().maxExpiryTime();
     Tickets.Issued issued =
         issue(

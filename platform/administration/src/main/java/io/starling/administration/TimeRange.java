@@ -1,7 +1,6 @@
 package io.starling.administration;
 
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 
 /**
  * The period that the keywords {@code since} and {@code until} select, in milliseconds since 1970.
@@ -24,15 +23,7 @@ public record TimeRange(long since, long until) {
   }
 
   private static long time(AdminCall call, String keyword, long otherwise) {
-    String text = call.textKeyword(keyword);
-    try {
-      return text == null
-          ? otherwise
-          : OffsetDateTime.parse(text.strip().replace(' ', 'T')).toInstant().toEpochMilli();
-    } catch (DateTimeException | ArithmeticException invalid) {
-      throw AdminException.invalid(
-          keyword + ": expected a time such as 2026-11-20T10:30:00Z, found " + text);
-    }
+    return call.instantKeyword(keyword, Instant.ofEpochMilli(otherwise)).toEpochMilli();
   }
 
   public boolean contains(long millis) {

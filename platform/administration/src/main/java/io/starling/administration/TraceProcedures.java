@@ -1,6 +1,7 @@
 package io.starling.administration;
 
 import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.duration;
 import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
@@ -104,7 +105,7 @@ final class TraceProcedures {
                 number("session"),
                 text("address"),
                 flag("payload"),
-                number("seconds"))
+                duration("seconds"))
             .at("GET /trace" + filters)
             .at("GET /realms/{realm}/trace" + filters),
         ofRealm("why.dropped", call -> latest(call, LOSSES, durableLosses.get()))
@@ -151,7 +152,7 @@ final class TraceProcedures {
     Map<String, Object> wanted = wanted(call);
     long longest = settings.time().toSeconds();
     long usual = caller.takesProgress() ? longest : Math.min(SECONDS_UNSEEN, longest);
-    long turns = TURNS_PER_SECOND * Math.min(call.numberKeyword("seconds", usual), longest);
+    long turns = TURNS_PER_SECOND * Math.min(call.secondsKeyword("seconds", usual), longest);
     CountDownLatch end = sessions.computeIfAbsent(caller.session(), _ -> new CountDownLatch(1));
     Publishers publishers = new Publishers();
     TracedLosses ofFeatures = new TracedLosses(durableLosses, wanted);

@@ -1,5 +1,6 @@
 package io.starling.node;
 
+import static io.starling.administration.Argument.instant;
 import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
@@ -11,8 +12,6 @@ import io.starling.settings.FileTrouble;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +43,7 @@ final class AuditProcedure {
 
   AdminProcedure declaration() {
     return AdminProcedure.ofMaster("audit.read", this::read)
-        .keywords(text("search"), text("before"), number("limit"))
+        .keywords(text("search"), instant("before"), number("limit"))
         .at("GET /audit?search&before&limit");
   }
 
@@ -54,8 +53,9 @@ final class AuditProcedure {
     if (search.length() > SEARCH_LENGTH_MAX) {
       throw AdminException.invalid("search: at most " + SEARCH_LENGTH_MAX + " characters");
     }
+    Instant before = call.instantKeyword("before", Instant.MAX);
     Map<String, Object> query =
-        Map.of("search", search, "before", before(call).toString(), "limit", limit);
+        Map.of("search", search, "before", before.toString(), "limit", limit);
     List<Map<Object, Object>> entries = new ArrayList<>();
     for (Map<Object, Object> row : ClusterOverview.rows(call, reports.ask(REPORT, query))) {
       if (row.get(WARNING) instanceof String warning) {
@@ -72,16 +72,6 @@ final class AuditProcedure {
 
   private static Instant timeOf(Map<Object, Object> entry) {
     return Instant.parse(String.valueOf(entry.get("time")));
-  }
-
-  private static Instant before(AdminCall call) {
-    String text = call.textKeyword("before");
-    try {
-      return text == null ? Instant.MAX : OffsetDateTime.parse(text).toInstant();
-    } catch (DateTimeParseException invalid) {
-      throw AdminException.invalid(
-          "before: expected a time such as 2026-11-20T10:30:00Z, found " + text);
-    }
   }
 
   /** Returns the entries, followed by a row with a warning if some may be missing. */

@@ -1,7 +1,7 @@
 package io.starling.node;
 
 import static io.starling.administration.AdminProcedure.ofMaster;
-import static io.starling.administration.Argument.number;
+import static io.starling.administration.Argument.duration;
 
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminProcedure;
@@ -68,7 +68,7 @@ final class ClusterOverview {
   List<AdminProcedure> procedures() {
     return List.of(
         ofMaster("cluster.overview", this::overview)
-            .keywords(number("seconds"))
+            .keywords(duration("seconds"))
             .at("GET /cluster/overview?seconds"),
         ofMaster("alarm.history", this::pastAlarms).at("GET /alarms/history"),
         ofMaster("cluster.listener.list", call -> rows(call, reports.ask(LISTENERS)))
@@ -78,7 +78,7 @@ final class ClusterOverview {
   }
 
   private Object overview(AdminCall call) {
-    long seconds = Math.min(call.numberKeyword("seconds", HOUR_SECONDS), HOUR_SECONDS);
+    long seconds = Math.min(call.secondsKeyword("seconds", HOUR_SECONDS), HOUR_SECONDS);
     return rows(call, reports.ask(OVERVIEW, Map.of("seconds", seconds)));
   }
 

@@ -1,8 +1,8 @@
 package io.starling.node;
 
 import static io.starling.administration.AdminProcedure.ofMaster;
-import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.object;
+import static io.starling.administration.Argument.unixMillis;
 
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
@@ -26,8 +26,8 @@ record NodeProcedures(
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("node.status", _ -> health.status(status)).at("GET /status"),
-        ofMaster("node.last_hour", call -> lastHour.behind(call.numberKeyword("after", 0)))
-            .keywords(number("after"))
+        ofMaster("node.last_hour", call -> lastHour.behind(call.unixMillisKeyword("after", 0)))
+            .keywords(unixMillis("after"))
             .at("GET /status/last_hour?after"),
         ofMaster("alarm.list", health::alarms).at("GET /alarms"),
         ofMaster("node.reload", _ -> reloaded()).at("POST /reload"),

@@ -2,8 +2,8 @@ package io.starling.node;
 
 import static io.starling.administration.AdminProcedure.ofRealm;
 import static io.starling.administration.Argument.array;
+import static io.starling.administration.Argument.duration;
 import static io.starling.administration.Argument.flag;
-import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
@@ -82,7 +82,7 @@ final class TryProcedures {
             .keywords(array("args"), object("kwargs"), flag("retain"))
             .audited("try.published"),
         declare("try.subscribe", "topic", this::subscribe)
-            .keywords(text("match"), number("seconds"))
+            .keywords(text("match"), duration("seconds"))
             .audited("try.subscribed"));
   }
 
@@ -191,7 +191,7 @@ final class TryProcedures {
       throw AdminException.invalid("match: expected exact, prefix or wildcard");
     }
     long longest = SUBSCRIPTION_TIME.toSeconds();
-    Duration time = Duration.ofSeconds(Math.min(call.numberKeyword("seconds", longest), longest));
+    Duration time = Duration.ofSeconds(Math.min(call.secondsKeyword("seconds", longest), longest));
     call.record("match", match.wireName());
     Uri topic = Uri.of(call.text(0));
     EventRelay relay = new EventRelay(topic, call.call()::progress);

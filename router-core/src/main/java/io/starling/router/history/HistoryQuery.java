@@ -3,11 +3,9 @@ package io.starling.router.history;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.Refusal;
+import io.starling.settings.Instants;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,12 +53,9 @@ public record HistoryQuery(
     if (text == null) {
       return null;
     }
-    try {
-      return OffsetDateTime.parse(text, DateTimeFormatter.ISO_OFFSET_DATE_TIME).toInstant();
-    } catch (DateTimeParseException e) {
-      throw Refusal.invalidArgument(
-          name + ": expected a time like 2026-11-20T10:30:00.000Z, found " + text);
-    }
+    return Instants.parse(text)
+        .orElseThrow(
+            () -> Refusal.invalidArgument(name + ": " + Instants.EXPECTED + ", found " + text));
   }
 
   /** Returns whether an event fits. */

@@ -2,6 +2,7 @@ package io.starling.events.consumer;
 
 import static io.starling.administration.AdminProcedure.ofRealm;
 import static io.starling.administration.Argument.flag;
+import static io.starling.administration.Argument.instant;
 import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
@@ -79,7 +80,7 @@ final class RepairProcedures {
   }
 
   private static AdminProcedure selecting(AdminProcedure procedure) {
-    return procedure.keywords(number("publication"), text("since"), text("until"));
+    return procedure.keywords(number("publication"), instant("since"), instant("until"));
   }
 
   // ---------------------------------------------------------------------------- dead letters

@@ -1,8 +1,7 @@
 package io.starling.router.history.api;
 
-import java.time.DateTimeException;
+import io.starling.settings.Instants;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 
 /** With which event of a durable history somebody begins to read. */
@@ -52,12 +51,6 @@ public sealed interface Start {
     if (place != null) {
       return new After(place);
     }
-    try {
-      Instant time = OffsetDateTime.parse(text).toInstant();
-      long _ = time.toEpochMilli(); // Histories count in milliseconds.
-      return new Since(time);
-    } catch (DateTimeException | ArithmeticException noTime) {
-      return null;
-    }
+    return Instants.parse(text).filter(Instants::fitsMillis).map(Since::new).orElse(null);
   }
 }

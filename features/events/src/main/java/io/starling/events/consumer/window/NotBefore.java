@@ -1,7 +1,7 @@
 package io.starling.events.consumer.window;
 
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import io.starling.settings.Instants;
+import java.time.Instant;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +37,8 @@ final class NotBefore {
     if (text.matches("\\d{1,20}(\\.\\d{1,9})?")) {
       return ofNumber(Double.parseDouble(text));
     }
-    try {
-      return OptionalLong.of(
-          OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toEpochMilli());
-    } catch (DateTimeException | ArithmeticException invalid) {
-      return OptionalLong.empty();
-    }
+    return Instants.parse(text).filter(Instants::fitsMillis).stream()
+        .mapToLong(Instant::toEpochMilli)
+        .findAny();
   }
 }
