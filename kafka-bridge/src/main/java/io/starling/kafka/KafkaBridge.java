@@ -26,6 +26,7 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.document.Reading;
 import io.starling.kit.document.RealmBindings;
+import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
@@ -272,7 +273,8 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     Traffic counted = trafficOf(document.id());
     Map<String, @Nullable Object> status = new LinkedHashMap<>();
     status.put("sent", counted.get(Traffic.Count.SENT));
-    status.put("pending", writers.pending(document.id()));
+    Long pending = writers.pending(document.id());
+    status.put("pending", pending);
     status.put("received", counted.get(Traffic.Count.RECEIVED));
     status.put("send_errors", counted.get(Traffic.Count.SEND_ERRORS));
     status.put("skipped_addressed", counted.get(Traffic.Count.SKIPPED_ADDRESSED));
@@ -284,7 +286,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     status.put("last_error", counted.lastError());
     status.put("consumers", consumers(document.id()));
     status.put("connections", connectionsOf(document.content()));
-    return status;
+    return JobStatus.of(state(document, away()), pending, null).addTo(status);
   }
 
   private List<Map<String, @Nullable Object>> consumers(String document) {

@@ -12,6 +12,7 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.job.Job;
 import io.starling.kit.job.JobRunner;
+import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
@@ -20,6 +21,7 @@ import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -115,20 +117,24 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   /** Every node computes the same owner, so this needs no {@link FeatureContext#ask}. */
   @Override
   public Map<String, @Nullable Object> status(Document<Heartbeat> document) {
-    return Map.of("node", timers.owner(document));
+    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+    row.put("node", timers.owner(document));
+    return JobStatus.of(stateOf(document), 0L, 0L).addTo(row);
   }
 
   @Override
   public List<Status> statuses() {
     return store.all().stream()
         .filter(document -> timers.owner(document).equals(node.name()))
-        .map(
-            document ->
-                new Status(
-                    new Subject(document.realm(), "heartbeat", document.id()),
-                    document.isPaused() ? Status.State.PAUSED : Status.State.FLOWING,
-                    ""))
+        .map(Heartbeats::stateOf)
         .toList();
+  }
+
+  private static Status stateOf(Document<Heartbeat> document) {
+    return new Status(
+        new Subject(document.realm(), "heartbeat", document.id()),
+        document.isPaused() ? Status.State.PAUSED : Status.State.FLOWING,
+        "");
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.http.WebhookSignature;
+import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -112,6 +113,11 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
           new Subject(call.realm().uri(), "connector", String.valueOf(row.get("name")));
       row.putAll(ConnectorReports.combined(answers, subject));
       row.put("refused", node.losses().byCause(subject));
+      if (Status.State.BLOCKED.label().equals(row.get("state"))
+          && !"".equals(row.get("last_error"))) {
+        row.putIfAbsent("problem", row.get("last_error"));
+      }
+      JobStatus.complete(row, "in_flight", node.losses().total(subject));
     }
     return rows;
   }

@@ -5,6 +5,7 @@ import io.starling.connectors.call.RunningConnector;
 import io.starling.kit.Feature.Measure;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -42,9 +43,6 @@ final class ConnectorReports {
   private static final int MEASURED_MAX = 1_000;
 
   private static final List<String> COUNTS = List.of("in_flight", "results", "errors");
-
-  /** A cluster has the first of these states that any of its nodes has. */
-  private static final List<String> STATES = List.of("paused", "blocked", "flowing", "idle");
 
   private final ConnectorTable table;
 
@@ -120,10 +118,10 @@ final class ConnectorReports {
         rows.add(row);
       }
     }
-    rows.sort(Comparator.comparingInt(row -> STATES.indexOf(String.valueOf(row.get("state")))));
+    String state = JobStatus.combinedState(rows).orElse(Status.State.BLOCKED.label());
+    rows.sort(Comparator.comparing(row -> !state.equals(row.get("state"))));
     Map<String, Object> combined = new LinkedHashMap<>();
-    combined.put(
-        "state", rows.isEmpty() ? "blocked" : String.valueOf(rows.getFirst().get("state")));
+    combined.put("state", state);
     for (String count : COUNTS) {
       combined.put(
           count,

@@ -15,6 +15,7 @@ import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -171,7 +172,8 @@ final class GraphqlFeature implements Feature {
                 .sum());
       }
 
-      row.put("dropped", node.losses().byCause(subject).values().stream().reduce(0L, Long::sum));
+      long lost = node.losses().total(subject);
+      row.put("dropped", lost);
       row.put(
           LAST_ERROR,
           reports.stream()
@@ -179,6 +181,7 @@ final class GraphqlFeature implements Feature {
               .filter(error -> !error.isEmpty())
               .findFirst()
               .orElse(""));
+      new JobStatus(JobStatus.combinedState(reports).orElse("unknown"), 0L, lost, null).addTo(row);
     }
     return rows;
   }
@@ -194,6 +197,7 @@ final class GraphqlFeature implements Feature {
       Counts counts = served.endpoint().counts();
       Map<String, Object> row = new HashMap<>(Map.of(LAST_ERROR, counts.lastError()));
       Stream.of(Counts.Of.values()).forEach(count -> row.put(count.label(), counts.get(count)));
+      row.put("state", state(served).label());
       report.put(served.subject().toString(), row);
     }
 

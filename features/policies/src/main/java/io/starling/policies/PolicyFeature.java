@@ -160,6 +160,7 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
     }
     reports.forEach(
         (name, ofPolicy) -> PolicyStatus.ofDeleted(name, ofPolicy).ifPresent(rows::add));
+    rows.forEach(PolicyStatus::complete);
     return rows;
   }
 
@@ -209,9 +210,7 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
     return new Status(
         new Subject(policy.realm, "policy", policy.name),
         state,
-        state == Status.State.BLOCKED
-            ? "calls are waiting for a procedure that has no callee"
-            : "");
+        state == Status.State.BLOCKED ? PolicyStatus.NO_CALLEE : "");
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.starling.policies;
 
+import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Status.State;
 import io.starling.router.policy.PolicyCounts;
 import io.starling.router.policy.PolicyCounts.Event;
@@ -18,10 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PolicyStatus {
 
-  private static final List<String> LABEL_COUNTS = List.of("results", "errors", "micros");
+  static final String NO_CALLEE = "calls are waiting for a procedure that has no callee";
 
-  /** A cluster has the first of these states that any of its nodes has. */
-  private static final List<State> STATES = List.of(State.BLOCKED, State.FLOWING, State.IDLE);
+  private static final List<String> LABEL_COUNTS = List.of("results", "errors", "micros");
 
   private PolicyStatus() {}
 
@@ -65,13 +65,7 @@ final class PolicyStatus {
             .distinct()
             .toList();
     Map<String, Object> row = new LinkedHashMap<>();
-    row.put(
-        "state",
-        STATES.stream()
-            .map(State::label)
-            .filter(state -> reports.stream().anyMatch(report -> state.equals(report.get("state"))))
-            .findFirst()
-            .orElse(State.IDLE.label()));
+    row.put("state", JobStatus.combinedState(reports).orElse(State.IDLE.label()));
     row.put("waiting", sum(reports, "waiting"));
     row.put("results", sum(labels.values(), "results"));
     row.put("errors", sum(labels.values(), "errors"));
@@ -84,6 +78,14 @@ final class PolicyStatus {
     row.put("ejected_sessions", ejected);
     row.put("labels", labels);
     return row;
+  }
+
+  /** Adds the fields of a {@link JobStatus} to a combined row. */
+  static void complete(Map<String, @Nullable Object> row) {
+    if (State.BLOCKED.label().equals(row.get("state"))) {
+      row.putIfAbsent("problem", NO_CALLEE);
+    }
+    JobStatus.complete(row, "waiting", sum(List.of(row), "shed") + sum(List.of(row), "expired"));
   }
 
   /** Returns the row of a policy that has no document, as long as calls wait under it. */

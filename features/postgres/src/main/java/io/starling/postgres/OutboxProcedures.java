@@ -7,8 +7,10 @@ import io.starling.administration.Argument;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor;
+import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.util.HashMap;
@@ -92,6 +94,12 @@ final class OutboxProcedures {
           && report.get(row.get("realm") + " " + row.get("name")) instanceof Map<?, ?> columns) {
         columns.forEach((name, value) -> row.put((String) name, value));
       }
+      Subject subject =
+          new Subject(
+              Uri.of(String.valueOf(row.get("realm"))),
+              OutboxKind.NAME,
+              String.valueOf(row.get("name")));
+      JobStatus.complete(row, "pending", node.losses().total(subject));
     }
     return rows;
   }

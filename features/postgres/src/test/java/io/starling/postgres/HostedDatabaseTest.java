@@ -134,7 +134,7 @@ class HostedDatabaseTest {
 
     database.createOutbox("outbox");
 
-    await().untilAsserted(() -> assertThat(status()).doesNotContain("problem"));
+    await().untilAsserted(() -> assertThat(status()).doesNotContainPattern("problem\\W++(?!null)"));
     assertMovesARow(database);
   }
 

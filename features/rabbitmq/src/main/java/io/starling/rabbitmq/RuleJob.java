@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RuleJob implements Job {
 
+  /** The problem of a rule whose first attempt to connect has not ended. */
+  static final String CONNECTING = "connecting";
+
   private final Rule rule;
   private final RuleContext context;
   private final Map<String, String> initial;
@@ -128,7 +131,7 @@ final class RuleJob implements Job {
     String problem = problem();
     if (problem != null || !links.stream().allMatch(Link::isConnected)) {
       return new Status(
-          context.subject(), Status.State.BLOCKED, problem == null ? "connecting" : problem);
+          context.subject(), Status.State.BLOCKED, problem == null ? CONNECTING : problem);
     }
     boolean hasWork = context.counts().rate() > 0 || inFlight() > 0;
     return new Status(context.subject(), hasWork ? Status.State.FLOWING : Status.State.IDLE, "");

@@ -5,6 +5,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.history.BacklogGauge;
+import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -53,9 +54,10 @@ record RuleStatus(Rules rules, FeatureContext node) {
         .forEach(
             (id, problem) -> {
               if (realms.test(id.realm())) {
-                all.add(
-                    new LinkedHashMap<>(
-                        Map.of("name", id.id(), "realm", id.realm().text(), "problem", problem)));
+                Map<String, @Nullable Object> row = new LinkedHashMap<>();
+                row.put("name", id.id());
+                row.put("realm", id.realm().text());
+                all.add(JobStatus.unreadable(problem).addTo(row));
               }
             });
     return all;
@@ -78,12 +80,15 @@ record RuleStatus(Rules rules, FeatureContext node) {
         columns.forEach((name, value) -> row.put((String) name, value));
       }
     }
+    if ("starting".equals(row.get("state"))) {
+      row.put("problem", RuleJob.CONNECTING);
+    }
     Map<String, String> checkpoint = new HashMap<>(rules.runner().checkpoint(rule));
     if (row.remove(CHECKPOINT) instanceof Map<?, ?> latest) {
       latest.forEach((entry, position) -> checkpoint.put((String) entry, (String) position));
     }
     Map<String, Long> lost = node.losses().byCause(Rules.subject(rule));
-    row.put("lost", lost.values().stream().mapToLong(Long::longValue).sum());
+    JobStatus.complete(row, "pending", lost.values().stream().mapToLong(Long::longValue).sum());
     row.put("lost_by_cause", lost);
     return BacklogGauge.sum(rules.backlogs(rule.content(), checkpoint))
         .thenApply(it -> it.addTo(row));

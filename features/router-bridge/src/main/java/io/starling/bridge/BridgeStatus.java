@@ -116,6 +116,7 @@ final class BridgeStatus {
     total.addTo(row);
     row.put("waits", waits);
     row.putAll(bridges.ledger(id).losses());
+    row.putIfAbsent("problem", null);
     return row;
   }
 }

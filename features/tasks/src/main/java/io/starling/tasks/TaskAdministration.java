@@ -10,6 +10,7 @@ import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
 import io.starling.administration.TimeRange;
+import io.starling.kit.report.JobStatus;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.ServiceCall;
 import io.starling.tasks.run.Remedy;
@@ -22,7 +23,10 @@ import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Phase;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -87,9 +91,18 @@ final class TaskAdministration {
             .at("GET /realms/{realm}/services/task_status"));
   }
 
-  private @Nullable Object status(AdminCall call) {
+  private Object status(AdminCall call) {
     storage.holds().warnOfHolds(call);
-    return ask(call.realm().uri(), new Request.Summary());
+    Uri realm = call.realm().uri();
+    long lost = storage.lost(realm);
+    List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+    for (Object reported : (List<?>) Objects.requireNonNull(ask(realm, new Request.Summary()))) {
+      Map<String, @Nullable Object> row = new LinkedHashMap<>();
+      ((Map<?, ?>) reported).forEach((name, value) -> row.put((String) name, value));
+      JobStatus.complete(row, "waiting", lost);
+      rows.add(row);
+    }
+    return rows;
   }
 
   private static AdminProcedure selecting(AdminProcedure procedure) {

@@ -105,6 +105,10 @@ final class TaskStorage implements StoredData {
     node.onLink(olderMembers::linked);
   }
 
+  long lost(Uri realm) {
+    return node.losses().total(subjectOf(realm));
+  }
+
   static Subject subjectOf(Uri realm) {
     return new Subject(realm, "task", "queue");
   }

@@ -314,7 +314,8 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
 
   @Override
   public Map<String, @Nullable Object> status(Document<Definition> document) {
-    return ConsumerView.of(consumers, document.content(), consumers.snapshot(document.content()));
+    return ConsumerView.status(
+        consumers, document.content(), consumers.snapshot(document.content()));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.starling.events.consumer.progress.Report.State;
 import io.starling.events.consumer.running.Consumers;
 import io.starling.events.consumer.running.Snapshot;
 import io.starling.kit.attempt.ErrorText;
+import io.starling.kit.report.JobStatus;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -36,6 +37,15 @@ final class ConsumerView {
           "last_error");
 
   private ConsumerView() {}
+
+  /** Returns a row of {@code consumer.status}. */
+  static Map<String, @Nullable Object> status(
+      Consumers consumers, Definition definition, Snapshot numbers) {
+    Map<String, @Nullable Object> row = of(consumers, definition, numbers);
+    return JobStatus.of(
+            ConsumerAlarms.status(definition, numbers), numbers.pending(), (Long) row.get("missed"))
+        .addTo(row);
+  }
 
   /** Returns the status without the worker's error message, which often quotes a payload. */
   static Map<String, @Nullable Object> of(

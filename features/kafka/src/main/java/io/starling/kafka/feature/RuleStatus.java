@@ -2,6 +2,7 @@ package io.starling.kafka.feature;
 
 import io.starling.administration.AdminCall;
 import io.starling.kit.FeatureContext;
+import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Subject;
 import java.util.LinkedHashMap;
@@ -39,6 +40,7 @@ final class RuleStatus {
   static Map<Object, @Nullable Object> add(Map<?, ?> one, Map<?, ?> other) {
     Map<Object, @Nullable Object> sum = new LinkedHashMap<>(one);
     other.forEach((key, value) -> sum.put(key, addValues(sum.get(key), value)));
+    JobStatus.combinedState(List.of(one, other)).ifPresent(state -> sum.put("state", state));
     return sum;
   }
 

@@ -6,6 +6,7 @@ import io.starling.documents.Packed;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentMemory.Measured;
+import io.starling.kit.report.JobStatus;
 import io.starling.security.directory.Change.UserChanged;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
@@ -170,7 +171,12 @@ public final class DocumentStore<T> {
     Predicate<Uri> realms = editor().realmsOf(request);
     for (Map.Entry<DocumentId, String> problem : problems().entrySet()) {
       if (realms.test(problem.getKey().realm())) {
-        rows.computeIfAbsent(problem.getKey(), this::row).put("problem", problem.getValue());
+        boolean isUnreadable = !rows.containsKey(problem.getKey());
+        Map<String, @Nullable Object> row = rows.computeIfAbsent(problem.getKey(), this::row);
+        row.put("problem", problem.getValue());
+        if (isUnreadable && kind.isPausable()) {
+          JobStatus.unreadable(problem.getValue()).addTo(row);
+        }
       }
     }
     return List.copyOf(rows.values());

@@ -313,6 +313,11 @@ public final class Losses implements AutoCloseable {
     return totals;
   }
 
+  /** Returns a subject's total in the whole cluster. */
+  public long total(Subject subject) {
+    return byCause(subject).values().stream().mapToLong(Long::longValue).sum();
+  }
+
   /** Returns the counts of all nodes. */
   public synchronized List<Count> all() {
     return counts.values().stream().flatMap(ofSubject -> ofSubject.values().stream()).toList();
