@@ -106,7 +106,7 @@ final class Relay implements Job {
     return status;
   }
 
-  /** Returns null until the table has been counted on the current connection. */
+  /** Returns null while the table cannot be counted. */
   Table.@Nullable Counts counts() {
     return counts;
   }
@@ -126,7 +126,6 @@ final class Relay implements Job {
           readTable();
         }
       } catch (IOException e) {
-        counts = null;
         pause(blocked(String.valueOf(e.getMessage())));
       } catch (RuntimeException | Error bug) {
         LOG.atError()
@@ -144,12 +143,24 @@ final class Relay implements Job {
   private void readTable() throws IOException, InterruptedException {
     isIdle = false;
     try (connection) {
-      ownership.connected(connection.table());
+      ownership.connected(connectAndCount());
       try (RowPublisher publisher = new RowPublisher(node, document)) {
         while (isWanted()) {
           pause(poll(connection.table(), publisher));
         }
       }
+    }
+  }
+
+  /** Counts before anything else can fail, so that a blocked outbox shows its backlog. */
+  private Table connectAndCount() throws IOException {
+    try {
+      Table table = connection.table();
+      counts = table.count();
+      return table;
+    } catch (IOException e) {
+      counts = null;
+      throw e;
     }
   }
 
@@ -213,8 +224,7 @@ final class Relay implements Job {
         yield databases.pollInterval(document.content());
       }
       case Access.Refused(String reason) -> {
-        table.commit();
-        counts = null;
+        countAndCommit(table);
         yield blocked(reason);
       }
     };
@@ -245,7 +255,7 @@ final class Relay implements Job {
     }
     totals.hasRead = true;
     if (!table.tryLock()) {
-      table.commit();
+      countAndCommit(table);
       return blocked("another node or outbox is reading the table");
     }
     long start = System.nanoTime();
@@ -271,20 +281,25 @@ final class Relay implements Job {
       return batch.refusal == null ? Duration.ZERO : retries.next();
     }
     isIdle = true;
+    publisher.caughtUp();
     return idlePause;
   }
 
   private void commit(Table table, Batch batch) throws IOException {
     table.delete(batch.done);
     table.setAside(batch.errors);
+    countAndCommit(table);
+    totals.published.add(batch.done.size() - batch.superseded);
+    totals.superseded.add(batch.superseded);
+    totals.setAside.add(batch.errors.size());
+  }
+
+  private void countAndCommit(Table table) throws IOException {
     if (System.nanoTime() - nextCount >= 0) {
       counts = table.count();
       nextCount = System.nanoTime() + COUNT_PERIOD.toNanos();
     }
     table.commit();
-    totals.published.add(batch.done.size() - batch.superseded);
-    totals.superseded.add(batch.superseded);
-    totals.setAside.add(batch.errors.size());
   }
 
   private Duration blocked(String problem) {

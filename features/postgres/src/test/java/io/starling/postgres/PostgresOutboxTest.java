@@ -243,7 +243,7 @@ class PostgresOutboxTest {
   }
 
   @Test
-  void aDeleteWithoutEffectBlocksTheOutboxAndHidesItsOldCounts() {
+  void aDeleteWithoutEffectBlocksTheOutboxAndItsRowsAreCounted() {
     database.run("CREATE RULE keep AS ON DELETE TO starling_outbox DO INSTEAD NOTHING");
     load("");
     awaitStatus("pending", 0L);
@@ -251,7 +251,11 @@ class PostgresOutboxTest {
     insert("(topic, args) VALUES ('com.a', '[1]')");
 
     awaitProblem("prevents deleting");
-    assertThat(status()).containsEntry("published", 0L).doesNotContainKey("pending");
+    awaitStatus("pending", 1L);
+    assertThat(status()).containsEntry("published", 0L);
+
+    database.run("REVOKE SELECT ON starling_outbox FROM relay");
+    await().untilAsserted(() -> assertThat(status()).doesNotContainKey("pending"));
   }
 
   @Test
@@ -337,6 +341,7 @@ class PostgresOutboxTest {
     admin("user.disable", "shop", "app");
     insert("(topic, args) VALUES ('com.app.a', '[1]')");
     awaitProblem("missing or disabled");
+    awaitStatus("pending", 1L);
     await().until(() -> admin("alarm.list").toString().contains("postgres_blocked"));
     assertThat(received).isEmpty();
 
