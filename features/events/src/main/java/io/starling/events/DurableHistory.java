@@ -3,7 +3,6 @@ package io.starling.events;
 import io.starling.kit.log.KnownWriters;
 import io.starling.kit.log.LocalLog;
 import io.starling.kit.log.LocalLogs;
-import io.starling.kit.log.LogPolicy;
 import io.starling.kit.log.ReplicatedLog;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.EventRun;
@@ -311,7 +310,7 @@ final class DurableHistory implements NumberedHistory {
     work.read(
         () -> {
           try {
-            for (LocalLog each : isSafeAsCopy() ? files.all() : List.of(files.own())) {
+            for (LocalLog each : writer.isSafeAsCopy() ? files.all() : List.of(files.own())) {
               stored.read(each);
             }
           } catch (IOException | RuntimeException unreadable) {
@@ -333,18 +332,9 @@ final class DurableHistory implements NumberedHistory {
         Stream.concat(Stream.of(namesRead), arriving.stream()).toArray(CompletableFuture[]::new));
   }
 
-  /**
-   * Returns whether a replica on this node is enough to acknowledge a retry of its event. It is the
-   * only copy if the origin lost power before its own sync, which a strict policy must not risk.
-   */
-  private boolean isSafeAsCopy() {
-    LogPolicy policy = HistoryWriter.policyOf(settings());
-    return policy.copies() == 1 || (policy.copies() == 2 && !policy.requiresReplicas());
-  }
-
   private void tellNamesOf(List<JournalEntry> replicas) {
     StoredNames stored = names;
-    if (stored != null && isSafeAsCopy()) {
+    if (stored != null && writer.isSafeAsCopy()) {
       stored.written(replicas);
     }
   }

@@ -11,6 +11,7 @@ import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.router.port.HistorySettings.MissingCopies;
@@ -105,6 +106,15 @@ final class HistoryWriter implements LogUser<Entry> {
     return settings;
   }
 
+  /**
+   * Returns whether a replica on this node is enough to acknowledge a retry of its event. It is the
+   * only copy if the origin lost power before its own sync, which a strict policy must not risk.
+   */
+  boolean isSafeAsCopy() {
+    LogPolicy policy = policyOf(settings);
+    return policy.copies() == 1 || (policy.copies() == 2 && !policy.requiresReplicas());
+  }
+
   void setSettings(HistorySettings next) {
     settings = next;
     log.setPolicy(policyOf(next));
@@ -163,6 +173,13 @@ final class HistoryWriter implements LogUser<Entry> {
   @Override
   public long bytesOf(Entry event) {
     return event.event().bytes();
+  }
+
+  /** After a crash, another node repeats an outbox's rows unless it finds them on a replica. */
+  @Override
+  public boolean goesToReplicaFirst(Entry event) {
+    Name name = event.event().name();
+    return name != null && name.isInWindow() && settings.copies() > 1 && isSafeAsCopy();
   }
 
   /** Continues after the stamps on disk. The clock may have been set back since they were made. */

@@ -150,7 +150,7 @@ class KilledNodeTest {
   }
 
   @Test
-  void theSurvivorsHaveEachRowOnceWheneverTheNodeIsKilled() throws Exception {
+  void aDurableTopicHasEachRowOnceWheneverItsNodeIsKilled() throws Exception {
     boolean isAfterCommit = false;
     for (int step = 0; !isAfterCommit; step++) {
       String topic = "step" + step;
@@ -163,17 +163,17 @@ class KilledNodeTest {
       isAfterCommit = isEmpty();
       await().until(this::isEmpty);
       Member survivor = members.get((members.indexOf(owner) + 1) % members.size());
-      for (String prefix : HISTORIES) {
-        assertThat(survivor.history(prefix + topic)).as(prefix + topic).isEqualTo(ROWS);
-      }
-
-      // The node brings back the events that it had written, but not sent to a replica.
+      assertStoredOnce(survivor, topic);
       owner.start();
-      for (String prefix : HISTORIES) {
-        assertThat(survivor.history(prefix + topic))
-            .endsWith(ROWS.toArray(Long[]::new))
-            .hasSizeLessThanOrEqualTo(2 * ROWS.size());
-      }
+      assertStoredOnce(owner, topic);
+    }
+  }
+
+  private static void assertStoredOnce(Member reader, String topic) {
+    for (String prefix : HISTORIES) {
+      await()
+          .untilAsserted(
+              () -> assertThat(reader.history(prefix + topic)).as(prefix + topic).isEqualTo(ROWS));
     }
   }
 

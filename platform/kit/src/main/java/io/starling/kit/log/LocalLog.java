@@ -400,6 +400,11 @@ public final class LocalLog {
     appended(journal.append(entries, sendEarly), entries);
   }
 
+  /** Must return before entries are sent that are not appended yet. */
+  void recordEarlySend() throws IOException {
+    earlySends.record();
+  }
+
   private void appended(long last, List<JournalEntry> entries) {
     noteLost(last - entries.size() + 1, entries);
     Header end = header(last, entries.getLast());

@@ -23,6 +23,14 @@ public interface LogUser<T> extends LocalLogs.Retention {
    */
   List<JournalEntry> encode(List<T> messages);
 
+  /**
+   * Returns whether a replica should store a message before this node writes it. That takes longer,
+   * but after a crash the node does not return with a message that no other node could find.
+   */
+  default boolean goesToReplicaFirst(T message) {
+    return false;
+  }
+
   /** Called before each batch is taken from the queue, with the sequence that will store it. */
   default void beforeWrite(LocalLog own) throws IOException {}
 

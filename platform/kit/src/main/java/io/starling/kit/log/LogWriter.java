@@ -35,6 +35,9 @@ final class LogWriter<T> implements Replicator.Listener {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
   private static final Duration VERDICT_PAUSE = Duration.ofMillis(10);
 
+  /** How long a silent replica can delay a write. */
+  private static final Duration AHEAD_MAX = Duration.ofSeconds(1);
+
   /** A batch whose write has not been confirmed by the disk, and its first number. */
   private record Attempt(long first, List<JournalEntry> entries) {}
 
@@ -62,6 +65,11 @@ final class LogWriter<T> implements Replicator.Listener {
   // Used only by the write task.
   private boolean hasOpened;
   private @Nullable Attempt attempt;
+
+  /**
+   * A log that has failed to append entries that were sent. A retry gives them the same numbers.
+   */
+  private @Nullable LocalLog behindReplica;
 
   /** How many more messages fit before the held entries reach a limit; written under the lock. */
   private volatile long room = Long.MAX_VALUE;
@@ -168,18 +176,56 @@ final class LogWriter<T> implements Replicator.Listener {
           resolveDoubt(log);
           return;
         }
+        if (goesToReplicaFirst(log, batch)) {
+          sendAhead(log, user.encode(batch));
+          return;
+        }
         append(log, user.encode(batch));
       }
-      measureRoom(log, batch.size());
-      if (failure != null) {
-        failure = null;
-        context.reportRecovery(LOG, "durable events can be written to disk again");
-      }
-      dequeue(batch.size(), log);
-      continueWriting();
+      finish(log, batch.size());
     } catch (IOException | RuntimeException | Error cause) { // Waiters must hear of any failure.
       failed(cause);
     }
+  }
+
+  /** A new sequence has no replica yet, and a retry may have been sent already. */
+  private boolean goesToReplicaFirst(LocalLog log, List<T> batch) {
+    return failure == null
+        && log.latest() > 0
+        && batch.stream().anyMatch(user::goesToReplicaFirst)
+        && !context.network().reachable().isEmpty();
+  }
+
+  /** Continues the write task when the replicas have the entries. */
+  private void sendAhead(LocalLog log, List<JournalEntry> entries) throws IOException {
+    log.recordEarlySend();
+    LogScheduler scheduler = context.scheduler();
+    var _ =
+        scheduler
+            .withTimeout(replicator.sendAhead(log, entries), AHEAD_MAX)
+            .whenComplete((_, _) -> scheduler.write(() -> appendSent(log, entries)));
+  }
+
+  private void appendSent(LocalLog log, List<JournalEntry> entries) {
+    try {
+      attempt = new Attempt(log.latest() + 1, entries);
+      log.append(entries);
+      finish(log, entries.size());
+    } catch (IOException | RuntimeException | Error cause) {
+      behindReplica = log;
+      failed(cause);
+    }
+  }
+
+  private void finish(LocalLog log, int count) {
+    behindReplica = null;
+    measureRoom(log, count);
+    if (failure != null) {
+      failure = null;
+      context.reportRecovery(LOG, "durable events can be written to disk again");
+    }
+    dequeue(count, log);
+    continueWriting();
   }
 
   private LocalLog open() throws IOException {
@@ -364,6 +410,9 @@ final class LogWriter<T> implements Replicator.Listener {
         clearUpTo = 0;
         clearsFiles = false;
       }
+    }
+    if (log.equals(behindReplica)) { // Other messages must not get the numbers of the dropped ones.
+      outdated = log;
     }
     dropped.accept(count);
     dequeue(count, log);

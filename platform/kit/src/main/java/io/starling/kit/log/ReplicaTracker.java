@@ -185,6 +185,11 @@ final class ReplicaTracker {
     return !unconfirmed.isEmpty();
   }
 
+  /** Returns whether a node that confirmations wait for lacks the origin's last entry. */
+  boolean awaitsLastEntry(Quorum quorum) {
+    return chosen(quorum).stream().anyMatch(node -> node.isAwaited && node.last < last);
+  }
+
   Verdict verdict() {
     if (isOriginOutdated()) {
       return Verdict.INCOMPLETE;

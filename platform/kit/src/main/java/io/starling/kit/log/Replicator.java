@@ -6,6 +6,7 @@ import io.starling.store.log.JournalEntry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,9 @@ final class Replicator {
 
   /** The log that {@link #recent} belongs to. */
   private @Nullable LocalLog current;
+
+  /** The result of the {@link #sendAhead} that waits. */
+  private @Nullable CompletableFuture<@Nullable Void> ahead;
 
   Replicator(LogContext context, Listener listener) {
     this.context = context;
@@ -110,7 +114,7 @@ final class Replicator {
     return tracker.nodes().stream().anyMatch(node -> node.isStreaming);
   }
 
-  /** Sends entries that are written but not yet synced; {@link #add} follows. Never waits. */
+  /** Sends entries that are not yet synced; {@link #add} follows. Never waits. */
   void sendEarly(LocalLog log, List<JournalEntry> entries) {
     long first = log.latest() + 1;
     List<ReplicaProgress> ready;
@@ -125,6 +129,17 @@ final class Replicator {
       byte[] batch = ReplicationBatch.ofOrigin(log, first, entries).encode();
       ready.forEach(node -> context.send(node.node, batch, reached -> stored(node, reached)));
     }
+  }
+
+  /** Sends entries that are not yet written, and completes when no replica is left to wait for. */
+  CompletableFuture<?> sendAhead(LocalLog log, List<JournalEntry> entries) {
+    CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
+    sendEarly(log, entries);
+    synchronized (this) {
+      ahead = stored;
+    }
+    proceed();
+    return stored;
   }
 
   /** Replicates messages that were written. */
@@ -339,14 +354,22 @@ final class Replicator {
 
   private void confirm() {
     List<Batch> confirmed;
+    CompletableFuture<@Nullable Void> stored = null;
     synchronized (this) {
       tracker.setReachable(context.network().reachable());
       confirmed = tracker.takeConfirmed(context.quorum());
       if (!confirmed.isEmpty()) {
         recent.removeUpTo(confirmed.getLast().last);
       }
+      if (ahead != null && !tracker.awaitsLastEntry(context.quorum())) {
+        stored = ahead;
+        ahead = null;
+      }
     }
     confirmed.forEach(listener::replicated);
+    if (stored != null) {
+      stored.complete(null);
+    }
   }
 
   /** Releases the batches that are not confirmed. Their waiters must have been told. */

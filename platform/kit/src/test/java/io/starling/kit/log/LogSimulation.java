@@ -71,6 +71,11 @@ final class LogSimulation {
     }
   }
 
+  LogSimulation withReplicaFirst() {
+    lastId = PlainEntries.REPLICA_FIRST_IDS;
+    return this;
+  }
+
   Outcome run() throws IOException {
     heal();
     for (int round = 0; round < ROUNDS; round++) {

@@ -19,6 +19,12 @@ class LogSimulationTest {
     Seeds.sweep(8, seed -> new LogSimulation(seed).run());
   }
 
+  @Test
+  @Sweep
+  void confirmedEntriesSurviveIfTheyGoToTheirReplicaFirst() {
+    Seeds.sweep(4, seed -> new LogSimulation(seed).withReplicaFirst().run());
+  }
+
   @ParameterizedTest
   @EnumSource
   @Sweep

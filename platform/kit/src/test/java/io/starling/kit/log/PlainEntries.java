@@ -9,6 +9,9 @@ import java.util.List;
 /** A user whose messages are entries already. */
 final class PlainEntries implements LogUser<JournalEntry> {
 
+  /** The entries from this id on go to their replica first. */
+  static final long REPLICA_FIRST_IDS = 1L << 40;
+
   static ReplicatedLog<JournalEntry> open(
       LogHost host, Folder folder, LogPolicy policy, LogNetwork network) {
     ReplicatedLog<JournalEntry> log =
@@ -29,6 +32,11 @@ final class PlainEntries implements LogUser<JournalEntry> {
       }
     }
     return false;
+  }
+
+  @Override
+  public boolean goesToReplicaFirst(JournalEntry message) {
+    return message.id() >= REPLICA_FIRST_IDS;
   }
 
   @Override

@@ -1,0 +1,90 @@
+package io.starling.kit.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.starling.store.log.JournalEntry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Messages that {@linkplain LogUser#goesToReplicaFirst go to their replica first}. */
+class ReplicaFirstTest {
+
+  private static final LogPolicy POLICY = new LogPolicy(0, 1 << 20, Duration.ZERO, 2, false);
+  private static final long AHEAD = PlainEntries.REPLICA_FIRST_IDS;
+
+  private final RandomGenerator random = new SplittableRandom(1);
+  private final VirtualTime time = new VirtualTime(random);
+  private final List<SimulatedNode> nodes = new ArrayList<>();
+  private final SimulatedNode origin = new SimulatedNode(0, "", nodes, time, POLICY, random);
+  private final SimulatedNode replica = new SimulatedNode(1, "", nodes, time, POLICY, random);
+
+  @BeforeEach
+  void startReplica() {
+    origin.connect(replica);
+    write(1, 5_000);
+  }
+
+  @Test
+  void theOriginNeverHasTheOnlyCopy() {
+    write(AHEAD, 0);
+
+    for (int millis = 0; millis < 900; millis++) {
+      time.advance(1);
+      assertThat(origin.hasOpen(AHEAD) && !replica.hasOpen(AHEAD)).isFalse();
+    }
+    assertThat(origin.hasOpen(AHEAD)).isTrue();
+  }
+
+  @Test
+  void aFrozenReplicaDelaysTheWriteByASecond() {
+    replica.freeze(10_000);
+
+    write(AHEAD, 900);
+    assertThat(origin.hasOpen(AHEAD)).isFalse();
+
+    time.advance(500);
+    assertThat(origin.hasOpen(AHEAD)).isTrue();
+  }
+
+  @Test
+  void aFailedWriteIsRetriedWithTheSameNumbers() throws IOException {
+    failWrite();
+
+    write(2, 5_000);
+
+    assertThat(origin.log().local().own().page(1))
+        .map(JournalEntry::id)
+        .containsExactly(1L, AHEAD, 2L);
+    assertThat(replica.log().local().replicas()).map(LocalLog::latest).containsExactly(3L);
+  }
+
+  @Test
+  void theNumbersOfAClearedMessageAreNotReused() {
+    failWrite();
+    origin.log().clear();
+
+    write(2, 5_000);
+
+    assertThat(replica.hasOpen(2)).isTrue();
+  }
+
+  private void failWrite() {
+    origin.folder().disks().forEach(disk -> disk.limit(disk.used()));
+    write(AHEAD, 500);
+    assertThat(origin.log().failure()).isNotNull();
+    assertThat(replica.hasOpen(AHEAD)).isTrue();
+    origin.folder().disks().forEach(disk -> disk.limit(Long.MAX_VALUE));
+  }
+
+  private void write(long id, int millis) {
+    origin.log().append(new JournalEntry(id, time.millis(), new byte[1]));
+    origin.log().flush();
+    time.advance(millis);
+  }
+}
