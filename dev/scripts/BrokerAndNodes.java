@@ -1,4 +1,5 @@
 import io.starling.client.WampClient;
+import io.starling.testing.PackagedNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,8 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A broker of Kafka and packaged nodes that follow rules, each a process. */
 final class BrokerAndNodes {
@@ -32,7 +31,7 @@ final class BrokerAndNodes {
   private final String brokerClasses;
   private final int brokerPort = freePort();
   private final int controllerPort = freePort();
-  private final List<Process> nodes = new ArrayList<>();
+  private final List<PackagedNode> nodes = new ArrayList<>();
   private Process broker;
 
   BrokerAndNodes(Path work, String tree, String brokerClasses) {
@@ -150,34 +149,17 @@ final class BrokerAndNodes {
           """
               .formatted(i, folder, link, cluster, brokerAddress(), work.resolve("rules.json")));
       nodes.add(
-          start(
-              "node" + i + ".log",
-              List.of(
-                  tree + "/bin/starling",
-                  "start",
-                  "--config",
-                  folder.resolve("node.yaml").toString(),
-                  "--ready-file",
-                  folder.resolve("ready.json").toString())));
+          PackagedNode.start(
+              new ProcessBuilder(
+                      tree + "/bin/starling", "start", "--config=" + folder.resolve("node.yaml"))
+                  .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                  .redirectError(work.resolve("node" + i + ".log").toFile())));
     }
-    for (int i = 0; i < count; i++) {
-      Path ready = work.resolve("node" + i + "/ready.json");
-      while (!Files.exists(ready) || Files.size(ready) == 0) {
-        if (!nodes.get(i).isAlive()) {
-          throw new IllegalStateException(Files.readString(work.resolve("node" + i + ".log")));
-        }
-        Thread.sleep(100);
-      }
-    }
+    nodes.forEach(PackagedNode::awaitListeners);
   }
 
   WampClient connect(int node) throws Exception {
-    String ready = Files.readString(work.resolve("node" + node + "/ready.json"));
-    Matcher port = Pattern.compile("\"http\":\"127.0.0.1:(\\d+)").matcher(ready);
-    if (!port.find()) {
-      throw new IllegalStateException("no listener http in " + ready);
-    }
-    String url = "ws://127.0.0.1:" + port.group(1) + "/ws";
+    String url = "ws://" + nodes.get(node).awaitListeners().get("http") + "/ws";
     for (int attempt = 0; ; attempt++) {
       try {
         return WampClient.connect(url, "realm1").get();
@@ -190,15 +172,17 @@ final class BrokerAndNodes {
   }
 
   void killNode(int node) throws InterruptedException {
-    nodes.get(node).destroyForcibly().waitFor();
+    nodes.get(node).process().destroyForcibly().waitFor();
   }
 
   double nodeSeconds() {
-    return nodes.getFirst().toHandle().info().totalCpuDuration().orElseThrow().toMillis() / 1000.0;
+    return nodes.getFirst().process().toHandle().info().totalCpuDuration().orElseThrow().toMillis()
+        / 1000.0;
   }
 
   long nodeMegabytes() throws IOException {
-    for (String line : Files.readAllLines(Path.of("/proc/" + nodes.getFirst().pid() + "/status"))) {
+    for (String line :
+        Files.readAllLines(Path.of("/proc/" + nodes.getFirst().process().pid() + "/status"))) {
       if (line.startsWith("VmRSS:")) {
         return Long.parseLong(line.replaceAll("\\D", "")) / 1024;
       }
@@ -207,7 +191,7 @@ final class BrokerAndNodes {
   }
 
   void end() {
-    nodes.forEach(Process::destroyForcibly);
+    nodes.forEach(node -> node.process().destroyForcibly());
     if (broker != null) {
       broker.destroyForcibly();
     }

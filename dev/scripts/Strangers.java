@@ -5,10 +5,8 @@ import io.starling.client.auth.Authentication;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -43,9 +41,6 @@ final class Strangers {
   private static final long PAUSE_NANOS = 20_000_000;
   private static final int MEGABYTE = 1_000_000;
   private static final String ROW = "%-46s %7s %20s %20s %20s %8s%n";
-
-  /** What begins a raw socket for JSON, with messages of up to 16 MiB. */
-  private static final byte[] RAW_JSON = {0x7F, (byte) 0xF1, 0, 0};
 
   /** Something that strangers do; it ends when the time is up. */
   private interface Load {
@@ -181,24 +176,12 @@ final class Strangers {
   /** Without a library, whose own work would count. */
   private void logInAndOut() throws IOException {
     try (Socket socket = connect("raw-tcp")) {
-      OutputStream out = socket.getOutputStream();
-      DataInputStream in = new DataInputStream(socket.getInputStream());
-      out.write(RAW_JSON);
-      in.readInt();
-      out.write(
-          frame(
-              "[1,\"com.example\",{\"roles\":{\"caller\":{}},\"authid\":\"ann\","
-                  + "\"authmethods\":[\"ticket\"]}]"));
-      expect("[4,", in);
-      out.write(frame("[5,\"open sesame\",{}]"));
-      expect("[2,", in);
-    }
-  }
-
-  private static void expect(String begin, DataInputStream in) throws IOException {
-    String message = new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
-    if (!message.startsWith(begin)) {
-      throw new IOException(message);
+      String details =
+          "{\"roles\":{\"caller\":{}},\"authid\":\"ann\",\"authmethods\":[\"ticket\"]}";
+      RawSession session = RawSession.hello(socket, "com.example", details);
+      session.expect("[4,");
+      session.send("[5,\"open sesame\",{}]");
+      session.expect("[2,");
     }
   }
 
@@ -354,7 +337,7 @@ final class Strangers {
   private void halfSent() throws Exception {
     int announced = MEGABYTE;
     ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    octets.write(RAW_JSON);
+    octets.write(RawSession.HANDSHAKE);
     octets.write(
         new byte[] {0, (byte) (announced >> 16), (byte) (announced >> 8), (byte) announced});
     octets.write(new byte[announced / 2]);
@@ -490,11 +473,11 @@ final class Strangers {
   }
 
   private void unreadResults() throws Exception {
-    try (Socket callee = connect("raw-tcp")) {
-      DataInputStream in = join(callee, "callee");
-      callee.getOutputStream().write(frame("[64,1,{},\"com.large\"]"));
-      expect("[65,", in);
-      Thread.startVirtualThread(() -> answerLargely(callee, in));
+    try (Socket socket = connect("raw-tcp")) {
+      RawSession callee = RawSession.anonymous(socket, "com.example");
+      callee.send("[64,1,{},\"com.large\"]");
+      callee.expect("[65,");
+      Thread.startVirtualThread(() -> answerLargely(callee));
       List<Thread> threads = new ArrayList<>();
       for (int i = 0; i < 200; i++) {
         threads.add(Thread.startVirtualThread(this::askAndDoNotRead));
@@ -505,31 +488,13 @@ final class Strangers {
     }
   }
 
-  /** Joins without a login, in a role. */
-  private static DataInputStream join(Socket socket, String role) throws IOException {
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    socket.getOutputStream().write(RAW_JSON);
-    in.readInt();
-    socket.getOutputStream().write(frame("[1,\"com.example\",{\"roles\":{\"" + role + "\":{}}}]"));
-    expect("[2,", in);
-    return in;
-  }
-
-  private void answerLargely(Socket callee, DataInputStream in) {
-    byte[] rest = (",{},[\"" + "x".repeat(MEGABYTE) + "\"]]").getBytes(StandardCharsets.US_ASCII);
+  private void answerLargely(RawSession callee) {
+    String rest = ",{},[\"" + "x".repeat(MEGABYTE) + "\"]]";
     try {
       while (!over) {
-        String invocation = new String(in.readNBytes(in.readInt()), StandardCharsets.US_ASCII);
+        String invocation = callee.receive();
         if (invocation.startsWith("[68,")) {
-          byte[] begin = ("[70," + invocation.split(",", 3)[1]).getBytes(StandardCharsets.US_ASCII);
-          callee
-              .getOutputStream()
-              .write(
-                  ByteBuffer.allocate(4 + begin.length + rest.length)
-                      .putInt(begin.length + rest.length)
-                      .put(begin)
-                      .put(rest)
-                      .array());
+          callee.send("[70," + invocation.split(",", 3)[1] + rest);
         }
       }
     } catch (IOException e) {
@@ -539,10 +504,9 @@ final class Strangers {
 
   private void askAndDoNotRead() {
     try (Socket socket = connect("raw-tcp")) {
-      OutputStream out = socket.getOutputStream();
-      join(socket, "caller");
+      RawSession caller = RawSession.anonymous(socket, "com.example");
       for (int i = 1; !over; i++) {
-        out.write(frame("[48," + i + ",{},\"com.large\"]"));
+        caller.send("[48," + i + ",{},\"com.large\"]");
         LockSupport.parkNanos(5 * PAUSE_NANOS);
       }
       tell("(left open)");
@@ -640,10 +604,5 @@ final class Strangers {
      "versions": {"1": {"base_path": "/", "paths": {%s}}}}
     """
         .formatted(id, variables, paths);
-  }
-
-  private static byte[] frame(String message) {
-    byte[] octets = message.getBytes(StandardCharsets.US_ASCII);
-    return ByteBuffer.allocate(4 + octets.length).putInt(octets.length).put(octets).array();
   }
 }

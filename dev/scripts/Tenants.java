@@ -2,9 +2,9 @@ import io.starling.client.ClientConfig;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
+import io.starling.testing.PackagedNode;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -78,7 +78,7 @@ final class Tenants {
   private final Path directory;
   private final List<AutoCloseable> connections = new ArrayList<>();
   private Process process;
-  private String ready;
+  private Map<String, String> listeners;
   private volatile Throwable honestFailure;
   private volatile long slowestMillis;
   private volatile long budgetPeak;
@@ -150,21 +150,17 @@ final class Tenants {
 
   private void start() throws Exception {
     Path configuration = directory.resolve("node.yaml");
-    Path readyFile = directory.resolve("ready.json");
     Files.writeString(configuration, CONFIGURATION.formatted(directory));
-    Files.deleteIfExists(readyFile);
     String starling = tree.resolve("bin/starling").toString();
+    var log = ProcessBuilder.Redirect.appendTo(directory.resolve("log").toFile());
     ProcessBuilder builder =
-        new ProcessBuilder(
-                starling, "start", "--config", "" + configuration, "--ready-file", "" + readyFile)
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("log").toFile());
+        new ProcessBuilder(starling, "start", "--config", "" + configuration)
+            .redirectOutput(log)
+            .redirectError(log);
     builder.environment().merge("STARLING_JAVA_OPTS", " -Xmx192m", String::concat);
-    process = builder.start();
-    for (int tries = 0; !Files.exists(readyFile) || Files.size(readyFile) == 0; tries++) {
-      require(!process.waitFor(100, TimeUnit.MILLISECONDS) && tries < 1_200, "no node started");
-    }
-    ready = Files.readString(readyFile);
+    PackagedNode node = PackagedNode.start(builder);
+    process = node.process();
+    listeners = node.awaitListeners();
   }
 
   private void stop() throws Exception {
@@ -178,9 +174,7 @@ final class Tenants {
   }
 
   private int port(String listener) {
-    Matcher matcher = Pattern.compile("\"" + listener + "\":\"127.0.0.1:(\\d+)").matcher(ready);
-    require(matcher.find(), "no listener " + listener);
-    return Integer.parseInt(matcher.group(1));
+    return Integer.parseInt(listeners.get(listener).split(":")[1]);
   }
 
   // ------------------------------------------------------------------------- the honest client
@@ -269,10 +263,10 @@ final class Tenants {
   private void historyReads() throws Exception {
     store(eve(), TOPIC, 80);
     for (int i = 0; i < 30; i++) {
-      Socket socket = rawSession();
-      send(socket, "[32,1,{},\"" + TOPIC + "\"]");
-      String subscription = receive(socket).replaceAll(".*,(\\d+)]", "$1");
-      send(socket, "[48,2,{},\"wamp.subscription.get_events\",[" + subscription + "]]");
+      RawSession reader = rawSession();
+      reader.send("[32,1,{},\"" + TOPIC + "\"]");
+      String subscription = reader.receive().replaceAll(".*,(\\d+)]", "$1");
+      reader.send("[48,2,{},\"wamp.subscription.get_events\",[" + subscription + "]]");
     }
   }
 
@@ -286,8 +280,8 @@ final class Tenants {
   private void slowConsumers() throws Exception {
     WampClient eve = eve();
     store(eve, TOPIC, 80);
-    Socket worker = rawSession();
-    send(worker, "[64,1,{},\"com.work\"]");
+    RawSession worker = rawSession();
+    worker.send("[64,1,{},\"com.work\"]");
     for (int i = 0; i < 35; i++) {
       createConsumer(eve, "slow" + i, Map.of("window", 100));
     }
@@ -391,7 +385,7 @@ final class Tenants {
 
   /** Registers a worker that never reads, so that this program does not parse what it gets. */
   private void registerWorker() throws IOException {
-    send(rawSession(), "[64,1,{},\"com.work\"]");
+    rawSession().send("[64,1,{},\"com.work\"]");
   }
 
   private static void createConsumer(WampClient eve, String name, Map<String, ?> settings)
@@ -417,7 +411,7 @@ final class Tenants {
 
   /** Subscribes from a position, and never reads the events. */
   private void follow(String position) throws IOException {
-    send(rawSession(), "[32,1,{\"x_after\":\"" + position + "\"},\"" + TOPIC + "\"]");
+    rawSession().send("[32,1,{\"x_after\":\"" + position + "\"},\"" + TOPIC + "\"]");
   }
 
   private void expectRefusal(String error, Step step) throws Exception {
@@ -459,27 +453,10 @@ final class Tenants {
     return socket;
   }
 
-  /** Opens an anonymous raw socket session, which reads only when it is told to. */
-  private Socket rawSession() throws IOException {
+  private RawSession rawSession() throws IOException {
     Socket socket = socket("raw-tcp");
     connections.add(socket);
-    socket.getOutputStream().write(new byte[] {0x7F, (byte) 0xF1, 0, 0});
-    socket.getInputStream().readNBytes(4);
-    send(socket, "[1,\"com.tenant\",{\"roles\":{\"caller\":{},\"callee\":{},\"subscriber\":{}}}]");
-    String welcome = receive(socket);
-    require(welcome.startsWith("[2,"), welcome);
-    return socket;
-  }
-
-  private static void send(Socket socket, String message) throws IOException {
-    byte[] json = message.getBytes(StandardCharsets.UTF_8);
-    ByteBuffer frame = ByteBuffer.allocate(4 + json.length).putInt(json.length).put(json);
-    socket.getOutputStream().write(frame.array());
-  }
-
-  private static String receive(Socket socket) throws IOException {
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    return new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
+    return RawSession.anonymous(socket, "com.tenant");
   }
 
   private Socket http(String path, String realm, String user, String accept) throws IOException {

@@ -25,7 +25,7 @@ SUPPORTING = {
         'plots.py', 'run.sh', 'sessions_table.py', 'table.py', 'tasks.mjs'},
     'scripts': {
         'AgentLoad.java', 'BrokerAndNodes.java', 'ConsumerTrial.java', 'KafkaTrial.java', 'SteadyLoad.java', 'Strangers.java', 'Tenants.java',
-        'library_models.py', 'limited-node.sh', 'linters.sh'},
+        'RawSession.java', 'library_models.py', 'limited-node.sh', 'linters.sh'},
 }
 
 

@@ -1,7 +1,5 @@
 package io.starling.distribution;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
@@ -109,15 +107,12 @@ final class ClusterDaemon implements AutoCloseable {
 
   /** Starts the daemon; {@link #awaitReady()} follows. */
   void start() throws IOException {
-    Files.deleteIfExists(readyFile()); // That of one that was killed.
     List<String> arguments =
         new ArrayList<>(
             List.of(
                 "start",
                 "--data-dir",
                 "data-" + name,
-                "--ready-file",
-                readyFile().toString(),
                 "--set",
                 "node.name=" + name,
                 "--set",
@@ -135,15 +130,7 @@ final class ClusterDaemon implements AutoCloseable {
 
   /** Waits until clients can connect. */
   void awaitReady() {
-    await()
-        .pollInterval(Duration.ofMillis(10))
-        .atMost(PATIENCE)
-        .until(() -> Files.exists(readyFile()) || !process.isRunning());
-    assertThat(process.isRunning()).as(process.errors()).isTrue();
-  }
-
-  private Path readyFile() {
-    return directory.resolve(name + ".json");
+    process.awaitListeners();
   }
 
   String name() {

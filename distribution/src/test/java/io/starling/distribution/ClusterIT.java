@@ -5,11 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallResult;
 import io.starling.client.WampClient;
-import io.starling.documents.json.Json;
 import io.starling.testing.FullTier;
 import io.starling.testing.QuickTier;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -46,7 +44,7 @@ class ClusterIT {
 
     Set<Object> addresses = new HashSet<>();
     for (String name : List.of("a", "b", "c")) {
-      Map<?, ?> listeners = listeners(name);
+      Map<?, ?> listeners = nodes.get(name).awaitListeners();
       assertThat(listeners.keySet()).hasToString("[http, admin-http, raw-tcp, cluster]");
       addresses.addAll(listeners.values());
       assertThat(nodes.get(name).output()).contains(String.valueOf(listeners.get("cluster")));
@@ -90,22 +88,12 @@ class ClusterIT {
   }
 
   private void start(String name, String... arguments) throws IOException {
-    String[] line = new String[arguments.length + 5];
+    String[] line = new String[arguments.length + 3];
     line[0] = "start";
     line[1] = "--node";
     line[2] = name;
-    line[3] = "--ready-file";
-    line[4] = name + ".json";
-    System.arraycopy(arguments, 0, line, 5, arguments.length);
+    System.arraycopy(arguments, 0, line, 3, arguments.length);
     nodes.put(name, command(line));
-  }
-
-  private Map<?, ?> listeners(String name) throws IOException {
-    Path file = directory.resolve(name + ".json");
-    PackagedCommand node = nodes.get(name);
-    await().atMost(PATIENCE).until(() -> Files.exists(file) || !node.isRunning());
-    assertThat(node.isRunning()).as(node.errors()).isTrue();
-    return (Map<?, ?>) ((Map<?, ?>) Json.read(Files.readString(file))).get("listeners");
   }
 
   private PackagedCommand run(int code, String... arguments) throws Exception {

@@ -2,14 +2,11 @@ package io.starling.distribution;
 
 import static org.awaitility.Awaitility.await;
 
-import io.starling.documents.json.Json;
 import io.starling.node.testing.HttpGet;
 import io.starling.testing.LongTier;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,30 +25,26 @@ class HeapRemedyIT {
   }
 
   private void awaitAlarm(String heap, boolean isRaised) throws Exception {
-    Path ready = directory.resolve(heap + ".json");
     try (PackagedCommand node =
         PackagedCommand.startWithHeap(
             heap,
             directory,
             "start",
-            "--ready-file=" + ready,
             "--set=limits.memory-short=10",
             "--set=listeners.http.bind=127.0.0.1:0",
             "--set=listeners.admin-http.bind=127.0.0.1:0",
             "--set=listeners.raw-tcp.enabled=false")) {
-      await().until(() -> Files.exists(ready));
+      String url = "http://" + node.awaitListeners().get("admin-http") + "/metrics";
       await()
           .pollInterval(Duration.ofSeconds(1))
           .during(SEVERAL_CHECKS)
-          .until(() -> hasAlarm(ready) == isRaised);
+          .until(() -> hasAlarm(url) == isRaised);
       node.terminate();
       node.exitCode();
     }
   }
 
-  private static boolean hasAlarm(Path ready) throws IOException {
-    Object listeners = ((Map<?, ?>) Json.read(Files.readString(ready))).get("listeners");
-    String url = "http://" + ((Map<?, ?>) listeners).get("admin-http") + "/metrics";
+  private static boolean hasAlarm(String url) throws IOException {
     return HttpGet.of(url).body().contains("starling_alarm{name=\"memory_short\"");
   }
 }

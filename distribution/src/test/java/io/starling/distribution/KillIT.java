@@ -2,18 +2,15 @@ package io.starling.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.starling.administration.audit.AuditVerification;
 import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.documents.json.Json;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +38,6 @@ class KillIT {
   private static final int WRITES_MAX = 150;
   private static final int STARTS_KILLED = 5;
   private static final int START_MILLIS_MAX = 1_500;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static final String CONFIGURATION =
       """
@@ -145,7 +141,6 @@ class KillIT {
   }
 
   private void killTheStart(RandomGenerator random) throws Exception {
-    Files.deleteIfExists(directory.resolve("ready.json"));
     try (PackagedCommand daemon = daemon()) {
       daemon.endsWithin(random.nextInt(START_MILLIS_MAX), TimeUnit.MILLISECONDS);
       daemon.kill();
@@ -184,22 +179,13 @@ class KillIT {
   // ---------------------------------------------------------------------------- the daemon
 
   private PackagedCommand daemon() throws IOException {
-    return PackagedCommand.start(
-        directory, "start", "--config", "starling.yaml", "--ready-file", "ready.json");
+    return PackagedCommand.start(directory, "start", "--config", "starling.yaml");
   }
 
   private Running start() throws IOException {
-    Path ready = directory.resolve("ready.json");
-    Files.deleteIfExists(ready); // That of the one that was killed.
     PackagedCommand daemon = daemon();
     try {
-      await()
-          .pollInterval(Duration.ofMillis(10))
-          .atMost(PATIENCE)
-          .until(() -> Files.exists(ready) || !daemon.isRunning());
-      assertThat(daemon.isRunning()).as(daemon.errors()).isTrue();
-      Map<?, ?> listeners = (Map<?, ?>) ((Map<?, ?>) json(ready)).get("listeners");
-      String url = "ws://" + listeners.get("http") + "/ws";
+      String url = "ws://" + daemon.awaitListeners().get("http") + "/ws";
       List<WampClient> clients = new ArrayList<>();
       for (int i = 0; i <= WRITERS; i++) {
         String token = Files.readString(directory.resolve("data/bootstrap-token")).strip();
@@ -210,10 +196,6 @@ class KillIT {
       daemon.close();
       throw e;
     }
-  }
-
-  private static Object json(Path file) throws IOException {
-    return Json.read(Files.readString(file));
   }
 
   private static WampClient join(String url, String realm, String user, String password) {

@@ -1,5 +1,6 @@
 package io.starling.distribution;
 
+import io.starling.testing.PackagedNode;
 import io.starling.testing.TierGuard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The packaged {@code starling} command as a process of its own, with its output in files. */
@@ -19,8 +21,14 @@ final class PackagedCommand implements AutoCloseable {
   private final Path out;
   private final Path err;
 
-  private PackagedCommand(Process process, Path out, Path err) {
-    this.process = process;
+  /** Null unless the command is {@code start}. */
+  private final PackagedNode node;
+
+  private PackagedCommand(ProcessBuilder builder, Path out, Path err) throws IOException {
+    builder.redirectOutput(out.toFile()).redirectError(err.toFile());
+    node = builder.command().indexOf("start") == 1 ? PackagedNode.start(builder) : null;
+    process = node == null ? builder.start() : node.process();
+    process.getOutputStream().close();
     this.out = out;
     this.err = err;
   }
@@ -58,14 +66,15 @@ final class PackagedCommand implements AutoCloseable {
     }
     builder.environment().put("HOME", directory.toString());
     builder.environment().put("LC_ALL", "C"); // As cron, systemd and containers have it.
-    Process process =
-        builder
-            .directory(directory.toFile())
-            .redirectOutput(out.toFile())
-            .redirectError(err.toFile())
-            .start();
-    process.getOutputStream().close();
-    return new PackagedCommand(process, out, err);
+    return new PackagedCommand(builder.directory(directory.toFile()), out, err);
+  }
+
+  Map<String, String> awaitListeners() {
+    return node.awaitListeners();
+  }
+
+  Path readyFile() {
+    return node.readyFile();
   }
 
   /** The packaged launcher. */

@@ -1,14 +1,11 @@
 package io.starling.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.starling.documents.json.Json;
 import io.starling.node.testing.HttpGet;
 import io.starling.testing.FullTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -64,13 +61,8 @@ class SecretsIT {
   @Test
   void noSecretIsInWhatIsWritten() throws Exception {
     Files.writeString(directory.resolve("starling.yaml"), CONFIGURATION);
-    PackagedCommand daemon =
-        start("start", "--config", "starling.yaml", "--ready-file", "ready.json");
-    Path ready = directory.resolve("ready.json");
-    await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(ready) || !daemon.isRunning());
-    assertThat(daemon.isRunning()).as(daemon.errors()).isTrue();
-    Map<?, ?> listeners =
-        (Map<?, ?>) ((Map<?, ?>) Json.read(Files.readString(ready))).get("listeners");
+    PackagedCommand daemon = start("start", "--config", "starling.yaml");
+    Map<?, ?> listeners = daemon.awaitListeners();
     String url = "ws://" + listeners.get("http") + "/ws";
     String right = secret("right", " of ann");
     String wrong = secret("wrong", " of nobody");

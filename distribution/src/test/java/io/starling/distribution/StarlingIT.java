@@ -98,7 +98,7 @@ class StarlingIT {
     daemon.terminate();
 
     assertThat(daemon.exitCode()).as(daemon.errors()).isZero();
-    assertThat(directory.resolve("ready.json")).doesNotExist();
+    assertThat(daemon.readyFile()).doesNotExist();
     for (PackagedCommand callee : List.of(echo, shell, failing)) {
       assertThat(callee.exitCode()).isEqualTo(1);
       assertThat(callee.errors()).contains("wamp.error.network_failure");
@@ -326,10 +326,7 @@ class StarlingIT {
 
   private PackagedCommand daemonOf(Path tree) throws IOException {
     PackagedCommand daemon =
-        PackagedCommand.start(
-            tree.resolve("bin/starling"),
-            directory,
-            arguments("start", "--ready-file", "ready.json"));
+        PackagedCommand.start(tree.resolve("bin/starling"), directory, arguments("start"));
     started.add(daemon);
     readyListeners(daemon);
     return daemon;
@@ -340,7 +337,7 @@ class StarlingIT {
   }
 
   private PackagedCommand daemon() throws IOException {
-    return command(arguments("start", "--ready-file", "ready.json"));
+    return command(arguments("start"));
   }
 
   private static String[] arguments(String... first) {
@@ -353,10 +350,8 @@ class StarlingIT {
   }
 
   private Map<?, ?> readyListeners(PackagedCommand daemon) throws IOException {
-    Path file = directory.resolve("ready.json");
-    await().atMost(PATIENCE).until(() -> Files.exists(file) || !daemon.isRunning());
-    assertThat(daemon.isRunning()).as(daemon.errors()).isTrue();
-    Map<?, ?> ready = (Map<?, ?>) Json.read(Files.readString(file));
+    daemon.awaitListeners();
+    Map<?, ?> ready = (Map<?, ?>) Json.read(Files.readString(daemon.readyFile()));
     assertThat(ready.get("pid")).isEqualTo(daemon.pid());
     return (Map<?, ?>) ready.get("listeners");
   }

@@ -3,7 +3,7 @@ package io.starling.contract.node;
 import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.documents.json.Json;
+import io.starling.testing.PackagedNode;
 import io.starling.testing.TierGuard;
 import java.io.File;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class NodeProcess implements AutoCloseable {
           + " -XX:TieredStopAtLevel="
           + Integer.getInteger("starling.jit-level", 1);
 
-  private static final Duration STARTUP = Duration.ofMinutes(3);
+  private static final Duration SHUTDOWN = Duration.ofMinutes(3);
 
   private final Path directory;
   private Process process;
@@ -68,29 +68,20 @@ public final class NodeProcess implements AutoCloseable {
 
   void start() throws IOException {
     TierGuard.requireTier("a packaged node");
-    Path ready = directory.resolve("ready.json");
-    Files.deleteIfExists(ready);
     String launcher = HOME.resolve("bin/starling").toString();
     ProcessBuilder builder =
-        new ProcessBuilder(launcher, "start", "--config=starling.yaml", "--ready-file=" + ready)
+        new ProcessBuilder(launcher, "start", "--config=starling.yaml")
             .directory(directory.toFile())
             .redirectError(Redirect.appendTo(directory.resolve("log").toFile()));
     builder.environment().put("STARLING_JAVA_OPTS", "@jvm-options");
-    process = builder.start();
-    await()
-        .atMost(STARTUP)
-        .failFast(this::assertAlive)
-        .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              Map<?, ?> file = (Map<?, ?>) Json.read(Files.readString(ready));
-              listeners = (Map<?, ?>) file.get("listeners");
-            });
+    PackagedNode node = PackagedNode.start(builder);
+    process = node.process();
+    listeners = node.awaitListeners();
   }
 
   void stop() throws InterruptedException {
     process.toHandle().destroy(); // Process.destroy would close the meter's input.
-    if (!process.waitFor(STARTUP.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(SHUTDOWN.toSeconds(), TimeUnit.SECONDS)) {
       throw new AssertionError("the node does not stop:\n" + endOfLog());
     }
   }
