@@ -3,6 +3,7 @@ package io.starling.administration;
 import io.starling.security.directory.Realm;
 import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.ObjectForms;
+import io.starling.security.document.RoutingKeys;
 import io.starling.security.model.Group;
 import io.starling.security.model.User;
 import java.util.ArrayDeque;
@@ -168,10 +169,13 @@ final class PartialDocument {
   /**
    * Returns the document as all that there is to be, but for users whom somebody has disabled: they
    * stay so until the document says otherwise, as they keep their password, and the realm its
-   * histories. Groups of the realm stay that users or groups of the document are in.
+   * histories and routing settings, which older exports lack. Groups of the realm stay that users
+   * or groups of the document are in.
    */
   Map<String, @Nullable Object> alone() {
-    Map<String, @Nullable Object> all = said();
+    Map<String, @Nullable Object> all =
+        new LinkedHashMap<>(RoutingKeys.write(present.definition().routing()));
+    all.putAll(said());
     if (document.get("users") instanceof List<?> users) {
       all.put("users", users.stream().map(this::withoutReturn).toList());
     }

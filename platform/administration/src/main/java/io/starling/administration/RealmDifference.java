@@ -70,8 +70,8 @@ final class RealmDifference {
       update(
           "realm",
           uri,
-          ObjectForms.definition(present.definition()),
-          ObjectForms.definition(wanted.definition()));
+          ObjectForms.withRouting(present.definition()),
+          ObjectForms.withRouting(wanted.definition()));
     }
     List<HistorySettings> histories =
         present == null ? List.of() : present.definition().histories();

@@ -8,6 +8,7 @@ import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
+import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
@@ -15,6 +16,7 @@ import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.PasswordMaker;
 import io.starling.security.document.RealmDocuments;
+import io.starling.security.document.RoutingKeys;
 import io.starling.security.model.Group;
 import io.starling.security.model.PasswordRecord;
 import io.starling.security.model.RealmContent;
@@ -190,14 +192,16 @@ final class RealmProcedures {
     Map<String, Object> said = ObjectForms.changed(Map.of(), document, "");
     Uri uri = Uri.of(said.get("uri") instanceof String text ? text : "");
     Realm present = directory.realm(uri);
+    RealmSettings before =
+        present == null ? context.routing().apply(uri) : present.definition().routing();
+    if (present == null) {
+      RoutingKeys.write(before).forEach(said::putIfAbsent);
+    }
     RealmDocuments read =
         RealmDocuments.read(
             List.of(
                 new RealmDocuments.Document(
-                    said,
-                    present == null
-                        ? context.routing().apply(uri)
-                        : present.definition().routing())),
+                    said, RealmSettings.lenient(uri).withHistories(before.histories()))),
             staying,
             maker);
     if (!read.warnings().isEmpty()) {
@@ -205,10 +209,12 @@ final class RealmProcedures {
     }
     read.remarks().forEach(call::remark);
     RealmContent content = read.realms().getFirst();
-    if (content.definition().prototype()
-        && said.get("event_history") instanceof List<?> histories
-        && !histories.isEmpty()) {
-      call.warn(RealmDefinition.notInherited(uri.text(), "event_history"));
+    if (content.definition().prototype()) {
+      RoutingKeys.write(content.definition().routing())
+          .forEach((key, _) -> call.warn(RealmDefinition.notInherited(uri.text(), key)));
+      if (said.get("event_history") instanceof List<?> histories && !histories.isEmpty()) {
+        call.warn(RealmDefinition.notInherited(uri.text(), "event_history"));
+      }
     }
     return content;
   }

@@ -2,6 +2,7 @@ package io.starling.administration;
 
 import io.starling.security.directory.Realm;
 import io.starling.security.document.ObjectForms;
+import io.starling.security.document.RoutingKeys;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
@@ -42,6 +43,7 @@ final class Views {
     view.put("authmethods", realm.effectiveMethods().stream().map(AuthMethod::wireName).toList());
     view.put("security_status", status(realm));
     view.put("limits", ObjectForms.limits(realm.effectiveRouting().quotas()));
+    view.putAll(RoutingKeys.write(definition.routing()));
     view.put(HISTORIES, realm.definition().histories().stream().map(ObjectForms::history).toList());
     return view;
   }

@@ -2,6 +2,7 @@ package io.starling.administration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.router.port.RoutingSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -165,5 +166,57 @@ class RealmProceduresTest extends AdminProceduresFixture {
                     Map.of(
                         "users", List.of(Map.of("username", "bob", "groups", List.of("staff")))))))
         .containsEntry("uri", SHOP);
+  }
+
+  @Test
+  void routingSettingsStayUntilADocumentNamesThem() {
+    Map<String, @Nullable Object> reset = new HashMap<>();
+    reset.put("disclosure", null);
+
+    assertThat(master("realm.apply", Map.of("uri", SHOP, "disclosure", "never")))
+        .asString()
+        .contains("disclosure: default -> never");
+    master("realm.update", SHOP, Map.of("conformance", "strict", "call_timeout_maximum", "0s"));
+    call(MASTER, "admin", "starling.realm.apply", Map.of("prune", true), Map.of("uri", SHOP));
+
+    assertThat(shop().effectiveRouting().isStrict()).isTrue();
+    assertThat(shop().effectiveRouting().callTimeoutMax()).isZero();
+    assertThat(map(master("realm.get", SHOP))).containsEntry("disclosure", "never");
+
+    reset.put("conformance", null);
+    reset.put("call_timeout_maximum", null);
+    master("realm.update", SHOP, reset);
+
+    assertThat(shop().effectiveRouting().routing()).isEqualTo(RoutingSettings.LENIENT);
+  }
+
+  @Test
+  void invalidRoutingSettingsAreRefusedByName() {
+    Map.of(
+            "disclosure",
+            "nevr",
+            "disclosur",
+            "never",
+            "event_history",
+            1,
+            "relay_custom_attributes",
+            List.of("caller"),
+            "trust_levels_by_authid",
+            Map.of("ada", -1),
+            "circuit_breakers",
+            List.of(Map.of("uri", "com.*"), 1))
+        .forEach(
+            (key, value) ->
+                assertThat(master("realm.create", Map.of("uri", "com.new", key, value)))
+                    .asString()
+                    .contains(".error.invalid", key));
+  }
+
+  @Test
+  void aRealmsOwnAdministratorCannotChangeItsRoutingSettings() {
+    Map<String, Object> document = Map.of("uri", SHOP, "call_timeout_maximum", "0s");
+
+    assertThat(admin("realm.update", SHOP, document)).asString().contains("not_authorized");
+    assertThat(admin("realm.apply", document)).asString().contains("not_authorized");
   }
 }

@@ -61,9 +61,16 @@ public final class ObjectForms {
     return form;
   }
 
-  /** Returns the same with its histories, which are stored each for itself. */
-  public static Map<String, Object> settings(RealmDefinition definition) {
+  /** Returns a realm's definition with its routing settings, which are stored separately. */
+  public static Map<String, Object> withRouting(RealmDefinition definition) {
     Map<String, Object> form = definition(definition);
+    form.putAll(RoutingKeys.write(definition.routing()));
+    return form;
+  }
+
+  /** Returns a realm's definition with its routing settings and its histories. */
+  public static Map<String, Object> settings(RealmDefinition definition) {
+    Map<String, Object> form = withRouting(definition);
     putUnless(
         form,
         HistoryDocument.LIST,

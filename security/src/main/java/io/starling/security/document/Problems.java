@@ -62,6 +62,9 @@ final class Problems {
       // The items of the long lists are bound later, and need no copy until then.
       @Override
       protected @Nullable Object value(Type type, KeySpec spec, Location at) {
+        if (spec.name().equals(HistoryDocument.LIST) && at.value() instanceof List) {
+          return List.of(); // HistoryDocument binds them, and tolerates the stored mistakes.
+        }
         boolean isBoundLater =
             type instanceof ParameterizedType map
                 && map.getRawType() == Map.class

@@ -1,9 +1,9 @@
 package io.starling.security.document;
 
+import io.starling.router.port.RoutingSettings;
 import io.starling.settings.DocumentKeys;
 import io.starling.settings.DocumentKeys.Unknown;
 import io.starling.settings.Key;
-import io.starling.settings.binding.Location;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -159,11 +159,7 @@ public record RealmDeclaration(
   public record Standalone(
       @Key(doc = "The realm's URI, which clients send in HELLO.") String uri,
       @Key(inline = true) RealmDeclaration keys,
-      @Key(
-              fallback = "[]",
-              as = HistoryDocument.Keys.class,
-              doc = "The topics whose events are kept.")
-          List<Location> eventHistory) {}
+      @Key(inline = true) RoutingSettings routing) {}
 
   record GroupKeys(
       @Key(min = "1", doc = "Unique in the realm.") String name,

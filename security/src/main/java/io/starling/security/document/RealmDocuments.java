@@ -67,8 +67,7 @@ public final class RealmDocuments {
    * A realm as it is written.
    *
    * @param document its keys; {@code uri} is one of them
-   * @param routing what the router has to know, which is not in the document but for {@code
-   *     event_history}
+   * @param routing the routing settings and the histories, each for a document that has none
    */
   public record Document(Map<String, Object> document, RealmSettings routing) {}
 
@@ -239,7 +238,7 @@ public final class RealmDocuments {
         Function<Uri, @Nullable Realm> present,
         boolean isStored) {
       this.section = section;
-      RealmDeclaration.Standalone keys = section.bind(RealmDeclaration.Standalone.class);
+      RealmDeclaration.Standalone keys = RoutingKeys.bind(section);
       this.definition = definition(keys, section, routing);
       this.before = definition == null ? null : present.apply(definition.uri());
       this.unresolved =
@@ -302,9 +301,7 @@ public final class RealmDocuments {
               keys.allowConnections(),
               methods,
               keys.securityEnabled(),
-              realm.has(HistoryDocument.LIST)
-                  ? routing.withHistories(HistoryDocument.readAll(realm, routing.histories()))
-                  : routing,
+              RoutingKeys.read(whole.routing(), realm, routing),
               LimitsDocument.read(realm.child("limits")),
               oauth,
               keys.ticketCloseOnExpiry(),

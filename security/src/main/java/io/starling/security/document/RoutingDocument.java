@@ -60,6 +60,16 @@ public final class RoutingDocument {
     return all;
   }
 
+  /** Applies the keys that differ between two declarations to the present settings. */
+  public static RoutingSettings edited(
+      RoutingSettings present, RoutingSettings before, RoutingSettings after) {
+    Map<String, Object> edits = all(after);
+    all(before).forEach(edits::remove);
+    Map<String, Object> merged = all(present);
+    merged.putAll(edits);
+    return read(merged);
+  }
+
   private static Map<String, Object> all(RoutingSettings settings) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put(CONFORMANCE, text(settings.conformance()));

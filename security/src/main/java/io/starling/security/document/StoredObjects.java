@@ -35,9 +35,7 @@ public final class StoredObjects {
   public static RealmDefinition definition(Map<String, Object> form, RealmSettings routing) {
     return read(
         form,
-        section ->
-            RealmDocuments.Reading.definition(
-                section.bind(RealmDeclaration.Standalone.class), section, routing));
+        section -> RealmDocuments.Reading.definition(RoutingKeys.bind(section), section, routing));
   }
 
   /** Reads a user of a realm. */

@@ -1,7 +1,10 @@
 package io.starling.security.durable;
 
+import io.starling.router.port.RealmSettings;
+import io.starling.router.port.RoutingSettings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.document.RoutingDocument;
 import io.starling.security.durable.DeclaredRealm.Declared;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
@@ -416,11 +419,21 @@ final class Declarations {
     RealmDefinition now = present.definition();
     Key routing = declared.routing().key();
     return (wanted.contains(declared.definition().key()) ? said : now)
-        .withRouting(wanted.contains(routing) ? said.routing() : now.routing())
+        .withRouting(
+            wanted.contains(routing) ? laid(routing, said.routing(), now.routing()) : now.routing())
         .withHistories(
             wanted.contains(routing)
                 ? StoredHistories.laid(store, routing, said.histories(), now.histories())
                 : now.histories());
+  }
+
+  /** An edit of one key must not reset another one that an administrator has set. */
+  private RealmSettings laid(Key key, RealmSettings declared, RealmSettings present) {
+    RoutingSettings last = EntryForms.notedRouting(store.get(PastDeclarations.edit(key)));
+    return last == null
+        ? declared
+        : new RealmSettings(
+            declared.uri(), RoutingDocument.edited(present.routing(), last, declared.routing()));
   }
 
   private static <T> List<T> objects(List<Declared<T>> declared) {

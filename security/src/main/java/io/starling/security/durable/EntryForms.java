@@ -103,6 +103,13 @@ final class EntryForms {
     return routing == null ? null : new RealmSettings(realm, RoutingDocument.read(read(routing)));
   }
 
+  /** Returns the routing settings in the note of a past declaration, or null if it has none. */
+  static @Nullable RoutingSettings notedRouting(@Nullable Entry note) {
+    return note == null || !isWhole(note) || note.value().length == 0
+        ? null
+        : RoutingDocument.read(read(note.value()));
+  }
+
   /** Returns whether an entry says what a realm itself is. */
   static boolean isOfDefinition(Key key) {
     return key.type().equals(REALM) || key.type().equals(HISTORY);

@@ -2,6 +2,7 @@ package io.starling.security.durable;
 
 import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
+import io.starling.router.port.RoutingSettings;
 import io.starling.security.document.RoutingDocument;
 import io.starling.security.model.Histories;
 import io.starling.store.Cell;
@@ -138,8 +139,7 @@ final class StoredHistories {
   }
 
   private static Map<String, HistorySettings> noted(@Nullable Entry note) {
-    return note == null || !EntryForms.isWhole(note) || note.value().length == 0
-        ? Map.of()
-        : Histories.byName(RoutingDocument.read(EntryForms.read(note.value())).eventHistory());
+    RoutingSettings routing = EntryForms.notedRouting(note);
+    return routing == null ? Map.of() : Histories.byName(routing.eventHistory());
   }
 }

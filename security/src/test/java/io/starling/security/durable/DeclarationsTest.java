@@ -427,4 +427,18 @@ class DeclarationsTest {
     }
     return map;
   }
+
+  @Test
+  void anEditedRoutingSettingLeavesTheOthersAsAnAdministratorHasSetThem() {
+    Node node = new Node().declare(FILE);
+    node.durable.run(
+        draft -> draft.define(node.shop().definition().withRouting(RealmSettings.strict(SHOP))));
+
+    node.startWith(FILE.replace("'users'", "'disclosure': 'never', 'users'"));
+    assertThat(node.shop().effectiveRouting().disclosure())
+        .isEqualTo(RealmSettings.Disclosure.NEVER);
+
+    node.startWith(FILE);
+    assertThat(node.shop().definition().routing()).isEqualTo(RealmSettings.strict(SHOP));
+  }
 }

@@ -55,7 +55,7 @@ public final class DeclaredRealms {
     observable = List.copyOf(procedures);
   }
 
-  /** Returns how a realm routes, which only the configuration says. */
+  /** Returns the routing settings that the configuration declares for a realm. */
   public RealmSettings routing(Uri uri) {
     RealmSettings found = routing.get(uri);
     return found == null ? RealmSettings.lenient(uri) : found;
