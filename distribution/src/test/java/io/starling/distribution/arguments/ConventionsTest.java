@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
+import io.starling.administration.HttpPath;
+import io.starling.gateway.testing.HttpAdmin;
 import io.starling.node.NodeInternals;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,6 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks all declared procedures, routes and commands against {@code docs/conventions.md}. */
 @FullTier
 class ConventionsTest {
+
+  /** The procedures that remove and replace nothing, although their method is not GET. */
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "(user|group|source|oauth2\\.\\w+)\\.add\\w*|(realm|grant|backup)\\.create"
+              + "|\\w+\\.(check|diff|test|reveal_keys)");
 
   private static TestNode node;
   private static List<AdminProcedure> procedures;
@@ -42,5 +54,135 @@ class ConventionsTest {
           .as(procedure.name())
           .doesNotHaveDuplicates();
     }
+  }
+
+  /** A walk with names that do not exist: the refusal has to come before the procedure runs. */
+  @Test
+  void unreadInputIsRefusedUnlessTheRequestOnlyReadsOrAdds() {
+    HttpAdmin http = httpAdministrator();
+    for (AdminProcedure procedure : procedures) {
+      for (HttpPath path : procedure.paths()) {
+        assertThat(path.template()).matches("(/(\\w+|\\{\\w+}))+");
+        if (path.method().equals("GET") || HARMLESS.matcher(procedure.name()).matches()) {
+          continue;
+        }
+        String target = path.template().replaceAll("\\{\\w+}", "1");
+        Map<String, ?> misspelt = Map.of("procedure", "starling." + procedure.name(), "dry_run", 1);
+        List<String> answers = new ArrayList<>();
+        answers.add(http.tells(path.method(), target + "?dry_run=true", Map.of()));
+        answers.add(http.tells("POST", "/services/call", misspelt));
+        if (!takesDocument(procedure)) {
+          answers.add(http.tells(path.method(), target, Map.of("dry_run", true)));
+        }
+        assertThat(answers).as("%s", path).allMatch(it -> it.matches("400 .*'dry_run'.*"));
+      }
+    }
+  }
+
+  @Test
+  void anUnknownKeyOfAnObjectThatReplacesSomethingIsRefused() {
+    try (Shop shop = new Shop(node)) {
+      assertThat(procedures)
+          .filteredOn(
+              it -> it.arguments().stream().anyMatch(one -> one.kind() == Argument.Kind.OBJECT))
+          .filteredOn(it -> !it.paths().isEmpty() && !HARMLESS.matcher(it.name()).matches())
+          .filteredOn(it -> !it.name().startsWith("oauth2.")) // These pass it to user.update.
+          .isNotEmpty()
+          .allSatisfy(
+              procedure -> {
+                List<Object> args = shop.validArguments(procedure);
+                Map<Object, Object> object = new HashMap<>((Map<?, ?>) args.removeLast());
+                object.put("dry_run", true);
+                args.add(object);
+                assertThat(
+                        TestNode.outcome(shop.root, "starling." + procedure.name(), args.toArray()))
+                    .as(procedure.name())
+                    .contains("invalid_argument", "dry_run");
+              });
+    }
+  }
+
+  @Test
+  void everyKeywordIsReadFromTheQueryAndFromTheBody() {
+    for (AdminProcedure procedure : procedures) {
+      for (HttpPath path : procedure.paths()) {
+        assertThat(path.query())
+            .containsAll(procedure.keywords().stream().map(Argument::name).toList());
+      }
+    }
+    try (Shop _ = new Shop(node)) {
+      HttpAdmin http = httpAdministrator();
+      assertThat(http.tells("GET", "/realms/shop/users", Map.of("search", "ann")))
+          .isEqualTo(http.tells("GET", "/realms/shop/users?search=ann", null))
+          .doesNotContain("\"one\"");
+      assertThat(http.tells("DELETE", "/realms/shop", null)).startsWith("409 ");
+      assertThat(http.tells("DELETE", "/realms/shop", Map.of("force", true))).isEqualTo("204");
+    }
+  }
+
+  @Test
+  void aRequestThatOnlyReadsOrAddsGetsAWarning() {
+    HttpAdmin http = httpAdministrator();
+    assertThat(
+            List.of(
+                http.get("/realms?colour=red"),
+                http.send("GET", "/realms", "{\"colour\": 1}"),
+                http.send("POST", "/realms/idle/groups?colour", "{\"name\": \"warned\"}"),
+                http.send("POST", "/services/call?colour", "{\"procedure\": \"starling.ping\"}")))
+        .allSatisfy(
+            response -> {
+              assertThat(response.statusCode()).isIn(200, 201);
+              assertThat(response.headers().allValues("Starling-Warning"))
+                  .singleElement()
+                  .asString()
+                  .contains("'colour'");
+            });
+  }
+
+  @Test
+  void everyListLeadsFromPageToPage() {
+    List<String> walked = new ArrayList<>();
+    try (Shop shop = new Shop(node)) {
+      HttpAdmin http = httpAdministrator();
+      shop.fillLists();
+      for (AdminProcedure procedure : procedures) {
+        PageWalk walk = PageWalk.of(procedure, shop, http);
+        int size = walk == null ? 0 : walk.overHttp(1_000).size();
+        if (size > 1) {
+          assertThat(walk.overHttp(1)).as(procedure.name()).hasSize(size).doesNotHaveDuplicates();
+          assertThat(walk.overWamp(1)).as(procedure.name()).hasSize(size).doesNotHaveDuplicates();
+          walked.add(procedure.name());
+        }
+      }
+    }
+    assertThat(walked)
+        .contains(
+            "audit.read",
+            "consumer.dead_letter.list",
+            "consumer.list",
+            "consumer.status",
+            "grant.list",
+            "history.list",
+            "history.read",
+            "key.list",
+            "policy.list",
+            "policy.status",
+            "realm.task.list",
+            "retained.read",
+            "session.list",
+            "subscription.subscriber.list",
+            "user.grants",
+            "user.list");
+  }
+
+  private static boolean takesDocument(AdminProcedure procedure) {
+    return procedure.arguments().stream()
+        .anyMatch(it -> it.kind() == Argument.Kind.OBJECT || it.kind() == Argument.Kind.DOCUMENT);
+  }
+
+  /** The token is valid for one login, so use the result before anything else logs in. */
+  private static HttpAdmin httpAdministrator() {
+    return HttpAdmin.basic(
+        node.node().listeners(), null, "bootstrap", node.node().bootstrapToken());
   }
 }

@@ -126,11 +126,7 @@ class ProcedureArgumentsTest {
   }
 
   private void tryAsAdministrator(Shop shop, AdminProcedure procedure) {
-    List<Object> args = new ArrayList<>();
-    if (procedure.scope().namesRealm()) {
-      args.add("shop");
-    }
-    procedure.arguments().forEach(it -> args.add(shop.valid(procedure, it)));
+    List<Object> args = shop.validArguments(procedure);
     Map<String, Object> kwargs = new TreeMap<>();
     for (Argument keyword : procedure.keywords()) {
       if (Set.of("user", "topic").contains(keyword.name())) {

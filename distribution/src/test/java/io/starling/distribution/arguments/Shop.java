@@ -13,6 +13,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.documents.DocumentText;
 import io.starling.node.testing.TestNode;
 import io.starling.wamp.message.SerializerFormat;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +58,8 @@ final class Shop implements AutoCloseable {
               history: {uri: com.other, match: exact, events: 5, size: 1MiB, time: 1h}
               consumer: {name: one, topic: com.topic, procedure: com.echo, backoff: [1s], start: earliest,
                 dead_letter: com.dead}
+              failing consumer: {name: failing, topic: com.topic, procedure: com.fail, attempts: 1,
+                start: earliest, dead_letter: com.dead}
               policy: {name: one, uri: com.task, match: exact, durable: true}
               backup: {filename: one, realms: [shop]}
               webhook: {name: two, topic: com.topic, match: exact}
@@ -119,6 +122,51 @@ final class Shop implements AutoCloseable {
                 .authentication(Authentication.wampCra(user, password))
                 .build())
         .join();
+  }
+
+  /** Adds more objects, so that lists have several pages. */
+  void fillLists() {
+    other
+        .register(
+            "com.fail",
+            _ -> {
+              throw new IllegalStateException("broken");
+            })
+        .join();
+    ann.subscribe("com.topic", _ -> {}).join();
+    root.call("starling.consumer.create", "shop", VALID.get("failing consumer")).join();
+    for (String name : List.of("a", "b", "c")) {
+      root.call("starling.policy.load", "shop", Map.of("name", name, "uri", name, "wait", "1s"))
+          .join();
+      root.call(
+              "starling.grant.create",
+              "shop",
+              Map.of(
+                  "permissions", List.of("wamp.call"), "roles", List.of("user/one"), "uri", name))
+          .join();
+      root.call("starling.key.rotate", "shop").join();
+      ann.call("starling.task.start", "com.task").join();
+      other.publish(PublishRequest.to(name).withArgs(1).withRetain().withAcknowledge()).join();
+      other.publish(PublishRequest.to("com.topic").withArgs(name).withAcknowledge()).join();
+    }
+    await()
+        .until(
+            () ->
+                (List<?>)
+                    root.call("starling.consumer.dead_letter.list", "shop", "failing")
+                        .join()
+                        .value(),
+            letters -> letters.size() == 4);
+  }
+
+  /** Returns a modifiable list of valid positional arguments, with the realm. */
+  List<Object> validArguments(AdminProcedure procedure) {
+    List<Object> args = new ArrayList<>();
+    if (procedure.scope().namesRealm()) {
+      args.add("shop");
+    }
+    procedure.arguments().forEach(it -> args.add(valid(procedure, it)));
+    return args;
   }
 
   Object valid(AdminProcedure procedure, Argument argument) {

@@ -144,9 +144,9 @@ class TaskCommandTest extends TaskCluster {
       assertThat(http.tells("POST", path + "&ownr=ann", null))
           .startsWith("400 ")
           .contains("'ownr'");
-      assertThat(http.tells("POST", path, Map.of("owner", "ann")))
+      assertThat(http.tells("POST", path, Map.of("ownr", "ann")))
           .startsWith("400 ")
-          .contains("no body");
+          .contains("'ownr'");
       assertThat(http.tells("POST", path, null)).startsWith("20");
     }
   }

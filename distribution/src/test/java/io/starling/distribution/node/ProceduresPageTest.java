@@ -43,18 +43,11 @@ class ProceduresPageTest {
   /** The paths of each procedure. */
   private static final Map<String, String> paths = new TreeMap<>();
 
-  /** The paths that would ignore {@code ?force}, although their procedure has that keyword. */
-  private static final List<String> ignoringForce = new ArrayList<>();
-
   @BeforeAll
   static void askNode(@TempDir Path data) {
     try (NodeListing node = new NodeListing(data)) {
       for (AdminProcedure procedure : node.administration()) {
-        if (procedure.keywords().stream().anyMatch(keyword -> keyword.name().equals("force"))) {
-          procedure.paths().stream()
-              .filter(path -> !path.query().contains("force"))
-              .forEach(path -> ignoringForce.add(path.toString()));
-        }
+
         paths.put(
             "starling." + procedure.name(),
             procedure.paths().stream()
@@ -87,11 +80,6 @@ class ProceduresPageTest {
     }
 
     assertThat(page).isEqualTo(wanted);
-  }
-
-  @Test
-  void whateverCanBeForcedCanBeForcedOverHttp() {
-    assertThat(ignoringForce).isEmpty();
   }
 
   @Test

@@ -3,6 +3,8 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.administration.AdminProcedure;
+import io.starling.administration.Argument;
 import io.starling.administration.HttpPath;
 import io.starling.client.AbortException;
 import io.starling.client.Event;
@@ -17,6 +19,7 @@ import io.starling.testing.FullTier;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,12 +58,14 @@ class RealmIsolationTest extends TwoTenants {
     String before = kept();
     HttpAdmin http = HttpAdmin.basic(node.listeners(), OURS, user, "password of own");
     int answered = 0;
-    List<HttpPath> paths = new ArrayList<>(List.of(AdminApi.CALL));
-    NodeInternals.procedures(node).all().forEach(procedure -> paths.addAll(procedure.paths()));
-    for (HttpPath path : paths) {
-      int bodies = path.method().equals("GET") ? 1 : BODIES.size();
+    Map<HttpPath, List<Function<Names, @Nullable Object>>> paths = new LinkedHashMap<>();
+    paths.put(AdminApi.CALL, BODIES);
+    for (AdminProcedure procedure : NodeInternals.procedures(node).all()) {
+      procedure.paths().forEach(path -> paths.put(path, bodies(procedure, path)));
+    }
+    for (HttpPath path : paths.keySet()) {
       for (boolean isTheirs : List.of(true, false)) {
-        for (Function<Names, @Nullable Object> body : BODIES.subList(0, bodies)) {
+        for (Function<Names, @Nullable Object> body : paths.get(path)) {
           String notFound = ask(http, path, isTheirs, body, OF_NOBODY);
           String found = ask(http, path, isTheirs, body, ofTheirs);
           if (!found.equals(notFound)) { // What is made at random is another each time.
@@ -74,6 +80,47 @@ class RealmIsolationTest extends TwoTenants {
     assertThat(answered).isGreaterThan(user.equals("admin") ? 30 : -1);
     assertThat(kept()).isEqualTo(before);
     assertThat(theirs.call("com.shop.buy").join().value()).isEqualTo(SECRET + "answer");
+  }
+
+  /** Returns only bodies that the path reads, because others are refused before the call. */
+  private static List<Function<Names, @Nullable Object>> bodies(
+      AdminProcedure procedure, HttpPath path) {
+    List<Argument> wanted = path.argumentsOutside(procedure);
+    if (wanted.isEmpty() || !path.hasBody()) {
+      return BODIES.subList(0, 1);
+    }
+    return switch (wanted.getFirst().kind()) {
+      case OBJECT, DOCUMENT -> BODIES;
+      default ->
+          List.of(
+              n ->
+                  wanted.stream()
+                      .filter(it -> !it.isOptional())
+                      .collect(
+                          Collectors.toMap(
+                              Argument::name,
+                              it ->
+                                  it.name().equals("new_password")
+                                      ? "password of other"
+                                      : n.user())));
+    };
+  }
+
+  private static String query(HttpPath path, Names names) {
+    Map<String, String> values =
+        Map.of(
+            "cidr",
+            "10.66.0.0/16",
+            "ip",
+            "10.66.1.2",
+            "permission",
+            "wamp.call",
+            "uri",
+            names.uri());
+    return path.query().stream()
+        .filter(values::containsKey)
+        .map(name -> name + "=" + values.get(name))
+        .collect(Collectors.joining("&", "?", ""));
   }
 
   private String ask(
@@ -96,8 +143,10 @@ class RealmIsolationTest extends TwoTenants {
             .replace("{uri}", names.uri())
             .replace("{topic}", names.uri())
             .replace("{id}", String.valueOf(id));
-    String query = "?cidr=10.66.0.0/16&ip=10.66.1.2&permission=wamp.call&uri=" + names.uri();
-    String answer = http.tells(path.method(), target + query, body.apply(names));
+    String answer = http.tells(path.method(), target + query(path, names), body.apply(names));
+    assertThat(answer)
+        .as("%s must reach its procedure", path)
+        .doesNotContain("nothing was changed: unknown");
     if (answer.startsWith("2") && !path.method().equals("GET")) {
       restore();
     }

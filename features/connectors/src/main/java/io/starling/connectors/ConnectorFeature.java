@@ -98,6 +98,7 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
                     .at("GET /realms/{realm}/services/connector_status"),
                 AdminProcedure.ofRealm(
                         "connector.reveal_keys", this::revealKeys, Argument.text("name"))
+                    .harmless()
                     .audited("connector.keys_revealed")
                     .at("POST /realms/{realm}/connectors/{name}/revealed_keys")));
     all.addAll(webhooks.all());

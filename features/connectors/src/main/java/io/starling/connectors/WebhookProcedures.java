@@ -74,11 +74,12 @@ final class WebhookProcedures {
         ofRealm("webhook.remove", WebhookProcedures::remove, text("name"))
             .keywords(flag("force"))
             .tells("webhook.removed")
-            .at("DELETE " + one + "?force"),
+            .at("DELETE " + one),
         ofRealm("webhook.attempts", this::attempts, text("name"))
             .showsPayloads()
             .at("GET " + one + "/attempts"),
         ofRealm("webhook.test", this::test, text("name"))
+            .harmless()
             .audited("webhook.tested")
             .at("POST " + one + "/tests"));
   }

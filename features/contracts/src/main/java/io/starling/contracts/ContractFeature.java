@@ -141,7 +141,7 @@ final class ContractFeature implements Feature {
             ofRealm("tool.load", this::loadTools, document("descriptions"))
                 .keywords(flag("strict"), flag("force"))
                 .tells("tool.loaded")
-                .at("POST /realms/{realm}/tools?strict&force")));
+                .at("POST /realms/{realm}/tools")));
     all.addAll(rules.procedures());
     all.add(
         ofRealm("contract.violation.list", violations::list)
@@ -149,7 +149,7 @@ final class ContractFeature implements Feature {
     all.add(
         ofRealm("contract.export", this::export)
             .keywords(text("format"))
-            .at("GET /realms/{realm}/services/contract_export?format"));
+            .at("GET /realms/{realm}/services/contract_export"));
     return all;
   }
 

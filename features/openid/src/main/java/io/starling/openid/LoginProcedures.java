@@ -6,7 +6,6 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.HttpPath;
 import io.starling.administration.Pages;
 import io.starling.security.authentication.CookieLogins;
 import io.starling.wamp.uri.Uri;
@@ -20,9 +19,7 @@ record LoginProcedures(LoginValidity validity, Logouts logouts) {
 
   AdminProcedure[] all() {
     return new AdminProcedure[] {
-      ofRealm("openid.login.list", this::list)
-          .inPages()
-          .at("GET /realms/{realm}/browser_logins" + HttpPath.LIST, "id"),
+      ofRealm("openid.login.list", this::list).inPages().at("GET /realms/{realm}/browser_logins"),
       ofRealm("openid.login.revoke", this::revoke, text("login"))
           .tells("openid.login.revoked")
           .at("DELETE /realms/{realm}/browser_logins/{login}"),

@@ -54,7 +54,7 @@ final class OutboxProcedures {
         AdminProcedure.ofRealm("postgres.retry", this::retry, Argument.text("name"))
             .keywords(Argument.number("id"))
             .tells("postgres.retried")
-            .at("POST /postgres_outboxes/{name}/retries?id"));
+            .at("POST /postgres_outboxes/{name}/retries"));
   }
 
   /** Returns the status columns of this node's outboxes. */

@@ -43,8 +43,6 @@ final class TaskAdministration {
   private static final long WAIT_MILLIS = 5_000;
   private static final Uri PAYLOADS = Uri.of("starling.trace.payload");
 
-  private static final String SELECTION = "?procedure&state&owner&since&until&unread";
-
   private final TaskStorage storage;
 
   TaskAdministration(TaskStorage storage) {
@@ -57,9 +55,9 @@ final class TaskAdministration {
 
   private List<AdminProcedure> ofRunner() {
     return List.of(
-        selecting(procedure("list", this::search))
+        selecting(AdminProcedure.ofRealm("realm.task.list", this::list))
             .keywords(number("limit"), text("after"))
-            .at("GET /realms/{realm}/tasks?procedure&state&owner&limit&after&since&until&unread"),
+            .at("GET /realms/{realm}/tasks"),
         procedure(
                 "get",
                 call -> new Request.Get(idOf(call), Caller.OPERATOR, Detail.ERROR_URI),
@@ -74,7 +72,7 @@ final class TaskAdministration {
         procedure("output", TaskAdministration::output, text("id"))
             .keywords(text("after"), flag("wait"))
             .showsPayloads()
-            .at("GET /realms/{realm}/tasks/{id}/output?after&wait"),
+            .at("GET /realms/{realm}/tasks/{id}/output"),
         procedure("cancel", call -> new Request.Cancel(idOf(call), Caller.OPERATOR), text("id"))
             .tells("realm.task.canceled")
             .at("POST /realms/{realm}/tasks/{id}/cancel"),
@@ -88,6 +86,7 @@ final class TaskAdministration {
         repairing("retry_many", Remedy.RETRY, "POST /realms/{realm}/services/retry_tasks"),
         repairing("delete_many", Remedy.DELETE, "POST /realms/{realm}/services/delete_tasks"),
         AdminProcedure.ofRealm("realm.task.status", this::status)
+            .inPagesBy("procedure")
             .at("GET /realms/{realm}/services/task_status"));
   }
 
@@ -120,16 +119,20 @@ final class TaskAdministration {
         .within(TimeRange.of(call), call.flagKeyword("unread"));
   }
 
-  private Request search(AdminCall call) {
-    return ClientFormat.search(call.call(), callerOf(call.call()), selectionOf(call));
+  private @Nullable Object list(AdminCall call) {
+    Request search = ClientFormat.search(call.call(), callerOf(call.call()), selectionOf(call));
+    Object result = ask(call.realm().uri(), search);
+    if (result instanceof Map<?, ?> page) {
+      call.continuesAfter(page.get("next"));
+    }
+    return result;
   }
 
   private AdminProcedure repairing(String verb, Remedy remedy, String path) {
     return selecting(AdminProcedure.ofRealm("realm.task." + verb, call -> repair(call, remedy)))
         .keywords(flag("all"), text("after"))
-        .filteredByQuery()
         .tells("realm.task." + remedy.participle() + "_many")
-        .at(path + SELECTION + "&all&after");
+        .at(path);
   }
 
   private @Nullable Object repair(AdminCall call, Remedy remedy) {

@@ -79,14 +79,12 @@ final class TaskHolds {
     return List.of(
         ofRealm("realm.task.hold", this::hold)
             .keywords(text("procedure"))
-            .filteredByQuery()
             .tells("realm.task.held")
-            .at("POST /realms/{realm}/services/hold_tasks?procedure"),
+            .at("POST /realms/{realm}/services/hold_tasks"),
         ofRealm("realm.task.release", this::release)
             .keywords(text("procedure"))
-            .filteredByQuery()
             .tells("realm.task.released")
-            .at("POST /realms/{realm}/services/release_tasks?procedure"));
+            .at("POST /realms/{realm}/services/release_tasks"));
   }
 
   private static String idOf(AdminCall call) {

@@ -6,7 +6,6 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.AdminProcedures;
 import io.starling.administration.HttpPath;
 import io.starling.administration.Pages;
-import io.starling.documents.json.Json;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.ActingSession;
@@ -21,8 +20,6 @@ import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -33,6 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,6 +103,7 @@ public final class AdminApi {
   private record Match(Route route, Map<String, String> path) {}
 
   private final List<Route> routes = new ArrayList<>();
+  private final AdminProcedures procedures;
   private final Settings settings;
   private final BooleanSupplier isOpen;
   private final Door door;
@@ -132,6 +131,7 @@ public final class AdminApi {
     for (AdminProcedure procedure : procedures.all()) {
       procedure.paths().forEach(path -> routes.add(new Route(path, procedure)));
     }
+    this.procedures = procedures;
     this.settings = settings;
     this.logins = logins;
     this.isOpen = isOpen;
@@ -325,12 +325,13 @@ public final class AdminApi {
       throw ApiError.busy("too many requests at once");
     }
     try {
+      Supplier<Route.Asked> reading =
+          () -> match.route.asked(request, match.path, memory, procedures::refusesUnreadInput);
       Route.Asked asked =
           request.body().isLarge()
-              ? door.sessions()
-                  .inTurn(session.realm(), () -> match.route.asked(request, match.path, memory))
-              : match.route.asked(request, match.path, memory);
-      return told(match.route, request, outcome(session, asked, request, events, memory));
+              ? door.sessions().inTurn(session.realm(), reading)
+              : reading.get();
+      return told(match.route, request, asked, outcome(session, asked, request, events, memory));
     } finally {
       places.release(session.realm());
     }
@@ -395,27 +396,37 @@ public final class AdminApi {
     return ApiError.of(failure.error(), String.valueOf(text));
   }
 
-  private static Answer told(Route route, Request request, CallOutcome outcome) {
-    return switch (outcome) {
-      case CallOutcome.Failure failure -> throw refusal(failure);
-      case CallOutcome.Result result when route.procedure() == null ->
-          new Answer(
-              200,
-              Answer.object("args", result.args(), "kwargs", result.kwargs(), "details", Map.of()),
-              Map.of());
-      case CallOutcome.Result result -> {
-        Object value = result.args().isEmpty() ? null : result.args().getFirst();
-        Answer answer = value == null ? Answer.done() : told(route.path(), request, value);
-        if (result.kwargs().get("durability") instanceof String where) {
-          answer = answer.with("Durability", where);
-        }
-        yield result.kwargs().get("warnings") instanceof List<?> warnings
-            ? answer.with(
-                "Starling-Warning",
-                warnings.stream().limit(WARNINGS_MAX).map(AdminApi::asHeader).toList())
-            : answer;
-      }
-    };
+  private static Answer told(Route route, Request request, Route.Asked asked, CallOutcome outcome) {
+    if (outcome instanceof CallOutcome.Failure failure) {
+      throw refusal(failure);
+    }
+    if (route.procedure() == null) {
+      Object result =
+          Answer.object("args", outcome.args(), "kwargs", outcome.kwargs(), "details", Map.of());
+      return withWarnings(new Answer(200, result, Map.of()), asked.warnings());
+    }
+    Object value = outcome.args().isEmpty() ? null : outcome.args().getFirst();
+    Answer answer = value == null ? Answer.done() : told(route.path(), request, value);
+    if (outcome.kwargs().get("durability") instanceof String where) {
+      answer = answer.with("Durability", where);
+    }
+    Object next = outcome.kwargs().get(Pages.NEXT);
+    if (next != null) {
+      answer = answer.with("Link", link(request, asked, next));
+    }
+    List<Object> warnings = new ArrayList<>(asked.warnings());
+    if (outcome.kwargs().get("warnings") instanceof List<?> more) {
+      warnings.addAll(more);
+    }
+    return withWarnings(answer, warnings);
+  }
+
+  private static Answer withWarnings(Answer answer, List<?> warnings) {
+    return warnings.isEmpty()
+        ? answer
+        : answer.with(
+            "Starling-Warning",
+            warnings.stream().limit(WARNINGS_MAX).map(AdminApi::asHeader).toList());
   }
 
   /** Returns a text as a header can have it, with escapes for other characters. */
@@ -441,35 +452,18 @@ public final class AdminApi {
     }
     if (called.isMaking() && value instanceof Map<?, ?> made) {
       String path = called.collection().isEmpty() ? request.rawPath() : called.collection();
-      String location = path + "/" + escaped(String.valueOf(made.get(key)));
+      String location = path + "/" + QueryValues.escaped(made.get(key));
       return new Answer(201, value, Map.of(HttpHeaderNames.LOCATION.toString(), List.of(location)));
     }
-    String next = key == null ? null : next(request, key, value);
-    return new Answer(200, value, next == null ? Map.of() : Map.of("Link", List.of(next)));
+    return new Answer(200, value, Map.of());
   }
 
-  /** Returns where the next page is, when this one is full (RFC 8288). */
-  private static @Nullable String next(Request request, String key, Object value) {
-    String limit = request.query().get("limit");
-    if (limit == null
-        || !(value instanceof List<?> page)
-        || page.size() < Long.parseLong(limit)
-        || !(page.getLast() instanceof Map<?, ?> last)) {
-      return null;
-    }
-    Map<String, String> query = new LinkedHashMap<>(request.query());
-    String sort = query.getOrDefault("sort", "");
-    Object after = key.equals(HttpPath.NAMELESS) ? last : last.get(key);
-    if (!sort.isEmpty()) {
-      after = Pages.placeOf(last, sort);
-    }
-    query.put("after", after instanceof Map ? Json.write(after) : String.valueOf(after));
-    List<String> pairs = new ArrayList<>();
-    query.forEach((name, text) -> pairs.add(escaped(name) + "=" + escaped(text)));
-    return "<" + request.rawPath() + "?" + String.join("&", pairs) + ">; rel=\"next\"";
-  }
-
-  private static String escaped(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+  /** Returns the link to the next page (RFC 8288), with the keywords of this request. */
+  private static String link(Request request, Route.Asked asked, Object next) {
+    Map<String, @Nullable Object> keywords = new LinkedHashMap<>(asked.kwargs());
+    keywords.remove(Pages.PAGED);
+    keywords.remove("last"); // Another way to say where the first page starts.
+    keywords.put("after", next);
+    return "<" + request.rawPath() + "?" + QueryValues.write(keywords) + ">; rel=\"next\"";
   }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param method the method; GET for HEAD
  * @param rawPath the path as it was sent, without a trailing slash
  * @param segments the parts of the path, each decoded
- * @param query the first value of each query parameter
+ * @param query the values of each query parameter
  * @param authorization the header, or null
  * @param realm what the header {@value #REALM_HEADER} says, or null
  * @param browser the page key and cookies of the console, or null for other clients
@@ -36,7 +36,7 @@ record Request(
     HttpMethod method,
     String rawPath,
     List<String> segments,
-    Map<String, String> query,
+    Map<String, List<String>> query,
     @Nullable String authorization,
     @Nullable String realm,
     ConsoleLogins.@Nullable Browser browser,
@@ -50,9 +50,9 @@ record Request(
 
   /** While the exchange is being handled. */
   static Request of(HttpExchange exchange) {
-    Map<String, String> query = new LinkedHashMap<>();
+
     try {
-      exchange.query().parameters().forEach((name, all) -> query.put(name, all.getFirst()));
+
       String type = exchange.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
       int parameters = type.indexOf(';');
       String path = withoutTrailingSlash(exchange.rawPath());
@@ -60,7 +60,7 @@ record Request(
           exchange.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : exchange.method(),
           path,
           segments(path),
-          query,
+          exchange.query().parameters(),
           exchange.headers().get(HttpHeaderNames.AUTHORIZATION),
           exchange.headers().get(REALM_HEADER),
           ConsoleLogins.Browser.of(exchange),

@@ -3,7 +3,7 @@ package io.starling.gateway.admin;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
 import io.starling.administration.HttpPath;
-import io.starling.documents.json.Json;
+import io.starling.administration.Pages;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.uri.Uri;
@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 record Route(HttpPath path, @Nullable AdminProcedure procedure) {
 
-  /** A procedure with its arguments. */
+  private static final Argument REALM = Argument.text("realm");
+
+  /** A procedure with its arguments, and warnings about the rest of the request. */
   record Asked(
-      Uri procedure, List<@Nullable Object> args, Map<String, ? extends @Nullable Object> kwargs) {}
+      Uri procedure,
+      List<@Nullable Object> args,
+      Map<String, ? extends @Nullable Object> kwargs,
+      List<String> warnings) {}
 
   /** Returns what the segments of a path stand for, in order; null when it is another path. */
   @Nullable Map<String, String> match(List<String> segments) {
@@ -49,122 +55,84 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
   /**
    * Returns what a request calls. It has all arguments that there may be, and null for those that
    * are missing, so that the name of the realm in front is always told from them.
+   *
+   * @param refusesUnread whether a procedure refuses a request with input that it does not read
    */
-  Asked asked(Request request, Map<String, String> named, ValueMemory.Share memory) {
+  Asked asked(
+      Request request,
+      Map<String, String> named,
+      ValueMemory.Share memory,
+      Predicate<Uri> refusesUnread) {
+    RequestInput input = new RequestInput(request, memory);
     if (procedure == null) {
-      return named(request.document(memory));
+      return named(input, refusesUnread);
     }
-    if (procedure.takesOnlyQuery()) {
-      refuseOtherInput(request);
-    }
+    List<@Nullable Object> outside =
+        outsidePath(path.argumentsOutside(procedure), request, input, memory);
     List<@Nullable Object> args = new ArrayList<>();
-    Iterator<Map.Entry<String, String>> segments = named.entrySet().iterator();
-    if (procedure.scope().namesRealm() && named.containsKey("realm")) {
-      args.add(segments.next().getValue());
+    Iterator<Argument> arguments = procedure.arguments().iterator();
+    for (Map.Entry<String, String> segment : named.entrySet()) {
+      boolean isRealm = procedure.scope().namesRealm() && segment.getKey().equals(REALM.name());
+      args.add(input.takeSegment(isRealm ? REALM : arguments.next(), segment.getValue()));
     }
-    List<Argument> others = new ArrayList<>();
-    for (Argument argument : procedure.arguments()) {
-      if (segments.hasNext()) {
-        Map.Entry<String, String> segment = segments.next();
-        args.add(value(argument, segment.getKey(), segment.getValue()));
-      } else {
-        others.add(argument);
-      }
-    }
-    if (!others.isEmpty()) {
-      args.addAll(others(request, others, memory));
-    }
-    Map<String, Object> kwargs = new LinkedHashMap<>();
-    for (Argument keyword : procedure.keywords()) {
-      String text = request.query().get(keyword.name());
-      if (text != null && path.query().contains(keyword.name())) {
-        kwargs.put(
-            keyword.name(),
-            keyword.name().equals("after") && text.startsWith("{")
-                ? lastObject(text)
-                : value(keyword, keyword.name(), text));
-      }
-    }
-    return new Asked(Uri.of("starling." + procedure.name()), args, kwargs);
+    args.addAll(outside);
+    Uri uri = Uri.of("starling." + procedure.name());
+    Map<String, Object> kwargs = keywords(procedure, input);
+    return new Asked(uri, args, kwargs, input.finish(refusesUnread.test(uri)));
   }
 
-  private void refuseOtherInput(Request request) {
-    String known = "; the query can have: " + String.join(", ", path.query());
-    for (String name : request.query().keySet()) {
-      if (!path.query().contains(name)) {
-        throw ApiError.invalid("unknown query parameter '" + name + "'" + known);
-      }
-    }
-    if (!List.of("", "{}").contains(request.text().strip())) {
-      throw ApiError.invalid("this request takes no body" + known);
-    }
-  }
-
-  /** Returns the arguments that the path does not have: from the body, or from the query. */
-  private List<@Nullable Object> others(
-      Request request, List<Argument> arguments, ValueMemory.Share memory) {
-    boolean hasBody = path.method().equals("POST") || path.method().equals("PUT");
-    Argument.Kind first = arguments.getFirst().kind();
-    if (hasBody && first == Argument.Kind.DOCUMENT) {
-      return List.of(request.text());
-    }
-    Map<String, ? extends @Nullable Object> members =
-        hasBody ? request.document(memory) : request.query();
-    if (first == Argument.Kind.OBJECT) {
-      return List.of(members);
-    }
+  /** Reads the body, and returns the positional arguments that the path does not have. */
+  private List<@Nullable Object> outsidePath(
+      List<Argument> arguments, Request request, RequestInput input, ValueMemory.Share memory) {
     List<@Nullable Object> values = new ArrayList<>();
-    arguments.forEach(argument -> values.add(members.get(argument.name())));
+    if (arguments.isEmpty() || !path.hasBody()) {
+      input.addOptionalBody();
+      arguments.forEach(argument -> values.add(input.take(argument)));
+    } else if (arguments.getFirst().kind() == Argument.Kind.DOCUMENT) {
+      values.add(request.text());
+    } else if (arguments.getFirst().kind() == Argument.Kind.OBJECT) {
+      values.add(request.document(memory));
+    } else {
+      input.addBody();
+      arguments.forEach(argument -> values.add(input.takeMember(argument.name())));
+    }
     return values;
   }
 
-  private static Object value(Argument argument, String name, String text) {
-    return switch (argument.kind()) {
-      case NUMBER -> number(name, text);
-      case FLAG ->
-          switch (text) {
-            case "", "true" -> true;
-            case "false" -> false;
-            default -> throw ApiError.invalid(name + ": expected true or false");
-          };
-      case DURATION, UNIX_MILLIS -> text.matches("[+-]?\\d+") ? number(name, text) : text;
-      case TEXT, INSTANT, ARRAY, OBJECT, DOCUMENT -> text;
-    };
-  }
-
-  /** Returns the object that a part of a list begins behind, which may be a name like one. */
-  private static Object lastObject(String text) {
-    try {
-      return Json.read(text) instanceof Map<?, ?> object ? object : text;
-    } catch (IllegalArgumentException name) {
-      return text;
+  private static Map<String, Object> keywords(AdminProcedure procedure, RequestInput input) {
+    Map<String, Object> kwargs = new LinkedHashMap<>();
+    for (Argument keyword : procedure.keywords()) {
+      Object value = input.take(keyword);
+      if (value != null) {
+        kwargs.put(keyword.name(), value);
+      }
     }
-  }
-
-  private static Long number(String name, String text) {
-    try {
-      return Long.valueOf(text);
-    } catch (NumberFormatException e) {
-      throw ApiError.invalid(name + ": expected an integer, found '" + text + "'");
+    if (procedure.isPaged()) {
+      kwargs.put(Pages.PAGED, true);
     }
+    return kwargs;
   }
 
-  private static Asked named(Map<String, @Nullable Object> body) {
-    if (!(body.get("procedure") instanceof String name)) {
+  private static Asked named(RequestInput input, Predicate<Uri> refusesUnread) {
+    input.addBody();
+    input.takeIfEmpty("options"); // Clients of Bondy send it.
+
+    if (!(input.takeMember("procedure") instanceof String name)) {
       throw ApiError.invalid("procedure: expected a string");
     }
     List<@Nullable Object> args = new ArrayList<>();
     Map<String, @Nullable Object> kwargs = new LinkedHashMap<>();
-    switch (body.get("args")) {
+    switch (input.takeMember("args")) {
       case null -> {}
       case List<?> list -> args.addAll(list);
       default -> throw ApiError.invalid("args: expected a list");
     }
-    switch (body.get("kwargs")) {
+    switch (input.takeMember("kwargs")) {
       case null -> {}
       case Map<?, ?> map -> map.forEach((key, value) -> kwargs.put(String.valueOf(key), value));
       default -> throw ApiError.invalid("kwargs: expected an object");
     }
-    return new Asked(Uri.of(name), args, kwargs);
+    Uri uri = Uri.of(name);
+    return new Asked(uri, args, kwargs, input.finish(refusesUnread.test(uri)));
   }
 }

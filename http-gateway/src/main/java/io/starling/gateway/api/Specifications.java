@@ -127,7 +127,7 @@ final class Specifications implements DocumentHandler<Specification> {
             ofRealm("api.openapi", this::openApi, text("id")).at("GET /api_specs/{id}/openapi"));
     all.stream()
         .filter(procedure -> procedure.name().equals("api.load"))
-        .forEach(load -> load.at("POST /services/load_api_spec?strict&force", "id", "/api_specs"));
+        .forEach(load -> load.at("POST /services/load_api_spec", "id", "/api_specs"));
     return all;
   }
 

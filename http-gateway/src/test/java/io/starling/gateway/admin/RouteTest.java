@@ -16,10 +16,6 @@ class RouteTest {
       route(
           AdminProcedure.ofRealm("user.get", call -> null, Argument.text("name"))
               .at("GET /realms/{realm}/users/{name}"));
-  private static final Route SESSION =
-      route(
-          AdminProcedure.ofRealm("session.get", call -> null, Argument.number("id"))
-              .at("GET /realms/{realm}/sessions/{id}"));
 
   private static Route route(AdminProcedure procedure) {
     return new Route(procedure.paths().getFirst(), procedure);
@@ -33,24 +29,9 @@ class RouteTest {
   }
 
   @Test
-  void aCallNamesItsRealmFirst() {
-    assertThat(asked(USER, "ann").args()).containsExactly("com.shop", "ann");
-    assertThat(asked(SESSION, "7").args()).containsExactly("com.shop", 7L);
-  }
-
-  @Test
   void whatIsNoNumberIsToldByItsName() {
-    assertThatThrownBy(() -> asked(SESSION, "me"))
+    assertThatThrownBy(() -> QueryValues.read(Argument.number("id"), "me"))
         .isInstanceOfSatisfying(ApiError.class, error -> assertThat(error.status()).isEqualTo(400))
         .hasMessageContaining("id: expected an integer, found 'me'");
-  }
-
-  /** A request of which only the path is asked for. */
-  @SuppressWarnings("NullAway")
-  private static Route.Asked asked(Route route, String last) {
-    return route.asked(
-        null,
-        route.match(List.of("realms", "com.shop", route.path().template().split("/")[3], last)),
-        null);
   }
 }

@@ -35,6 +35,7 @@ public final class AdminCall {
   private final Map<String, Object> recorded = new LinkedHashMap<>();
   private Runnable audit = () -> {};
   private @Nullable String object;
+  private @Nullable Object next;
   private @Nullable AdminProcedures procedures;
 
   /**
@@ -125,6 +126,15 @@ public final class AdminCall {
   /** Adds a remark to the answer on what does not go together in a realm, though it was taken. */
   void remark(List<String> findings) {
     findings.forEach(finding -> remark(new DocumentProblem("", finding)));
+  }
+
+  /** Sets the value of {@code after} that requests the next page; null if this is the last. */
+  public void continuesAfter(@Nullable Object cursor) {
+    next = cursor;
+  }
+
+  @Nullable Object next() {
+    return next;
   }
 
   /** Adds a warning to the answer of a call that succeeds. */

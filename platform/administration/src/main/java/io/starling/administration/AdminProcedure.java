@@ -3,6 +3,7 @@ package io.starling.administration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +76,8 @@ public final class AdminProcedure {
   private boolean isReplicated;
   private boolean showsPayloads;
   private boolean actsAsUsers;
-  private boolean takesOnlyQuery;
+  private boolean isHarmless;
+  private List<String> pageKeys = List.of();
 
   private AdminProcedure(String name, Scope scope, Work work, Argument... arguments) {
     this.name = name;
@@ -153,6 +155,21 @@ public final class AdminProcedure {
     return inPages(Argument.text("after"));
   }
 
+  /**
+   * Says that the work returns a whole list of objects, from which the requested page is cut.
+   *
+   * @param keys the first of them that an object has is its name, which need not be unique
+   */
+  public AdminProcedure inPagesBy(String... keys) {
+    pageKeys = List.of(keys);
+    return inPages();
+  }
+
+  /** Returns whether it lists in pages. Its work then calls {@link AdminCall#continuesAfter}. */
+  public boolean isPaged() {
+    return keywords.stream().map(Argument::name).toList().containsAll(List.of("limit", "after"));
+  }
+
   /** Adds the same, where parts begin behind something else. */
   AdminProcedure inPages(Argument after) {
     return keywords(
@@ -178,16 +195,15 @@ public final class AdminProcedure {
   }
 
   /**
-   * Adds where it is called over HTTP, such as {@code GET /realms/{realm}?force}. Segments in
-   * braces are the first arguments. The others come from the body, or from the query when there is
-   * none.
+   * Adds where it is called over HTTP, such as {@code GET /realms/{realm}}. Segments in braces are
+   * the first arguments. The other arguments and all keywords come from the query or the body.
    */
   public AdminProcedure at(String path) {
     paths.add(HttpPath.of(path, null, ""));
     return this;
   }
 
-  /** Adds a path where objects of the answer are named by a key. */
+  /** Adds a POST that creates an object, which a key of the result names. */
   public AdminProcedure at(String path, String key) {
     return at(path, key, "");
   }
@@ -199,17 +215,19 @@ public final class AdminProcedure {
   }
 
   /**
-   * Says that its keywords limit what it changes. An HTTP request with a body or an unknown query
-   * parameter is refused, because an ignored filter would select too much.
+   * Says that it removes and replaces nothing, so input that it does not read is no reason to
+   * refuse a request. A procedure whose paths all use GET need not say so.
    */
-  public AdminProcedure filteredByQuery() {
-    takesOnlyQuery = true;
+  public AdminProcedure harmless() {
+    isHarmless = true;
     return this;
   }
 
-  /** Returns whether it is {@link #filteredByQuery}. */
-  public boolean takesOnlyQuery() {
-    return takesOnlyQuery;
+  /** Returns whether it may remove or replace something, which ignored input could have limited. */
+  public boolean refusesUnreadInput() {
+    boolean onlyReads =
+        paths.isEmpty() ? !changes() : paths.stream().allMatch(path -> path.method().equals("GET"));
+    return !onlyReads && !isHarmless;
   }
 
   /** Says that it returns payloads, so callers also need the grant to see those. */
@@ -263,7 +281,7 @@ public final class AdminProcedure {
 
   /** Returns where it is called over HTTP. */
   public List<HttpPath> paths() {
-    return paths;
+    return paths.stream().map(path -> path.withQueryOf(this)).toList();
   }
 
   List<String> oldNames() {
@@ -271,7 +289,9 @@ public final class AdminProcedure {
   }
 
   Work work() {
-    return work;
+    return pageKeys.isEmpty()
+        ? work
+        : call -> Pages.ofFew(call, (List<?>) Objects.requireNonNull(work.run(call)), pageKeys);
   }
 
   /**
@@ -316,7 +336,7 @@ public final class AdminProcedure {
     List<String> known = keywords.stream().map(Argument::name).sorted().toList();
     List<String> unknown = new ArrayList<>();
     for (String key : given) {
-      if (!known.contains(key)) {
+      if (!known.contains(key) && !(key.equals(Pages.PAGED) && isPaged())) {
         unknown.add(key);
       }
     }

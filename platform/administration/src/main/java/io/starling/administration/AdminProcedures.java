@@ -271,6 +271,12 @@ public final class AdminProcedures implements Services {
     return named != null && named.procedure.scope() != Scope.OWN;
   }
 
+  /** Returns {@link AdminProcedure#refusesUnreadInput}; false for any other procedure. */
+  public boolean refusesUnreadInput(Uri uri) {
+    Named named = procedures.get(uri);
+    return named != null && named.procedure.refusesUnreadInput();
+  }
+
   /** Returns the topics on which changes are told, without a prefix. */
   public Set<String> topics() {
     return procedures.values().stream()
@@ -334,13 +340,15 @@ public final class AdminProcedures implements Services {
       AdminCall admitted = admitted(named.procedure, call);
       admitted.invokeWith(this);
       acting.begins(admitted);
-      if (!named.isAlias) { // Clients of Bondy may give more, which is not read there either.
+      // Clients of Bondy may give more, which is not read there either.
+      if (!named.isAlias || named.procedure.refusesUnreadInput()) {
         named.procedure.checkKeywords(call.kwargs().keySet());
       }
       if (named.procedure.changes() && context.witness().refuses()) {
         throw new AdminException(
             AdminException.AUDIT_FAILED, "nothing was changed: the audit log cannot be written");
       }
+      boolean wantsNext = named.procedure.isPaged() && admitted.flagKeyword(Pages.PAGED);
       Object result = named.procedure.work().run(admitted);
       String excess = AnswerSize.excess(result, call);
       if (excess != null && !named.procedure.changes()) {
@@ -350,7 +358,7 @@ public final class AdminProcedures implements Services {
         if (excess == null) {
           call.result(
               result == null ? List.of() : Collections.singletonList(result),
-              remarks(named.procedure, admitted));
+              remarks(named.procedure, admitted, wantsNext));
         } else {
           error(named, call, AdminException.TOO_LONG, "the call succeeded, but " + excess);
         }
@@ -393,8 +401,12 @@ public final class AdminProcedures implements Services {
   }
 
   /** Returns what an answer tells beside the result. */
-  private Map<String, Object> remarks(AdminProcedure procedure, AdminCall call) {
-    Map<String, Object> remarks = new LinkedHashMap<>();
+  private Map<String, @Nullable Object> remarks(
+      AdminProcedure procedure, AdminCall call, boolean wantsNext) {
+    Map<String, @Nullable Object> remarks = new LinkedHashMap<>();
+    if (wantsNext) {
+      remarks.put(Pages.NEXT, call.next());
+    }
     if (procedure.changes()) {
       saveLosses.run();
     }

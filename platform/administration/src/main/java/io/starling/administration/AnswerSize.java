@@ -1,17 +1,19 @@
 package io.starling.administration;
 
 import io.starling.router.port.ServiceCall;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds answers that are longer than their callers take. */
 final class AnswerSize {
 
-  private AnswerSize() {}
+  private final ServiceCall call;
+  private long collected;
+
+  AnswerSize(ServiceCall call) {
+    this.call = call;
+  }
 
   /** Returns why an answer cannot be given, or null when it is not too long in every format. */
   static @Nullable String excess(@Nullable Object answer, ServiceCall call) {
@@ -25,21 +27,16 @@ final class AnswerSize {
   }
 
   /**
-   * Collects what is answered, and never much more than the caller takes.
+   * Counts an item of the answer, so that never much more is collected than the caller takes.
    *
    * @throws AdminException when it is too long
    */
-  static <T> List<T> collect(Stream<T> items, ServiceCall call) {
-    List<T> collected = new ArrayList<>();
-    long sum = 0;
-    for (T item : (Iterable<T>) items::iterator) {
-      sum += least(item);
-      if (sum > call.answerSizeMax()) {
-        throw new AdminException(AdminException.TOO_LONG, excess(call));
-      }
-      collected.add(item);
+  <T> T counted(T item) {
+    collected += least(item);
+    if (collected > call.answerSizeMax()) {
+      throw new AdminException(AdminException.TOO_LONG, excess(call));
     }
-    return collected;
+    return item;
   }
 
   /** Returns the least that a value can take in any format. */

@@ -58,10 +58,11 @@ final class BackupProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("backup.create", this::create, object("backup").optional())
+            .harmless()
             .audited("backup.finished")
             .at("POST /backups", "filename")
             .at("POST /services/create_backup"),
-        ofMaster("backup.list", this::list).inPages().at("GET /backups"),
+        ofMaster("backup.list", this::list).inPagesBy("filename").at("GET /backups"),
         ofMaster("backup.status", this::status, text("filename"))
             .at("GET /backups/{name}")
             .at("GET /services/backup_status"),
@@ -137,8 +138,7 @@ final class BackupProcedures {
 
   private Object list(AdminCall call) {
     try {
-      return Pages.ofFew(
-          call, backups.list().stream().map(BackupProcedures::view).toList(), "filename");
+      return backups.list().stream().map(BackupProcedures::view).toList();
     } catch (IOException e) {
       throw failed(e);
     }

@@ -56,15 +56,15 @@ final class HistoryProcedures {
             .tells("history.updated")
             .at("PUT " + histories),
         ofRealm("history.list", this::list).inPages().at("GET " + histories),
-        ofRealm("history.get", this::get, name).at("GET " + history + "?match"),
+        ofRealm("history.get", this::get, name).at("GET " + history),
         ofRealm("history.delete", this::delete, name)
             .keywords(flag(FORCE))
             .tells("history.deleted")
-            .at("DELETE " + history + "?match&force"),
+            .at("DELETE " + history),
         ofRealm("history.clear", this::clear, name)
             .keywords(flag(FORCE))
             .tells("history.cleared")
-            .at("DELETE " + history + "/events?match&force"));
+            .at("DELETE " + history + "/events"));
   }
 
   /** Adds a history, or changes what the document says of one that is there. */

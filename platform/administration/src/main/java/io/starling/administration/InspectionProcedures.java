@@ -38,11 +38,11 @@ public record InspectionProcedures(MetaApi meta, String node) {
             .keywords(text("topic"), text("match"), number("limit"), text("after"), text("search"))
             .showsPayloads()
             .audited("retained.read")
-            .at("GET /realms/{realm}/retained?topic&match&limit&after&search"),
+            .at("GET /realms/{realm}/retained"),
         ofRealm("retained.delete", this::deleteRetained)
             .keywords(text("topic"), text("match"), flag("reset_revisions"))
             .tells("retained.deleted")
-            .at("DELETE /realms/{realm}/retained?topic&match&reset_revisions"));
+            .at("DELETE /realms/{realm}/retained"));
   }
 
   private Object inspect(AdminCall call) {
@@ -75,9 +75,16 @@ public record InspectionProcedures(MetaApi meta, String node) {
             Objects.requireNonNull(
                 ask(call, "starling.retained.list", topic, Map.of("match", match)));
     long payloadMax = match.equals("exact") ? Long.MAX_VALUE : LISTED_PAYLOAD_MAX;
-    return Pages.of(
-            call, topics.stream().map(String::valueOf), name -> name, name -> Map.of("topic", name))
-        .stream()
+    List<Map<String, String>> page =
+        Pages.of(
+            call,
+            topics.stream().map(String::valueOf),
+            name -> name,
+            name -> Map.of("topic", name));
+    if (page.size() > RETAINED_PER_PAGE) {
+      call.continuesAfter(page.get(RETAINED_PER_PAGE - 1).get("topic"));
+    }
+    return page.stream()
         .limit(RETAINED_PER_PAGE)
         .map(row -> retained(call, Objects.requireNonNull(row.get("topic")), payloadMax))
         .toList();

@@ -24,7 +24,7 @@ final class KeyProcedures {
   /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
-        ofRealm("key.list", this::list).inPages().at("GET /realms/{realm}/keys"),
+        ofRealm("key.list", this::list).inPagesBy("id").at("GET /realms/{realm}/keys"),
         ofRealm("key.rotate", this::rotate)
             .tells("key.rotated")
             .at("POST /realms/{realm}/keys", "id"),
@@ -36,8 +36,7 @@ final class KeyProcedures {
   }
 
   private Object list(AdminCall call) {
-    return Pages.ofFew(
-        call, keys.of(call.realm().uri()).stream().map(KeyProcedures::view).toList(), "id");
+    return keys.of(call.realm().uri()).stream().map(KeyProcedures::view).toList();
   }
 
   private Object rotate(AdminCall call) {

@@ -80,6 +80,7 @@ abstract class MemberProcedures<T> {
     String member = members + "/{name}";
     return List.of(
         of("add", call -> add(call, call.dict(0)), object(kind))
+            .harmless()
             .tells(kind + ".added")
             .at("POST " + members, key)
             .formerly("security.add_" + kind),
@@ -89,7 +90,7 @@ abstract class MemberProcedures<T> {
         of("list", this::list)
             .inPages()
             .keywords(text("group"))
-            .at("GET " + members + HttpPath.LIST + "&group", key)
+            .at("GET " + members)
             .formerly("security.list_" + kind + "s"),
         of("update", call -> update(call, call.dict(1)), text("name"), object("changes"))
             .tells(changed)
@@ -100,14 +101,17 @@ abstract class MemberProcedures<T> {
             .at("DELETE " + member)
             .formerly("security.delete_" + kind),
         of("add_group", this::join, text("name"), text("group"))
+            .harmless()
             .tells(changed)
             .at("PUT " + member + "/groups/{group}"),
-        of("add_groups", this::join, text("name"), array("groups")).tells(changed),
+        of("add_groups", this::join, text("name"), array("groups")).harmless().tells(changed),
         of("remove_group", this::leave, text("name"), text("group"))
             .tells(changed)
             .at("DELETE " + member + "/groups/{group}"),
         of("remove_groups", this::leave, text("name"), array("groups")).tells(changed),
-        of("grants", this::grants, text("name")).at("GET " + member + "/grants"));
+        of("grants", this::grants, text("name"))
+            .inPagesBy("resources")
+            .at("GET " + member + "/grants"));
   }
 
   private AdminProcedure of(String verb, AdminProcedure.Work work, Argument... arguments) {

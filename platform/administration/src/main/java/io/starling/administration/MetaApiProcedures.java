@@ -35,9 +35,6 @@ final class MetaApiProcedures {
   /** Nodes tell all subscriptions of a session, whatever topic they are asked about. */
   private static final String ANY_TOPIC = "any";
 
-  /** The keyword arguments of a list of ids that is read in parts. */
-  private static final Argument[] PAGE = {number("limit"), number("after")};
-
   /** The role of who is in no group. */
   private static final String NO_GROUPS = "undefined";
 
@@ -67,14 +64,14 @@ final class MetaApiProcedures {
     return List.of(
         ofRealm("top", this::top)
             .keywords(number("limit"))
-            .at("GET /top?limit")
-            .at("GET /realms/{realm}/top?limit"),
+            .at("GET /top")
+            .at("GET /realms/{realm}/top"),
         ofRealm("session.count", call -> ask(call, SESSION + "count")),
         ofSession("session.self", this::self).at("GET /session"),
         ofRealm("session.list", this::sessions)
             .inPages(number("after"))
             .keywords(text(AUTHID))
-            .at("GET " + sessions + HttpPath.LIST + "&authid", "session"),
+            .at("GET " + sessions),
         ofOne("session.get", SESSION + "get").at("GET " + sessions + "/{id}"),
         ofRealm("session.subscription.list", this::subscriptions, number("id"))
             .at("GET " + sessions + "/{id}/subscriptions"),
@@ -84,32 +81,30 @@ final class MetaApiProcedures {
         ofOne("session.kill", SESSION + "kill")
             .keywords(farewell)
             .audited("session.killed")
-            .at("DELETE " + sessions + "/{id}?reason&message"),
+            .at("DELETE " + sessions + "/{id}"),
         ofRealm(
                 "session.kill_by_authid",
                 call -> ask(call, SESSION + "kill_by_authid", call.text(0)),
                 text("authid"))
             .keywords(farewell)
             .audited("session.killed")
-            .at("DELETE " + sessions + "?reason&message"),
+            .at("DELETE " + sessions),
         ofRealm("session.kill_all", call -> ask(call, SESSION + "kill_all"))
             .keywords(farewell)
             .audited("session.killed"),
         ofRealm("registration.list", call -> objects(call, "wamp.registration.", "callees"))
             .inPages(number("after"))
-            .at("GET /realms/{realm}/registrations" + HttpPath.LIST, "id"),
+            .at("GET /realms/{realm}/registrations"),
         ofOne("registration.get", "wamp.registration.get")
             .at("GET /realms/{realm}/registrations/{id}"),
-        ofOne("registration.callee.list", "wamp.registration.list_callees")
-            .keywords(PAGE)
+        ofMembers("registration.callee.list", "wamp.registration.list_callees")
             .at("GET /realms/{realm}/registrations/{id}/callees"),
         ofRealm("subscription.list", call -> objects(call, "wamp.subscription.", "subscribers"))
             .inPages(number("after"))
-            .at("GET /realms/{realm}/subscriptions" + HttpPath.LIST, "id"),
+            .at("GET /realms/{realm}/subscriptions"),
         ofOne("subscription.get", "wamp.subscription.get")
             .at("GET /realms/{realm}/subscriptions/{id}"),
-        ofOne("subscription.subscriber.list", "wamp.subscription.list_subscribers")
-            .keywords(PAGE)
+        ofMembers("subscription.subscriber.list", "wamp.subscription.list_subscribers")
             .at("GET /realms/{realm}/subscriptions/{id}/subscribers"));
   }
 
@@ -147,6 +142,31 @@ final class MetaApiProcedures {
     return ofRealm(name, call -> ask(call, asked, id(call)), number("id"));
   }
 
+  /** Declares one that lists the sessions of a registration or subscription. */
+  private AdminProcedure ofMembers(String name, String asked) {
+    return ofRealm(name, call -> members(call, Uri.of(asked)), number("id"))
+        .keywords(number("limit"), number("after"));
+  }
+
+  private List<Long> members(AdminCall call, Uri asked) {
+    Uri realm = call.realm().uri();
+    return Pages.ofIds(
+        call,
+        (after, limit) ->
+            asIds(answer(meta.call(realm, asked, List.of(id(call)), part(after, limit)))));
+  }
+
+  private static Map<String, Object> part(@Nullable Object after, long limit) {
+    Map<String, Object> part = new HashMap<>();
+    if (limit < Long.MAX_VALUE) {
+      part.put("limit", limit);
+    }
+    if (after != null) {
+      part.put("after", after);
+    }
+    return part;
+  }
+
   private static long id(AdminCall call) {
     return switch (call.call().args().getLast()) {
       case Long id -> id;
@@ -170,10 +190,7 @@ final class MetaApiProcedures {
   /** Returns what the meta API lists, without the keywords that it does not know. */
   private @Nullable Object ids(
       AdminCall call, String namespace, @Nullable Object after, long limit) {
-    Map<String, Object> part = new HashMap<>(Map.of("limit", limit));
-    if (after != null) {
-      part.put("after", after);
-    }
+    Map<String, Object> part = part(after, limit);
     String authid = namespace.equals(SESSION) ? call.textKeyword(AUTHID) : null;
     if (authid != null) {
       part.put(AUTHID, authid);
@@ -226,6 +243,7 @@ final class MetaApiProcedures {
     String authid = call.textKeyword(AUTHID);
     return Pages.ofIds(
         call,
+        "session",
         (after, limit) -> asIds(ids(call, SESSION, after, limit)),
         id -> {
           Map<String, @Nullable Object> session = describeSession(call, id);
@@ -282,6 +300,7 @@ final class MetaApiProcedures {
   private Object objects(AdminCall call, String namespace, String members) {
     return Pages.ofIds(
         call,
+        "id",
         (after, limit) ->
             ids(call, namespace, after, limit) instanceof Map<?, ?> lists
                 ? lists.values().stream().flatMap(list -> asIds(list).stream()).sorted().toList()

@@ -69,13 +69,14 @@ final class OAuthProcedures {
     AdminProcedure list =
         ofRealm(name + ".list", call -> list(kind, call))
             .inPages()
-            .at("GET " + members + HttpPath.LIST, "username")
+            .at("GET " + members)
             .formerly("api_gateway.list_" + kind.name + "s");
     if (kind.equals(RESOURCE_OWNER)) {
       list.formerly("oauth2.resource_owners.list");
     }
     return List.of(
         ofRealm(name + ".add", call -> add(kind, call), object(kind.name))
+            .harmless()
             .tells(name + ".added")
             .at("POST " + members, "username")
             .formerly("api_gateway.add_" + kind.name),

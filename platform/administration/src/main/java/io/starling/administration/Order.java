@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param key whose values are compared
  * @param isFalling whether the greatest comes first
  */
-record Order(String key, boolean isFalling) implements Comparator<Map<String, ?>> {
+record Order(String key, boolean isFalling) implements Comparator<Map<?, ?>> {
 
   /** The keys of what stands for an object as {@code after}. */
   private static final String VALUE = "=value";
@@ -31,7 +31,7 @@ record Order(String key, boolean isFalling) implements Comparator<Map<String, ?>
     return sort == null || sort.isEmpty() ? null : of(sort);
   }
 
-  static Order of(String sort) {
+  private static Order of(String sort) {
     boolean isFalling = sort.startsWith("-");
     return new Order(isFalling ? sort.substring(1) : sort, isFalling);
   }
@@ -45,7 +45,7 @@ record Order(String key, boolean isFalling) implements Comparator<Map<String, ?>
   }
 
   @Override
-  public int compare(Map<String, ?> one, Map<String, ?> other) {
+  public int compare(Map<?, ?> one, Map<?, ?> other) {
     int order = compareValues(value(one), value(other));
     if (order == 0) {
       return text(one).compareTo(text(other));

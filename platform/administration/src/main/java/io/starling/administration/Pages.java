@@ -2,7 +2,9 @@ package io.starling.administration;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +13,7 @@ import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +23,23 @@ import org.jspecify.annotations.Nullable;
  * asks again after the last name that came sees every name that is there all the time exactly once.
  * Without either all come, in the same order. What has no name is told as {@code after} as it came,
  * and so are the objects of a list in another {@link Order}. A {@link Search} leaves out the
- * others.
+ * others. Each method also finds out whether another page follows.
  */
 public final class Pages {
+
+  /**
+   * The keyword that asks for {@link #NEXT}. It is not the default, because client libraries such
+   * as Autobahn return another type for a result that has keywords.
+   */
+  public static final String PAGED = "paged";
+
+  /** The keyword of a result that has the next page's {@code after}, or null on the last page. */
+  public static final String NEXT = "next";
+
+  /** The keys of a cursor that points between objects with the same name. */
+  private static final String NAME = "=name";
+
+  private static final String SEEN = "=seen";
 
   private static final String AFTER = "after";
 
@@ -53,11 +70,9 @@ public final class Pages {
       AdminCall call, Stream<T> all, Function<T, String> name, Function<T, V> view) {
     Order order = Order.of(call);
     Stream<T> found = Search.in(call, all, view);
-    return AnswerSize.collect(
-        order == null
-            ? behind(after(call), call, found, name).map(view)
-            : sorted(call, order, found.map(view)),
-        call.call());
+    return order == null
+        ? page(call, behind(after(call), call, found, name), name, view)
+        : sorted(call, order, found.map(view));
   }
 
   /**
@@ -70,14 +85,14 @@ public final class Pages {
     Order order = Order.of(call);
     Stream<V> found = Search.in(call, all.map(view), object -> object);
     if (order != null) {
-      return AnswerSize.collect(sorted(call, order, found), call.call());
+      return sorted(call, order, found);
     }
     String after =
         call.call().kwargs().get(AFTER) instanceof Map<?, ?> object
             ? nameOf(object, keys)
             : after(call);
-    return AnswerSize.collect(
-        behind(after, call, found, object -> nameOf(object, keys)), call.call());
+    Function<V, String> name = object -> nameOf(object, keys);
+    return page(call, behind(after, call, found, name), name, object -> object);
   }
 
   /**
@@ -86,24 +101,26 @@ public final class Pages {
    * @param behind those behind a name; with an empty one all
    */
   static <T, V extends Map<String, ?>> List<V> ofOrdered(
-      AdminCall call, Function<String, Stream<T>> behind, Function<T, V> view) {
+      AdminCall call,
+      Function<String, Stream<T>> behind,
+      Function<T, String> name,
+      Function<T, V> view) {
     Order order = Order.of(call);
     Stream<T> found = Search.in(call, behind.apply(order == null ? after(call) : ""), view);
-    return AnswerSize.collect(
-        order == null ? found.limit(limit(call)).map(view) : sorted(call, order, found.map(view)),
-        call.call());
+    return order == null ? page(call, found, name, view) : sorted(call, order, found.map(view));
   }
 
   /**
    * Of objects with ids, in the order of these.
    *
+   * @param key under which an object has its id
    * @param find returns the object of an id, on any thread; null when it is gone or not wanted
    */
   static List<Map<String, ?>> ofIds(
-      AdminCall call, Ids ids, Function<Long, @Nullable Map<String, ?>> find) {
+      AdminCall call, String key, Ids ids, Function<Long, @Nullable Map<String, ?>> find) {
     Order order = Order.of(call);
     boolean isWhole = order != null || Search.isAsked(call);
-    long part = isWhole ? IDS : Math.min(IDS, limit(call));
+    long part = isWhole ? IDS : Math.min(IDS, lookAhead(call));
     Object after = order == null ? call.call().kwargs().get(AFTER) : null;
     Stream<Map<String, ?>> all =
         Stream.iterate(
@@ -115,8 +132,18 @@ public final class Pages {
                 Gatherers.mapConcurrent(OBJECTS_AT_ONCE, id -> Optional.ofNullable(find.apply(id))))
             .flatMap(Optional::stream);
     Stream<Map<String, ?>> found = Search.in(call, all, object -> object);
-    return AnswerSize.collect(
-        order == null ? found.limit(limit(call)) : sorted(call, order, found), call.call());
+    return order == null
+        ? page(call, found, object -> Objects.requireNonNull(object.get(key)), object -> object)
+        : sorted(call, order, found);
+  }
+
+  /** Of the ids alone. */
+  static List<Long> ofIds(AdminCall call, Ids ids) {
+    return page(
+        call,
+        ids.behind(call.call().kwargs().get(AFTER), lookAhead(call)).stream(),
+        id -> id,
+        id -> id);
   }
 
   /**
@@ -124,28 +151,82 @@ public final class Pages {
    *
    * @param keys the first of them that a document has is its name
    */
-  public static <V extends Map<String, ?>> List<V> ofFew(
-      AdminCall call, List<V> all, String... keys) {
-    return call.call().kwargs().isEmpty()
-        ? all
-        : of(call, all.stream(), document -> firstOf(document, keys), document -> document);
+  static List<?> ofFew(AdminCall call, List<?> all, List<String> keys) {
+    if (Stream.of("limit", AFTER, "search", "sort").noneMatch(call.call().kwargs()::containsKey)) {
+      return all;
+    }
+    Stream<Map<?, ?>> found =
+        Search.in(call, all.stream().<Map<?, ?>>map(Map.class::cast), each -> each);
+    Order order = Order.of(call);
+    if (order != null) {
+      return sorted(call, order, found);
+    }
+    List<Map<?, ?>> ordered =
+        found.sorted(Comparator.comparing(each -> firstOf(each, keys))).toList();
+    List<String> names = ordered.stream().map(each -> firstOf(each, keys)).toList();
+    return page(
+        call,
+        IntStream.range(start(call, names), names.size()).boxed(),
+        index -> cursor(names, index),
+        ordered::get);
   }
 
-  private static String firstOf(Map<String, ?> document, String... keys) {
-    return Stream.of(keys)
+  /** Returns the name at an index, with a count if the next object has that name too. */
+  private static Object cursor(List<String> names, int index) {
+    String name = names.get(index);
+    return names.lastIndexOf(name) == index
+        ? name
+        : Map.of(NAME, name, SEEN, index + 1L - names.indexOf(name));
+  }
+
+  /** Returns the index of the first name after the call's {@link #cursor}. */
+  private static int start(AdminCall call, List<String> names) {
+    if (call.call().kwargs().get(AFTER) instanceof Map<?, ?> cursor
+        && cursor.get(NAME) instanceof String name
+        && cursor.get(SEEN) instanceof Long seen) {
+      return (int) names.stream().filter(each -> each.compareTo(name) < 0).count()
+          + Math.clamp(seen, 0, Collections.frequency(names, name));
+    }
+    String after = call.textKeyword(AFTER);
+    return after == null
+        ? 0
+        : (int) names.stream().filter(each -> each.compareTo(after) <= 0).count();
+  }
+
+  private static String firstOf(Map<?, ?> document, List<String> keys) {
+    return keys.stream()
         .map(document::get)
         .filter(Objects::nonNull)
-        .map(String::valueOf)
+        .map(value -> ordered(value).toString())
         .findFirst()
         .orElse("");
   }
 
   /**
-   * Returns what may be told as {@code after} instead of the last object of a sorted list, and fits
-   * in the address of a request.
+   * Returns the page at the start of a stream, and notes in the call where the list continues.
+   *
+   * @param rest in order; the item after the page is read, to see whether there is one
    */
-  public static Map<String, @Nullable Object> placeOf(Map<?, ?> last, String sort) {
-    return Order.of(sort).placeOf(last);
+  private static <T, V> List<V> page(
+      AdminCall call, Stream<T> rest, Function<T, ?> cursor, Function<T, V> view) {
+    long limit = limit(call);
+
+    List<V> page = new ArrayList<>();
+    AnswerSize size = new AnswerSize(call.call());
+    for (Iterator<T> items = rest.limit(lookAhead(call)).iterator(); items.hasNext(); ) {
+      T item = items.next();
+      page.add(size.counted(view.apply(item)));
+      if (page.size() == limit && items.hasNext()) {
+        call.continuesAfter(cursor.apply(item));
+        break;
+      }
+    }
+    return page;
+  }
+
+  /** Returns one more than the limit, if there is a limit. */
+  private static long lookAhead(AdminCall call) {
+    return Math.min(limit(call), Long.MAX_VALUE - 1) + 1;
   }
 
   /** Returns the most items that a call asks for. */
@@ -153,20 +234,16 @@ public final class Pages {
     return call.numberKeyword("limit", Long.MAX_VALUE);
   }
 
-  private static <V extends Map<String, ?>> Stream<V> sorted(
-      AdminCall call, Order order, Stream<V> all) {
-    return switch (call.call().kwargs().get(AFTER)) {
-      case null -> first(all, order, limit(call)).stream();
-      case Map<?, ?> last -> {
-        Map<String, @Nullable Object> after = new TreeMap<>();
-        last.forEach((key, value) -> after.put(String.valueOf(key), value));
-        yield first(all.filter(each -> order.compare(each, after) > 0), order, limit(call))
-            .stream();
-      }
-      default ->
-          throw AdminException.invalid(
-              "after: must be the last object of the previous page when 'sort' is set");
-    };
+  private static <V extends Map<?, ?>> List<V> sorted(AdminCall call, Order order, Stream<V> all) {
+    Stream<V> rest =
+        switch (call.call().kwargs().get(AFTER)) {
+          case null -> all;
+          case Map<?, ?> last -> all.filter(each -> order.compare(each, last) > 0);
+          default ->
+              throw AdminException.invalid(
+                  "after: must be the last object of the previous page when 'sort' is set");
+        };
+    return page(call, first(rest, order, lookAhead(call)).stream(), order::placeOf, each -> each);
   }
 
   private static String after(AdminCall call) {
@@ -179,7 +256,8 @@ public final class Pages {
     Stream<Named<T>> behind =
         all.map(item -> new Named<>(name.apply(item), item))
             .filter(named -> after.isEmpty() || named.name.compareTo(after) > 0);
-    return first(behind, Comparator.comparing(Named::name), limit(call)).stream().map(Named::item);
+    return first(behind, Comparator.comparing(Named::name), lookAhead(call)).stream()
+        .map(Named::item);
   }
 
   private static String nameOf(Map<?, ?> object, String... keys) {

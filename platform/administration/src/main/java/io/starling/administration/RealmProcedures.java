@@ -59,12 +59,13 @@ final class RealmProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("realm.create", this::create, object("realm"))
+            .harmless()
             .tells("realm.created")
             .at("POST /realms", "uri")
             .formerly("security.create_realm"),
         ofMaster("realm.list", this::list)
             .inPages()
-            .at("GET /realms" + HttpPath.LIST, "uri")
+            .at("GET /realms")
             .formerly("security.list_realms"),
         ofMaster("realm.get", call -> Views.realm(named(call)), text("uri"))
             .at("GET /realms/{realm}"),
@@ -77,7 +78,7 @@ final class RealmProcedures {
         ofMaster("realm.delete", this::delete, text("uri"))
             .keywords(flag("force"))
             .tells("realm.deleted")
-            .at("DELETE /realms/{realm}?force")
+            .at("DELETE /realms/{realm}")
             .formerly("security.delete_realm"),
         ofMaster("realm.security.enable", call -> secure(call, true), text("uri"))
             .tells("realm.updated")
@@ -93,22 +94,24 @@ final class RealmProcedures {
             .at("GET /realms/{realm}/security_enabled")
             .formerly("security.is_enabled"),
         ofMaster(
-            "realm.grants",
-            call -> named(call).effectiveRules().grants().stream().map(Views::grant).toList(),
-            text("uri")),
+                "realm.grants",
+                call -> named(call).effectiveRules().grants().stream().map(Views::grant).toList(),
+                text("uri"))
+            .inPagesBy("resources"),
         ofRealm("realm.export", this::export)
             .keywords(flag("secrets"), text("part"))
             .inPages()
             .audited("realm.exported")
-            .at("GET /realms/{realm}/export?secrets"),
+            .at("GET /realms/{realm}/export"),
         ofMaster("realm.apply", this::apply, object("realm"))
             .keywords(flag("prune"), flag("force"), number("uploaded"), number("limit"))
             .tells("realm.applied")
-            .at("POST /services/apply?prune&force"),
+            .at("POST /services/apply"),
         ofMaster("realm.diff", this::diff, object("realm"))
             .keywords(
                 flag("prune"), flag("force"), number("uploaded"), number("limit"), array("beside"))
-            .at("POST /services/diff?prune&force"),
+            .harmless()
+            .at("POST /services/diff"),
         ofMaster("realm.upload", this::upload, object("part")).keywords(number("number")),
         ofMaster(
                 "realm.differences",
@@ -260,6 +263,7 @@ final class RealmProcedures {
               name ->
                   realm.usersBehind(name).stream()
                       .filter(user -> context.changes().keeps(realm.uri(), user.username())),
+              User::username,
               user -> ObjectForms.user(user, secrets));
       case "sources" -> SourceProcedures.page(call, ObjectForms::source);
       case "grants" -> RightsProcedures.page(call, ObjectForms::grant);

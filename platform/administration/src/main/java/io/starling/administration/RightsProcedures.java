@@ -60,6 +60,7 @@ final class RightsProcedures {
     Argument[] question = {text("name"), text("permission"), text("uri"), text("match").optional()};
     return List.of(
         ofRealm("grant.create", this::create, object("grant"))
+            .harmless()
             .tells("grant.created")
             .at("POST /realms/{realm}/grants"),
         ofRealm("grant.revoke", this::revoke, object("grant"))
@@ -67,7 +68,7 @@ final class RightsProcedures {
             .at("PUT /realms/{realm}/grants"),
         ofRealm("grant.list", call -> page(call, Views::grant))
             .inPages()
-            .at("GET /realms/{realm}/grants" + HttpPath.LIST, HttpPath.NAMELESS),
+            .at("GET /realms/{realm}/grants"),
         ofRealm(
             "rbac.authorize",
             call ->

@@ -33,6 +33,7 @@ final class SourceProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofRealm("source.add", this::add, object("source"))
+            .harmless()
             .tells("source.added")
             .at("POST /realms/{realm}/sources")
             .formerly("security.add_source"),
@@ -48,7 +49,7 @@ final class SourceProcedures {
             .formerly("security.delete_source"),
         ofRealm("source.list", call -> page(call, Views::source))
             .inPages()
-            .at("GET /realms/{realm}/sources" + HttpPath.LIST, HttpPath.NAMELESS)
+            .at("GET /realms/{realm}/sources")
             .formerly("security.list_sources"),
         ofRealm("source.match", this::match, text("name"), text("ip").optional())
             .at("GET /realms/{realm}/users/{name}/sources"));

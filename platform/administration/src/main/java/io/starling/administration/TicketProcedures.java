@@ -62,6 +62,7 @@ final class TicketProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofUser("ticket.issue", this::issue)
+            .harmless()
             .keywords(
                 duration("expiry_time_secs"),
                 flag("allow_sso"),
@@ -74,13 +75,13 @@ final class TicketProcedures {
         ofUser("ticket.revoke", this::revoke, text("ticket"))
             .keywords(flag("logout"))
             .tells("ticket.revoked")
-            .at("DELETE /realms/{realm}/tickets/{id}?logout"),
+            .at("DELETE /realms/{realm}/tickets/{id}"),
         ofUser("ticket.revoke_all", this::revokeAll, text("username").optional())
             .tells("ticket.all_revoked")
             .at("DELETE /realms/{realm}/users/{name}/tickets"),
         ofUser("ticket.list", this::list, text("username").optional())
             .inPages()
-            .at("GET /realms/{realm}/users/{name}/tickets" + HttpPath.LIST, "id"));
+            .at("GET /realms/{realm}/users/{name}/tickets"));
   }
 
   // ---------------------------------------------------------------------------- issuing

@@ -96,7 +96,7 @@ final class TraceProcedures {
 
   /** Returns the procedures. */
   List<AdminProcedure> all() {
-    String filters = "?uri&user&session&address&payload&seconds";
+
     return List.of(
         ofRealm("trace", this::trace)
             .keywords(
@@ -106,8 +106,8 @@ final class TraceProcedures {
                 text("address"),
                 flag("payload"),
                 duration("seconds"))
-            .at("GET /trace" + filters)
-            .at("GET /realms/{realm}/trace" + filters),
+            .at("GET /trace")
+            .at("GET /realms/{realm}/trace"),
         ofRealm("why.dropped", call -> latest(call, LOSSES, durableLosses.get()))
             .at("GET /dropped")
             .at("GET /realms/{realm}/dropped"),

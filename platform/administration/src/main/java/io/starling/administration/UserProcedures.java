@@ -60,6 +60,7 @@ final class UserProcedures extends MemberProcedures<User> {
                 call -> aliases(call, aliases -> with(aliases, call)),
                 text("name"),
                 text("alias"))
+            .harmless()
             .tells("user.updated")
             .at("POST " + user + "/aliases")
             .at("PUT " + user + "/aliases/{alias}"));
@@ -82,7 +83,10 @@ final class UserProcedures extends MemberProcedures<User> {
   @Override
   List<Map<String, @Nullable Object>> list(AdminCall call) {
     return Pages.ofOrdered(
-        call, name -> call.realm().usersBehind(name).stream().filter(listed(call)), Views::user);
+        call,
+        name -> call.realm().usersBehind(name).stream().filter(listed(call)),
+        User::username,
+        Views::user);
   }
 
   @Override

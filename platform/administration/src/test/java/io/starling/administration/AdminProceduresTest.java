@@ -71,6 +71,9 @@ class AdminProceduresTest extends AdminProceduresFixture {
                 + " uploaded");
     assertThat(call(MASTER, "admin", "bondy.realm.list", Map.of("purge", true)))
         .isInstanceOf(List.class);
+    assertThat(call(MASTER, "admin", "bondy.user.delete", Map.of("dry_run", true), SHOP, "ada"))
+        .asString()
+        .contains("unknown keyword dry_run");
   }
 
   @Test

@@ -43,8 +43,8 @@ final class AuditProcedure {
 
   AdminProcedure declaration() {
     return AdminProcedure.ofMaster("audit.read", this::read)
-        .keywords(text("search"), instant("before"), number("limit"))
-        .at("GET /audit?search&before&limit");
+        .keywords(text("search"), instant("before"), number("limit"), text("after"))
+        .at("GET /audit");
   }
 
   private Object read(AdminCall call) {
@@ -54,8 +54,15 @@ final class AuditProcedure {
       throw AdminException.invalid("search: at most " + SEARCH_LENGTH_MAX + " characters");
     }
     Instant before = call.instantKeyword("before", Instant.MAX);
+    AuditCursor start = AuditCursor.of(call.textKeyword("after"), before);
     Map<String, Object> query =
-        Map.of("search", search, "before", before.toString(), "limit", limit);
+        Map.of(
+            "search",
+            search,
+            "before",
+            start.before().toString(),
+            "limit",
+            start.seen() + limit + 1);
     List<Map<Object, Object>> entries = new ArrayList<>();
     for (Map<Object, Object> row : ClusterOverview.rows(call, reports.ask(REPORT, query))) {
       if (row.get(WARNING) instanceof String warning) {
@@ -64,10 +71,17 @@ final class AuditProcedure {
         entries.add(row);
       }
     }
-    return entries.stream()
-        .sorted(Comparator.comparing(AuditProcedure::timeOf).reversed())
-        .limit(limit)
-        .toList();
+    entries.sort(
+        Comparator.comparing(AuditProcedure::timeOf)
+            .reversed()
+            .thenComparing(entry -> String.valueOf(entry.get("node"))));
+    List<Instant> times = entries.stream().map(AuditProcedure::timeOf).toList();
+    int first = start.indexIn(times);
+    int end = (int) Math.min(first + limit, entries.size());
+    if (end < entries.size()) {
+      call.continuesAfter(AuditCursor.after(times.subList(0, end)).text());
+    }
+    return entries.subList(first, end);
   }
 
   private static Instant timeOf(Map<Object, Object> entry) {

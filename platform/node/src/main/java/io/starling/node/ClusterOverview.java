@@ -69,7 +69,7 @@ final class ClusterOverview {
     return List.of(
         ofMaster("cluster.overview", this::overview)
             .keywords(duration("seconds"))
-            .at("GET /cluster/overview?seconds"),
+            .at("GET /cluster/overview"),
         ofMaster("alarm.history", this::pastAlarms).at("GET /alarms/history"),
         ofMaster("cluster.listener.list", call -> rows(call, reports.ask(LISTENERS)))
             .at("GET /cluster/listeners"),

@@ -45,11 +45,11 @@ final class ClusterProcedures {
         ofMaster("cluster.forget", this::forget, text("name"))
             .keywords(flag("force"))
             .tells("cluster.member_forgotten")
-            .at("DELETE /cluster/members/{name}?force"),
+            .at("DELETE /cluster/members/{name}"),
         ofMaster("cluster.leave", this::leave)
             .keywords(flag("force"), text("node"))
             .tells("cluster.member_left")
-            .at("POST /cluster/leave?force&node"));
+            .at("POST /cluster/leave"));
   }
 
   private Map<String, @Nullable Object> status() {

@@ -28,8 +28,8 @@ record NodeProcedures(
         ofMaster("node.status", _ -> health.status(status)).at("GET /status"),
         ofMaster("node.last_hour", call -> lastHour.behind(call.unixMillisKeyword("after", 0)))
             .keywords(unixMillis("after"))
-            .at("GET /status/last_hour?after"),
-        ofMaster("alarm.list", health::alarms).at("GET /alarms"),
+            .at("GET /status/last_hour"),
+        ofMaster("alarm.list", health::alarms).inPagesBy("name").at("GET /alarms"),
         ofMaster("node.reload", _ -> reloaded()).at("POST /reload"),
         ofMaster("log.levels", _ -> Logging.levels()).at("GET /log"),
         ofMaster("log.set_levels", this::setLevels, object("levels")).at("PUT /log"));

@@ -61,15 +61,15 @@ final class ConsumerProcedures {
         ofRealm("consumer.create", this::create, object("consumer"))
             .keywords(flag(ConsumerEdits.TAKE_OVER), flag(FORCE))
             .tells("consumer.created")
-            .at("POST " + all + "?take_over&force", "name"),
+            .at("POST " + all, "name"),
         ofRealm("consumer.load", this::load, document("consumer"))
             .keywords(flag("strict"), flag(FORCE))
             .tells("consumer.loaded")
-            .at("PUT " + all + "?strict&force"),
+            .at("PUT " + all),
         ofRealm("consumer.seek", this::seek, text("name"), text("start"))
             .keywords(flag(FORCE))
             .tells("consumer.sought")
-            .at("PUT " + all + "/{name}/start?force"));
+            .at("PUT " + all + "/{name}/start"));
     return documents.procedures(own.toArray(AdminProcedure[]::new));
   }
 

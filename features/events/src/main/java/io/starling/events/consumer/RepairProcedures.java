@@ -21,6 +21,7 @@ import io.starling.events.consumer.progress.Letters;
 import io.starling.events.consumer.progress.Missed;
 import io.starling.events.consumer.running.Consumers;
 import io.starling.events.consumer.running.Scan;
+import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,26 +58,25 @@ final class RepairProcedures {
 
   List<AdminProcedure> all() {
     String one = "/realms/{realm}/consumers/{name}";
-    String selection = "?publication&since&until";
     return List.of(
         selecting(ofRealm("consumer.dead_letter.list", this::list, text("name")))
-            .keywords(number("limit"))
-            .at("GET " + one + "/dead_letters" + selection + "&limit"),
+            .keywords(number("limit"), text("after"))
+            .at("GET " + one + "/dead_letters"),
         selecting(ofRealm("consumer.dead_letter.replay", this::replay, text("name")))
             .keywords(flag("all"))
             .tells("consumer.replayed")
-            .at("POST " + one + "/replays" + selection + "&all"),
+            .at("POST " + one + "/replays"),
         selecting(ofRealm("consumer.dead_letter.discard", this::discard, text("name")))
             .keywords(flag("all"))
             .tells("consumer.discarded")
-            .at("DELETE " + one + "/dead_letters" + selection + "&all"),
+            .at("DELETE " + one + "/dead_letters"),
         ofRealm("consumer.retry", this::retry, text("name"))
             .tells("consumer.retried")
             .at("POST " + one + "/retries"),
         ofRealm("consumer.skip", this::skip, text("name"))
             .keywords(number("publication"))
             .tells("consumer.skipped")
-            .at("POST " + one + "/skips?publication"));
+            .at("POST " + one + "/skips"));
   }
 
   private static AdminProcedure selecting(AdminProcedure procedure) {
@@ -85,6 +85,7 @@ final class RepairProcedures {
 
   // ---------------------------------------------------------------------------- dead letters
 
+  /** The scan's progress is not saved. It closes what it has passed only to find the next page. */
   private Object list(AdminCall call) {
     Definition consumer = named.apply(call);
     access.checkReading(call, consumer);
@@ -97,9 +98,12 @@ final class RepairProcedures {
     Scan.Result scan =
         scan(
             consumer,
-            lettersOf(consumer),
-            selection,
+            unlisted(call, lettersOf(consumer).dead()),
+            LetterSelection.ALL,
             letter -> {
+              if (!selection.includes(letter)) {
+                return Scan.Action.CLOSE;
+              }
               if (found.size() >= limit || bytes.get() > LISTED_BYTES_MAX) {
                 return Scan.Action.STOP;
               }
@@ -107,15 +111,29 @@ final class RepairProcedures {
               DeadLetter small = isShown ? letter.withoutLargePayload() : letter.withoutContent();
               bytes.addAndGet(small.stored().event().bytes() + small.reason().toString().length());
               found.add(small);
-              return Scan.Action.KEEP;
+              return Scan.Action.CLOSE;
             });
-    if (!scan.isComplete()) {
+    call.continuesAfter(scan.isComplete() ? null : scan.progress().place().text());
+    if (!scan.isComplete() && call.textKeyword("after") == null) {
       call.warn(
           "only the oldest "
               + found.size()
               + " dead letters are listed; use since or limit for more");
     }
     return found.stream().map(DeadLetter::view).toList();
+  }
+
+  /** Returns the dead letters that were not on an earlier page. */
+  private static Acknowledged unlisted(AdminCall call, Acknowledged dead) {
+    String after = call.textKeyword("after");
+    if (after == null) {
+      return dead;
+    }
+    Place listed = Place.of(after);
+    if (listed == null) {
+      throw AdminException.invalid("after: expected the previous page's 'next'");
+    }
+    return dead.merged(Acknowledged.upTo(listed));
   }
 
   private Object replay(AdminCall call) {
@@ -135,7 +153,7 @@ final class RepairProcedures {
     Scan.Result scan =
         scan(
             consumer,
-            letters,
+            letters.dead(),
             selection,
             letter -> {
               if (publications.size() >= REPLAYED_MAX) {
@@ -173,7 +191,7 @@ final class RepairProcedures {
     Scan.Result scan =
         scan(
             consumer,
-            lettersOf(consumer),
+            lettersOf(consumer).dead(),
             selection,
             _ -> {
               count.incrementAndGet();
@@ -205,7 +223,7 @@ final class RepairProcedures {
   /** Passes the selected dead letters to a visitor, and keeps the consumer's other ones open. */
   private Scan.Result scan(
       Definition consumer,
-      Letters letters,
+      Acknowledged from,
       LetterSelection selection,
       Function<DeadLetter, Scan.Action> visitor) {
     String refusal = consumers.rightsOf(consumer).deadLetterRefusal();
@@ -215,7 +233,7 @@ final class RepairProcedures {
     Scan.Result scan =
         Scan.run(
             Scan.Target.deadLettersOf(consumer, consumers.source()),
-            letters.dead(),
+            from,
             SCAN_TIME,
             event -> {
               DeadLetter letter = DeadLetter.read(event);

@@ -61,7 +61,7 @@ public final class EraseProcedure {
     return AdminProcedure.ofRealm("history.erase", this::erase)
         .keywords(number("publication"), text("topic"))
         .tells("history.erased")
-        .at("DELETE /realms/{realm}/events?publication&topic");
+        .at("DELETE /realms/{realm}/events");
   }
 
   private Object erase(AdminCall call) {

@@ -63,7 +63,7 @@ public final class ReadProcedure {
         .keywords(text("match"), text("after"), number("last"), number("limit"), flag("wait"))
         .showsPayloads()
         .audited("history.read")
-        .at("GET /realms/{realm}/events/{topic}?match&after&last&limit&wait");
+        .at("GET /realms/{realm}/events/{topic}");
   }
 
   /** Reads are counted by the caller's realm, so a tenant cannot lock out the master realm. */
@@ -106,6 +106,7 @@ public final class ReadProcedure {
       page.put("position", scan.place().text());
       page.put("more", next != null);
       page.put("missed", scan.missed());
+      call.continuesAfter(next == null ? null : page.get("position"));
       return page;
     }
   }

@@ -123,6 +123,7 @@ public final class KafkaFeature implements Feature {
         .procedures(
             ofMaster("kafka.status", status).at("GET /services/kafka_status"),
             ofMaster("kafka.test", call -> bridge.test(call.dict(0)), object("event"))
+                .harmless()
                 .at("POST /services/kafka_test"),
             ofRealm("kafka.produce", call -> produce(bridge, call), object("record")));
   }

@@ -6,7 +6,6 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
-import io.starling.administration.HttpPath;
 import io.starling.administration.Pages;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.state.DelayedWill;
@@ -77,12 +76,14 @@ public final class SessionProcedures {
         ofRealm("mqtt.session.list", this::list)
             .inPages()
             .keywords(text("user"), text("client_id"))
-            .at("GET " + SESSIONS + HttpPath.LIST + "&user&client_id"),
+            .at("GET " + SESSIONS),
         ofRealm("mqtt.session.get", this::get, text("id")).at("GET " + SESSIONS + "/{id}"),
         ofRealm("mqtt.session.delete", this::delete, text("id"))
             .tells("mqtt.session.deleted")
             .at("DELETE " + SESSIONS + "/{id}"),
-        ofRealm("mqtt.group.list", this::groups).at("GET /realms/{realm}/mqtt/groups"));
+        ofRealm("mqtt.group.list", this::groups)
+            .inPagesBy("group")
+            .at("GET /realms/{realm}/mqtt/groups"));
   }
 
   private Object list(AdminCall call) {

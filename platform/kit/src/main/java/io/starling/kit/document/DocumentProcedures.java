@@ -7,7 +7,6 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
-import io.starling.administration.Pages;
 import io.starling.kit.document.DocumentEditor.Plan;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentKind.Scope;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The standard procedures of a kind, with their HTTP paths and audit events. */
@@ -44,16 +44,17 @@ final class DocumentProcedures<T> {
     add("load", this::load, document(kind.argument()))
         .keywords(flag("strict"), flag("force"))
         .tells(kind.name() + ".loaded")
-        .at("POST " + all + "?strict&force", kind.key(), kind.scope() == Scope.REALM ? "" : all);
+        .at("POST " + all, kind.key(), kind.scope() == Scope.REALM ? "" : all);
     add("check", this::check, document(kind.argument()))
+        .harmless()
         .keywords(flag("strict"), flag("force"))
-        .at("POST " + service + "_check?strict&force");
-    add("list", this::list).inPages().at("GET " + all);
+        .at("POST " + service + "_check");
+    add("list", this::list).inPagesBy(kind.columns().toArray(String[]::new)).at("GET " + all);
     add("get", this::get, id).at("GET " + one);
     add("delete", call -> change(Action.DELETE, call), id)
         .keywords(flag("force"))
         .tells(kind.name() + ".deleted")
-        .at("DELETE " + one + "?force");
+        .at("DELETE " + one);
     add("status", call -> store.status(Request.of(call))).at("GET " + service + "_status");
     if (kind.isPausable()) {
       add("pause", call -> change(Action.PAUSE, call), id)
@@ -64,6 +65,7 @@ final class DocumentProcedures<T> {
           .at("DELETE " + one + "/paused");
     }
     own.forEach(procedure -> byName.put(procedure.name(), procedure));
+    Objects.requireNonNull(byName.get(kind.name() + ".status")).inPagesBy(kind.key());
     return List.copyOf(byName.values());
   }
 
@@ -90,12 +92,10 @@ final class DocumentProcedures<T> {
   }
 
   private Object list(AdminCall call) {
-    List<Map<String, @Nullable Object>> views =
-        editor.visible(Request.of(call)).stream()
-            .sorted(Comparator.comparing(document -> kind.nameOf(document.id())))
-            .map(document -> view(document, call))
-            .toList();
-    return Pages.ofFew(call, views, kind.columns().toArray(String[]::new));
+    return editor.visible(Request.of(call)).stream()
+        .sorted(Comparator.comparing(document -> kind.nameOf(document.id())))
+        .map(document -> view(document, call))
+        .toList();
   }
 
   private Object get(AdminCall call) {

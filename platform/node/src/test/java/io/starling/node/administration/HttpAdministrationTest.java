@@ -257,6 +257,26 @@ class HttpAdministrationTest {
   }
 
   @Test
+  void aDeletionWithAmbiguousOrUnreadableInputChangesNothing() {
+    ann();
+    String path = "/realms/com.shop?force";
+    assertThat(
+            List.of(
+                root.tells("DELETE", path + "&force=false", null),
+                root.tells("DELETE", path, Map.of("force", false)),
+                root.tells("DELETE", path, Map.of("uri", "com.other")),
+                root.tells("DELETE", path, "dry_run=true"),
+                root.tells("DELETE", path, "[\"com.other\"]"),
+                root.tells(
+                    "POST", "/services/apply?prune&dry_run=true", Map.of("uri", "com.shop"))))
+        .allMatch(answer -> answer.matches("400 .*nothing was changed.*"));
+    assertThat(root.get("/realms/com.shop/users/ann").statusCode()).isEqualTo(200);
+
+    assertThat(root.tells("DELETE", path, Map.of("uri", "com.shop", "force", true)))
+        .isEqualTo("204");
+  }
+
+  @Test
   void listsComeInPages() {
     for (String name : List.of("com.a", "com.b", "com.c")) {
       root.send("POST", "/realms", "{\"uri\": \"" + name + "\"}");
@@ -286,7 +306,7 @@ class HttpAdministrationTest {
                 .map(link -> link.substring(1, link.indexOf('>')))
                 .orElse(null);
       }
-      assertThat(methods).as(path).containsExactly("password", "ticket", "wampcra", "[]\n");
+      assertThat(methods).as(path).containsExactly("password", "ticket", "wampcra");
     }
     assertThat(root.tells("GET", "/realms/com.shop/users?search=AN", null)).contains("\"ann\"");
     assertThat(root.tells("GET", "/realms/com.shop/users?search=bo", null)).isEqualTo("200 []");
