@@ -27,6 +27,8 @@ final class OutboxProcedures {
 
   static final String REPORT = "postgres.status";
 
+  private static final int FAILED_PER_PAGE = 100;
+
   @FunctionalInterface
   private interface Transaction {
     Object run(Table table) throws IOException;
@@ -48,8 +50,8 @@ final class OutboxProcedures {
   List<AdminProcedure> all() {
     return outboxes.documents.procedures(
         AdminProcedure.ofRealm("postgres.status", this::status).at("GET /services/postgres_status"),
-        AdminProcedure.ofRealm(
-                "postgres.failed", call -> inTable(call, Table::failed), Argument.text("name"))
+        AdminProcedure.ofRealm("postgres.failed", this::failed, Argument.text("name"))
+            .keywords(Argument.number("limit"), Argument.number("after"))
             .at("GET /postgres_outboxes/{name}/failed"),
         AdminProcedure.ofRealm("postgres.retry", this::retry, Argument.text("name"))
             .keywords(Argument.number("id"))
@@ -102,6 +104,20 @@ final class OutboxProcedures {
       JobStatus.complete(row, "pending", node.losses().total(subject));
     }
     return rows;
+  }
+
+  private Object failed(AdminCall call) {
+    int limit = (int) Math.min(call.numberKeyword("limit", FAILED_PER_PAGE), FAILED_PER_PAGE);
+    long after = call.numberKeyword("after", Long.MIN_VALUE);
+    return inTable(
+        call,
+        table -> {
+          List<Map<String, Object>> rows = table.failed(after, limit + 1);
+          if (rows.size() > limit) {
+            call.continuesAfter(rows.get(limit - 1).get("id"));
+          }
+          return rows.stream().limit(limit).toList();
+        });
   }
 
   private Object retry(AdminCall call) {

@@ -91,8 +91,8 @@ public interface Table extends AutoCloseable {
   /** Counts the rows. */
   Counts count() throws IOException;
 
-  /** Returns the first failed rows, without their payloads. */
-  List<Map<String, Object>> failed() throws IOException;
+  /** Returns the first failed rows after an id, without their payloads. */
+  List<Map<String, Object>> failed(long afterId, int limit) throws IOException;
 
   /** Makes the failed rows in a range of ids pending again, and returns their number. */
   long retry(long firstId, long lastId) throws IOException;

@@ -185,6 +185,11 @@ class PostgresOutboxTest {
     awaitStatus("failed", 7L);
     assertThat(admin("postgres.failed", "app").toString())
         .contains("not_authorized", "invalid_uri", "a removal cannot", "limits.message-size");
+    CallRequest failed = CallRequest.to("starling.postgres.failed").withArgs("app");
+    Object next =
+        root.call(failed.withKwargs(Map.of("limit", 4, "paged", true))).join().kwargs().get("next");
+    assertThat(root.call(failed.withKwargs(Map.of("after", next))).join().value())
+        .isEqualTo(((List<?>) admin("postgres.failed", "app")).subList(4, 7));
     await().until(() -> admin("alarm.list").toString().contains("postgres_rows_failed"));
 
     database.run("UPDATE starling_outbox SET topic = 'com.app.a' WHERE id = 1");

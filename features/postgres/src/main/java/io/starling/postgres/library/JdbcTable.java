@@ -211,11 +211,11 @@ final class JdbcTable implements Table {
   }
 
   @Override
-  public List<Map<String, Object>> failed() throws IOException {
+  public List<Map<String, Object>> failed(long afterId, int limit) throws IOException {
     return query(
         """
         SELECT id, action, left(topic, 1000), left(error, 1000) FROM {table}
-        WHERE error IS NOT NULL ORDER BY id LIMIT 100
+        WHERE error IS NOT NULL AND id > ? ORDER BY id LIMIT ?
         """,
         row ->
             Map.of(
@@ -226,7 +226,9 @@ final class JdbcTable implements Table {
                 "topic",
                 row.getString(3),
                 "error",
-                row.getString(4)));
+                row.getString(4)),
+        afterId,
+        limit);
   }
 
   @Override
