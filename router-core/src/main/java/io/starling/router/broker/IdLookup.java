@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Asks the other nodes for deduplication ids. A node announces an id only with its acknowledgement,
  * so if it dies earlier, only the event's replica knows the id.
  *
- * <p>A node reports an id only if it would acknowledge a repetition itself. Without an answer, as
- * from an older node, the event is stored again.
+ * <p>A node reports an id only if it would acknowledge a repetition itself. Without an answer, the
+ * event is stored again.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -57,7 +57,9 @@ final class IdLookup {
     List<CompletableFuture<?>> awaited = new ArrayList<>();
     if (!names.isEmpty()) {
       awaited.add(recorder.whenNamesAreKnown(topicsOf(names)));
-      loop.nodes().nodes().forEach(node -> awaited.add(ask(node, names)));
+      loop.nodes().nodes().stream()
+          .filter(RemoteNode::reportsStoredIds)
+          .forEach(node -> awaited.add(ask(node, names)));
     }
     return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new));
   }

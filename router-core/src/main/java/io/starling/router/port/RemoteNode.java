@@ -85,6 +85,11 @@ public interface RemoteNode {
     return runsTasks();
   }
 
+  /** Returns whether the node can be asked which deduplication ids its histories have. */
+  default boolean reportsStoredIds() {
+    return repairsTasks();
+  }
+
   /** Returns how many milliseconds the node's clock is ahead of this one; 0 while unknown. */
   default long clockOffsetMillis() {
     return 0;
