@@ -260,7 +260,7 @@ class PostgresOutboxTest {
     assertThat(status()).containsEntry("published", 0L);
 
     database.run("REVOKE SELECT ON starling_outbox FROM relay");
-    await().untilAsserted(() -> assertThat(status()).doesNotContainKey("pending"));
+    await().untilAsserted(() -> assertThat(status()).containsEntry("pending", null));
   }
 
   @Test
