@@ -1,6 +1,7 @@
 package io.starling.node.cli;
 
 import io.starling.documents.json.Json;
+import io.starling.documents.json.SortedKeys;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.node.config.Configuration;
@@ -60,7 +61,7 @@ final class JsonSchemas {
     }
     schema.put("anyOf", forms);
     schema.put("definitions", definitions);
-    return Json.write(sorted(schema));
+    return Json.write(SortedKeys.of(schema));
   }
 
   private Map<String, Object> reference(Class<?> type, boolean hasVariables) {
@@ -183,18 +184,5 @@ final class JsonSchemas {
 
   private static Map<String, Object> list(Map<String, Object> item) {
     return Map.of("type", "array", "items", item);
-  }
-
-  /** Sorts all keys, so that every build writes the same files. */
-  private static Object sorted(Object value) {
-    return switch (value) {
-      case Map<?, ?> map -> {
-        Map<Object, Object> copy = new TreeMap<>(map);
-        copy.replaceAll((_, member) -> sorted(member));
-        yield copy;
-      }
-      case List<?> list -> list.stream().map(JsonSchemas::sorted).toList();
-      default -> value;
-    };
   }
 }
