@@ -123,6 +123,11 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   }
 
   @Override
+  public String statusFields() {
+    return "{node: string}";
+  }
+
+  @Override
   public List<Status> statuses() {
     return store.all().stream()
         .filter(document -> timers.owner(document).equals(node.name()))

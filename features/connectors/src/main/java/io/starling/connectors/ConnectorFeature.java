@@ -14,6 +14,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentHandler;
+import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.http.WebhookSignature;
@@ -95,9 +96,11 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
         new ArrayList<>(
             store.procedures(
                 AdminProcedure.ofRealm("connector.status", this::clusterStatus)
+                    .returns(DocumentShapes.status(store.kind(), ConnectorReports.STATUS_FIELDS))
                     .at("GET /realms/{realm}/services/connector_status"),
                 AdminProcedure.ofRealm(
                         "connector.reveal_keys", this::revealKeys, Argument.text("name"))
+                    .returns("string[]")
                     .harmless()
                     .audited("connector.keys_revealed")
                     .at("POST /realms/{realm}/connectors/{name}/revealed_keys")));

@@ -44,6 +44,14 @@ final class ConnectorReports {
 
   private static final List<String> COUNTS = List.of("in_flight", "results", "errors");
 
+  static final String STATUS_FIELDS =
+      """
+      {
+        in_flight: integer, results: integer, errors: integer, last_error: string,
+        refused: {*: integer}
+      }
+      """;
+
   private final ConnectorTable table;
 
   ConnectorReports(ConnectorTable table) {

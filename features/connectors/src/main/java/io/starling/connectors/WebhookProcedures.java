@@ -49,6 +49,14 @@ final class WebhookProcedures {
   private static final List<String> KEYS =
       List.of("name", "topic", "url", "match", "key", "signing_secret");
 
+  private static final String WEBHOOK_SHAPE =
+      """
+      NewWebhook {
+        name: string, topic?: string, url?: string, match?: string, key?: string,
+        signing_secret?: string
+      }
+      """;
+
   private final ConnectorTable table;
   private final ConnectorEdits edits;
   private final Function<Map<String, Object>, NodeAnswers> attemptsOfAllNodes;
@@ -69,16 +77,21 @@ final class WebhookProcedures {
     String one = "/realms/{realm}/webhooks/{name}";
     return List.of(
         ofRealm("webhook.add", WebhookProcedures::add, object("webhook"))
+            .accepts(WEBHOOK_SHAPE)
+            .returns("AddedWebhook {name: string, created: string[], keys: string[]}")
             .tells("webhook.added")
             .at("POST /realms/{realm}/webhooks"),
         ofRealm("webhook.remove", WebhookProcedures::remove, text("name"))
+            .returnsNothing()
             .keywords(flag("force"))
             .tells("webhook.removed")
             .at("DELETE " + one),
         ofRealm("webhook.attempts", this::attempts, text("name"))
+            .returns("WebhookAttempt[]")
             .showsPayloads()
             .at("GET " + one + "/attempts"),
         ofRealm("webhook.test", this::test, text("name"))
+            .returns(AttemptLog.ATTEMPT_SHAPE)
             .harmless()
             .audited("webhook.tested")
             .at("POST " + one + "/tests"));

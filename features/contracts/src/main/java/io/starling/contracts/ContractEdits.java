@@ -176,6 +176,11 @@ record ContractEdits(
   }
 
   @Override
+  public String statusFields() {
+    return "{off: integer, warn: integer, enforce: integer}";
+  }
+
+  @Override
   public void commit(List<Edit<Contract>> edits, SecretStore.Writing writing) {
     if (edits.stream().allMatch(edit -> edit.action() == Edit.Action.DELETE)) {
       return;

@@ -50,6 +50,14 @@ final class ContractFeature implements Feature {
           "realm",
           "outcome");
 
+  private static final String EXPORT_SHAPE =
+      """
+      RealmContract {
+        ...ContractDocument, types: {*: any},
+        procedures: {*: ContractDocumentProcedures}, topics: {*: ContractDocumentTopics}
+      }
+      """;
+
   private final FeatureContext node;
   private final ContractValidator validator;
   private final WrittenDescriptions descriptions;
@@ -139,15 +147,19 @@ final class ContractFeature implements Feature {
     all.addAll(
         tools.procedures(
             ofRealm("tool.load", this::loadTools, document("descriptions"))
+                .accepts("ToolDocument | ToolDocument[]")
+                .returns("string[]")
                 .keywords(flag("strict"), flag("force"))
                 .tells("tool.loaded")
                 .at("POST /realms/{realm}/tools")));
     all.addAll(rules.procedures());
     all.add(
         ofRealm("contract.violation.list", violations::list)
+            .returns(ViolationReports.SHAPE + "[]")
             .at("GET /realms/{realm}/contract_violations"));
     all.add(
         ofRealm("contract.export", this::export)
+            .returns(EXPORT_SHAPE + " | {asyncapi: string, *: any}")
             .keywords(text("format"))
             .at("GET /realms/{realm}/services/contract_export"));
     return all;

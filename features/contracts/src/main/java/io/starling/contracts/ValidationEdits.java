@@ -81,6 +81,11 @@ record ValidationEdits(
     return Map.of("mode", rule.mode().label(), "matches", matches);
   }
 
+  @Override
+  public String statusFields() {
+    return "{mode: string, matches: integer}";
+  }
+
   private Stream<String> urisOf(Uri realm) {
     return contracts.apply(realm).stream().flatMap(Contract::uris);
   }

@@ -30,6 +30,14 @@ record ViolationReports(ContractValidator validator, Function<String, NodeAnswer
 
   private static final int CHECKS_MAX = 5;
 
+  static final String SHAPE =
+      """
+      Violation {
+        uri: string, part: string, sender: string, mode: string, count: integer, problem: string,
+        contract: string, session?: integer, time: instant
+      }
+      """;
+
   /** Returns this node's rows, by realm. */
   Object report() {
     Map<String, Object> byRealm = new HashMap<>();

@@ -82,6 +82,11 @@ final class Endpoints implements DocumentHandler<SchemaKind.Stored> {
   }
 
   @Override
+  public String viewFields() {
+    return "{path?: string | null}";
+  }
+
+  @Override
   public Map<String, @Nullable Object> status(Document<SchemaKind.Stored> document) {
     return Collections.singletonMap("path", pathOf(document.realm(), document.id()));
   }

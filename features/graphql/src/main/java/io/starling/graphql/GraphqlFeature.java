@@ -14,6 +14,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentEditor;
+import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
@@ -66,6 +67,15 @@ final class GraphqlFeature implements Feature {
 
   private static final String REPORT = "graphql.status";
   private static final String LAST_ERROR = "last_error";
+
+  private static final String STATUS_FIELDS =
+      """
+      {
+        path: string | null, operations: integer, errors: integer, calls: integer,
+        events: integer, connections: integer, subscriptions: integer, dropped: integer,
+        last_error: string
+      }
+      """;
 
   private final GraphqlSettings settings;
   private final FeatureContext node;
@@ -124,8 +134,10 @@ final class GraphqlFeature implements Feature {
         .store()
         .procedures(
             AdminProcedure.ofRealm("graphql.status", this::status)
+                .returns(DocumentShapes.status(endpoints.store().kind(), STATUS_FIELDS))
                 .at("GET /realms/{realm}/services/graphql_status"),
             AdminProcedure.ofRealm("graphql.init", this::draft)
+                .returns("{schema: string, warnings: string[]}")
                 .at("GET /realms/{realm}/services/graphql_init"));
   }
 

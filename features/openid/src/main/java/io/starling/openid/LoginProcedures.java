@@ -17,13 +17,26 @@ import org.jspecify.annotations.Nullable;
 /** The procedures that list and end browser logins. */
 record LoginProcedures(LoginValidity validity, Logouts logouts) {
 
+  private static final String LOGIN_SHAPE =
+      """
+      BrowserLogin {
+        id: string, authid: string, name: string, provider: string | null, groups: string[],
+        issued_at: integer, expires_at: integer
+      }
+      """;
+
   AdminProcedure[] all() {
     return new AdminProcedure[] {
-      ofRealm("openid.login.list", this::list).inPages().at("GET /realms/{realm}/browser_logins"),
+      ofRealm("openid.login.list", this::list)
+          .returns(LOGIN_SHAPE + "[]")
+          .inPages()
+          .at("GET /realms/{realm}/browser_logins"),
       ofRealm("openid.login.revoke", this::revoke, text("login"))
+          .returns("integer")
           .tells("openid.login.revoked")
           .at("DELETE /realms/{realm}/browser_logins/{login}"),
       ofRealm("openid.login.revoke_all", this::revokeAll)
+          .returns("integer")
           .tells("openid.login.all_revoked")
           .at("POST /realms/{realm}/services/revoke_browser_logins")
     };

@@ -53,6 +53,15 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
   private static final String FAILURES_REPORT = "openid.failures";
   private static final long SWEEP_SECONDS = 5;
 
+  private static final String STATUS_FIELDS =
+      """
+      {
+        node: string, logins: integer, overdue: integer, error: string | null,
+        refused_login: string | null, refused_refresh: string | null,
+        refused_logout: string | null
+      }
+      """;
+
   private final OpenIdSettings settings;
   private final FeatureContext node;
   private final Providers providers;
@@ -317,6 +326,11 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
       row.put(kind.column(), reported(reports, key + " " + kind.column()));
     }
     return row;
+  }
+
+  @Override
+  public String statusFields() {
+    return STATUS_FIELDS;
   }
 
   private static @Nullable String reported(Collection<?> reports, String key) {

@@ -10,6 +10,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentHandler;
+import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.report.NodeAnswers;
@@ -141,6 +142,7 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
   public List<AdminProcedure> procedures() {
     return store.procedures(
         AdminProcedure.ofRealm(REPORT, this::clusterStatus)
+            .returns(DocumentShapes.status(store.kind(), PolicyStatus.FIELDS))
             .at("GET /realms/{realm}/services/policy_status"));
   }
 

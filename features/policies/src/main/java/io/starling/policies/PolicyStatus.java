@@ -23,6 +23,16 @@ final class PolicyStatus {
 
   private static final List<String> LABEL_COUNTS = List.of("results", "errors", "micros");
 
+  static final String FIELDS =
+      """
+      {
+        waiting: integer, results: integer, errors: integer, shed: integer, expired: integer,
+        ejected: integer, waited: integer, retried: integer, retries_refused: integer,
+        ejected_sessions: integer[],
+        labels: {*: LabelCounts {results: integer, errors: integer, micros: integer}}
+      }
+      """;
+
   private PolicyStatus() {}
 
   static State state(PolicyCounts counts) {

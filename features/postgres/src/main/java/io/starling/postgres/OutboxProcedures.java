@@ -7,6 +7,7 @@ import io.starling.administration.Argument;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor;
+import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
@@ -29,6 +30,14 @@ final class OutboxProcedures {
 
   private static final int FAILED_PER_PAGE = 100;
 
+  private static final String STATUS_FIELDS =
+      """
+      {
+        node: string, published: integer, superseded: integer, failed: integer,
+        oldest_pending_seconds: number
+      }
+      """;
+
   @FunctionalInterface
   private interface Transaction {
     Object run(Table table) throws IOException;
@@ -49,11 +58,15 @@ final class OutboxProcedures {
 
   List<AdminProcedure> all() {
     return outboxes.documents.procedures(
-        AdminProcedure.ofRealm("postgres.status", this::status).at("GET /services/postgres_status"),
+        AdminProcedure.ofRealm("postgres.status", this::status)
+            .returns(DocumentShapes.status(outboxes.documents.kind(), STATUS_FIELDS))
+            .at("GET /services/postgres_status"),
         AdminProcedure.ofRealm("postgres.failed", this::failed, Argument.text("name"))
+            .returns("FailedRow {id: integer, action: string, topic: string, error: string}[]")
             .keywords(Argument.number("limit"), Argument.number("after"))
             .at("GET /postgres_outboxes/{name}/failed"),
         AdminProcedure.ofRealm("postgres.retry", this::retry, Argument.text("name"))
+            .returns("{retried: integer}")
             .keywords(Argument.number("id"))
             .tells("postgres.retried")
             .at("POST /postgres_outboxes/{name}/retries"));

@@ -8,6 +8,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.Document;
+import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.history.BacklogMetrics;
@@ -81,6 +82,7 @@ final class RabbitFeature implements Feature {
         .documents()
         .procedures(
             AdminProcedure.ofRealm("rabbitmq.status", status::rows)
+                .returns(DocumentShapes.status(rules.documents().kind(), RuleStatus.FIELDS))
                 .at("GET /services/rabbitmq_status"));
   }
 

@@ -23,6 +23,16 @@ record RuleStatus(Rules rules, FeatureContext node) {
   static final String REPORT = "rabbitmq.status";
   static final String CHECKPOINT = "checkpoint";
 
+  static final String FIELDS =
+      """
+      {
+        node: string, sent: integer, received: integer, in_flight: integer, dead_letters: integer,
+        resent: integer, skipped: integer, skipped_by_cause: {*: integer}, rate: number,
+        last_error: string | null, lost_by_cause: {*: integer}, pending_is_exact: boolean,
+        oldest_pending_seconds: integer | null
+      }
+      """;
+
   /** Returns what this node reports about the rules that it runs. */
   Object report() {
     Map<String, Object> all = new HashMap<>();

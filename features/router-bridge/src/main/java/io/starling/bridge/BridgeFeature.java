@@ -47,9 +47,11 @@ public final class BridgeFeature implements Feature {
         .documents()
         .procedures(
             ofMaster("bridge.status", this::status)
+                .returns(BridgeStatus.SHAPE + "[]")
                 .at("GET /services/bridge_status")
                 .formerly("router.bridge.status"),
             ofMaster("bridge.skip", this::skip, text("name"))
+                .returns("{skipped: string[]}")
                 .tells("bridge.skipped")
                 .at("POST /bridges/{name}/skip"));
   }

@@ -22,6 +22,18 @@ final class BridgeStatus {
 
   private static final String POSITIONS = "positions";
 
+  static final String SHAPE =
+      """
+      BridgeStatus {
+        bridge: string, realm: string, node: string, ...JobStatus, since?: instant,
+        refused?: {*: string}, in_flight?: integer, dead_letters?: integer, rate?: number,
+        pending_is_exact: boolean, oldest_pending_seconds: integer | null, waits: {*: string},
+        durable_lost: integer, lost_by_cause: {*: integer}, in?: BridgeTraffic,
+        out?: BridgeTraffic {events: integer, calls: integer, dead_letters: integer,
+          lost: integer, last_loss: string | null}
+      }
+      """;
+
   private final Bridges bridges;
   private final NodeAnswers answers;
 

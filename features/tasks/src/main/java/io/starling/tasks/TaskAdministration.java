@@ -43,6 +43,33 @@ final class TaskAdministration {
   private static final long WAIT_MILLIS = 5_000;
   private static final Uri PAYLOADS = Uri.of("starling.trace.payload");
 
+  private static final String TASK_SHAPE =
+      """
+      Task {
+        id: string, procedure: string, owner: string, state: string, attempt: integer,
+        created: instant, updated: instant, expires: instant, output_count: integer,
+        due?: instant, conflict?: boolean,
+        waiting?: {reason: string, message: string},
+        last_error?: {uri: string, message?: string},
+        result?: Payload, error?: {uri: string, ...Payload}
+      }
+      """;
+
+  private static final String OUTPUT_SHAPE =
+      """
+      TaskOutput {
+        offset: integer, output: Payload[], position: string, done: boolean, task: Task
+      }
+      """;
+
+  private static final String STATUS_SHAPE =
+      """
+      TaskStatus {
+        procedure: string, node: string, ...JobStatus, waiting: integer, running: integer,
+        failed: integer, canceled: integer, completed: integer
+      }
+      """;
+
   private final TaskStorage storage;
 
   TaskAdministration(TaskStorage storage) {
@@ -56,36 +83,44 @@ final class TaskAdministration {
   private List<AdminProcedure> ofRunner() {
     return List.of(
         selecting(AdminProcedure.ofRealm("realm.task.list", this::list))
+            .returns("TaskPage {tasks: Task[], next: string | null}")
             .keywords(number("limit"), text("after"))
             .at("GET /realms/{realm}/tasks"),
         procedure(
                 "get",
                 call -> new Request.Get(idOf(call), Caller.OPERATOR, Detail.ERROR_URI),
                 text("id"))
+            .returns(TASK_SHAPE)
             .at("GET /realms/{realm}/tasks/{id}"),
         procedure(
                 "inspect",
                 call -> new Request.Get(idOf(call), Caller.OPERATOR, Detail.INPUT_AND_OUTCOME),
                 text("id"))
+            .returns("InspectedTask {...Task, input: Payload}")
             .showsPayloads()
             .at("GET /realms/{realm}/tasks/{id}/payloads"),
         procedure("output", TaskAdministration::output, text("id"))
+            .returns(OUTPUT_SHAPE)
             .keywords(text("after"), flag("wait"))
             .showsPayloads()
             .at("GET /realms/{realm}/tasks/{id}/output"),
         procedure("cancel", call -> new Request.Cancel(idOf(call), Caller.OPERATOR), text("id"))
+            .returns("Task")
             .tells("realm.task.canceled")
             .at("POST /realms/{realm}/tasks/{id}/cancel"),
         procedure("retry", call -> new Request.Retry(idOf(call)), text("id"))
+            .returns("Task")
             .tells("realm.task.retried")
             .at("POST /realms/{realm}/tasks/{id}/retry"),
         procedure("delete", call -> new Request.Delete(idOf(call)), text("id"))
+            .returns("{deleted: integer}")
             .tells("realm.task.deleted")
             .at("DELETE /realms/{realm}/tasks/{id}"),
         repairing("cancel_many", Remedy.CANCEL, "POST /realms/{realm}/services/cancel_tasks"),
         repairing("retry_many", Remedy.RETRY, "POST /realms/{realm}/services/retry_tasks"),
         repairing("delete_many", Remedy.DELETE, "POST /realms/{realm}/services/delete_tasks"),
         AdminProcedure.ofRealm("realm.task.status", this::status)
+            .returns(STATUS_SHAPE + "[]")
             .inPagesBy("procedure")
             .at("GET /realms/{realm}/services/task_status"));
   }
@@ -130,6 +165,8 @@ final class TaskAdministration {
 
   private AdminProcedure repairing(String verb, Remedy remedy, String path) {
     return selecting(AdminProcedure.ofRealm("realm.task." + verb, call -> repair(call, remedy)))
+        .returns(
+            "{" + remedy.participle() + ": integer, skipped: {*: integer}, next: string | null}")
         .keywords(flag("all"), text("after"))
         .tells("realm.task." + remedy.participle() + "_many")
         .at(path);

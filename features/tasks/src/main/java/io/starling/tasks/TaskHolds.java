@@ -78,10 +78,12 @@ final class TaskHolds {
   List<AdminProcedure> procedures() {
     return List.of(
         ofRealm("realm.task.hold", this::hold)
+            .returnsNothing()
             .keywords(text("procedure"))
             .tells("realm.task.held")
             .at("POST /realms/{realm}/services/hold_tasks"),
         ofRealm("realm.task.release", this::release)
+            .returnsNothing()
             .keywords(text("procedure"))
             .tells("realm.task.released")
             .at("POST /realms/{realm}/services/release_tasks"));

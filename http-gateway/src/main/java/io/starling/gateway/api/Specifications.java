@@ -123,8 +123,12 @@ final class Specifications implements DocumentHandler<Specification> {
   List<AdminProcedure> procedures() {
     List<AdminProcedure> all =
         documents.procedures(
-            ofRealm("api.info", this::info, text("id")).at("GET /api_specs/{id}/info"),
-            ofRealm("api.openapi", this::openApi, text("id")).at("GET /api_specs/{id}/openapi"));
+            ofRealm("api.info", this::info, text("id"))
+                .returns("ApiInfo {...ApiView?, id: string}")
+                .at("GET /api_specs/{id}/info"),
+            ofRealm("api.openapi", this::openApi, text("id"))
+                .returns("{openapi: string, info: {*: any}, paths: {*: any}, *: any}")
+                .at("GET /api_specs/{id}/openapi"));
     all.stream()
         .filter(procedure -> procedure.name().equals("api.load"))
         .forEach(load -> load.at("POST /services/load_api_spec", "id", "/api_specs"));
@@ -242,6 +246,11 @@ final class Specifications implements DocumentHandler<Specification> {
   }
 
   @Override
+  public String viewFields() {
+    return "{id: string, refused?: string[]}";
+  }
+
+  @Override
   public Map<String, @Nullable Object> status(Document<Specification> api) {
     int refused = state.claims.refused(api.content().key()).size();
     Map<String, @Nullable Object> status = new LinkedHashMap<>();
@@ -250,5 +259,10 @@ final class Specifications implements DocumentHandler<Specification> {
         "problem",
         refused == 0 ? null : refused + " of this API's paths are already served by other APIs");
     return status;
+  }
+
+  @Override
+  public String statusFields() {
+    return "{paths: integer}";
   }
 }

@@ -107,7 +107,8 @@ public final class AdminProcedures implements Services {
     UserProcedures users = new UserProcedures(context);
     with(
         List.of(
-            ofRealm("ping", _ -> "pong"), ofMaster("doctor", _ -> findings()).at("GET /doctor")));
+            ofRealm("ping", _ -> "pong").returns("string"),
+            ofMaster("doctor", _ -> findings()).returns("string[]").at("GET /doctor")));
     with(new RealmProcedures(context, masterRealm, this::readersIn, sections).all());
     with(users.all());
     with(new OAuthProcedures(context, users).all());

@@ -38,6 +38,14 @@ final class BackupProcedures {
   private static final Set<String> KEYS = Set.of("filename", "realms");
   private static final String EVENTS = "events";
 
+  private static final String STATUS_SHAPE =
+      """
+      BackupStatus {
+        status: string, missing?: string[], created: instant, entries: integer, events: boolean,
+        realms: string[]
+      }
+      """;
+
   private final AdminContext context;
   private final Backups backups;
   private final RealmSections sections;
@@ -58,15 +66,23 @@ final class BackupProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("backup.create", this::create, object("backup").optional())
+            .accepts("{filename?: string, realms?: string[], events?: boolean}")
+            .returns("CreatedBackup {...Backup, *: integer | string}")
             .harmless()
             .audited("backup.finished")
             .at("POST /backups", "filename")
             .at("POST /services/create_backup"),
-        ofMaster("backup.list", this::list).inPagesBy("filename").at("GET /backups"),
+        ofMaster("backup.list", this::list)
+            .returns("Backup {filename: string, timestamp: instant, bytes: integer}[]")
+            .inPagesBy("filename")
+            .at("GET /backups"),
         ofMaster("backup.status", this::status, text("filename"))
+            .returns(STATUS_SHAPE)
             .at("GET /backups/{name}")
             .at("GET /services/backup_status"),
         ofMaster("backup.restore", this::restore, object("backup"))
+            .accepts("{filename: string, realms?: string[]}")
+            .returns("Difference[]")
             .keywords(number("limit"))
             .tells("backup.restore_finished")
             .at("POST /services/restore_backup"));

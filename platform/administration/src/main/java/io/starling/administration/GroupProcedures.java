@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupProcedures extends MemberProcedures<Group> {
 
   GroupProcedures(AdminContext context) {
-    super(context, "group", "name");
+    super(context, "group", "name", Views.GROUP_SHAPE);
   }
 
   @Override

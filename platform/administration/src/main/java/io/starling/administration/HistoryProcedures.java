@@ -35,6 +35,23 @@ final class HistoryProcedures {
   private static final Uri END = Uri.of("starling.nodes.history_end");
   private static final Uri CLEAR = Uri.of("starling.nodes.clear_history");
 
+  private static final String SETTINGS_SHAPE =
+      """
+      HistorySettings {
+        uri: string, match: string, events: integer, size: string | integer, time: string,
+        durable?: boolean, copies?: integer, copies_missing?: string, full?: string,
+        zone_replication?: string
+      }
+      """;
+
+  private static final String HISTORY_SHAPE =
+      """
+      History {
+        ...HistorySettings, stored_events: integer, stored_bytes: integer,
+        oldest_at: integer | null, latest_at: integer | null
+      }
+      """;
+
   private final AdminContext context;
   private final MetaApi meta;
   private final Function<Uri, List<HistoryReader>> readers;
@@ -53,15 +70,19 @@ final class HistoryProcedures {
     Argument[] name = {text("uri"), text("match").optional()};
     return List.of(
         ofRealm("history.set", this::set, object("history"))
+            .accepts("HistoryDocument")
+            .returns(SETTINGS_SHAPE)
             .tells("history.updated")
             .at("PUT " + histories),
-        ofRealm("history.list", this::list).inPages().at("GET " + histories),
-        ofRealm("history.get", this::get, name).at("GET " + history),
+        ofRealm("history.list", this::list).returns("History[]").inPages().at("GET " + histories),
+        ofRealm("history.get", this::get, name).returns(HISTORY_SHAPE).at("GET " + history),
         ofRealm("history.delete", this::delete, name)
+            .returnsNothing()
             .keywords(flag(FORCE))
             .tells("history.deleted")
             .at("DELETE " + history),
         ofRealm("history.clear", this::clear, name)
+            .returns("integer")
             .keywords(flag(FORCE))
             .tells("history.cleared")
             .at("DELETE " + history + "/events"));

@@ -28,18 +28,35 @@ public record InspectionProcedures(MetaApi meta, String node) {
   /** A list omits larger payloads, so that one of them does not hide the other topics. */
   private static final long LISTED_PAYLOAD_MAX = 16 << 10;
 
+  private static final String INSPECTION_SHAPE =
+      """
+      Inspection {
+        node: string, listener: string, joined_at: integer, queued_bytes: integer,
+        registration_count: integer, subscription_count: integer,
+        registrations: SessionRoute {id: integer, uri: string, match: string}[],
+        subscriptions: SessionRoute[]
+      }
+      """;
+
+  private static final String DESCRIPTION_SHAPE =
+      "Description {description?: any, arguments?: {*: any}, positional?: string[], *: any}";
+
   /** Returns their declarations. */
   public List<AdminProcedure> all() {
     return List.of(
         ofRealm("session.inspect", this::inspect, number("id"))
+            .returns(INSPECTION_SHAPE)
             .at("GET /realms/{realm}/sessions/{id}/inspection"),
-        ofRealm("registration.describe", this::describe, text("procedure")),
+        ofRealm("registration.describe", this::describe, text("procedure"))
+            .returns(DESCRIPTION_SHAPE),
         ofRealm("retained.read", this::readRetained)
+            .returns("RetainedEvent {topic: string, publication?: integer, ...Payload}[]")
             .keywords(text("topic"), text("match"), number("limit"), text("after"), text("search"))
             .showsPayloads()
             .audited("retained.read")
             .at("GET /realms/{realm}/retained"),
         ofRealm("retained.delete", this::deleteRetained)
+            .returns("{deleted: integer}")
             .keywords(text("topic"), text("match"), flag("reset_revisions"))
             .tells("retained.deleted")
             .at("DELETE /realms/{realm}/retained"));

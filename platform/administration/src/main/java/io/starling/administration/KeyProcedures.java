@@ -15,6 +15,15 @@ import org.jspecify.annotations.Nullable;
 /** The procedures {@code starling.key.*}: the keys that a realm signs tokens with. */
 final class KeyProcedures {
 
+  private static final String KEY_SHAPE =
+      """
+      SigningKey {
+        id: string, algorithm: string, created_at: integer, retired_at: integer | null,
+        public_key: Jwk {kty: string, use: string, crv: string, kid: string, x: string, y: string,
+          alg: string, iat?: integer}
+      }
+      """;
+
   private final RealmKeys keys;
 
   KeyProcedures(RealmKeys keys) {
@@ -24,14 +33,20 @@ final class KeyProcedures {
   /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
-        ofRealm("key.list", this::list).inPagesBy("id").at("GET /realms/{realm}/keys"),
+        ofRealm("key.list", this::list)
+            .returns("SigningKey[]")
+            .inPagesBy("id")
+            .at("GET /realms/{realm}/keys"),
         ofRealm("key.rotate", this::rotate)
+            .returns(KEY_SHAPE)
             .tells("key.rotated")
             .at("POST /realms/{realm}/keys", "id"),
         ofRealm("key.revoke", this::revoke, text("id"))
+            .returnsNothing()
             .tells("key.revoked")
             .at("DELETE /realms/{realm}/keys/{id}"),
         ofUser("key.jwks", call -> keys.publicKeys(call.realm().uri()))
+            .returns("{keys: Jwk[]}")
             .at("GET /realms/{realm}/jwks"));
   }
 

@@ -33,16 +33,20 @@ abstract class MemberProcedures<T> {
   private final String kind;
   private final String key;
 
+  /** The named shape of a {@link #view}. */
+  private final String shape;
+
   /**
    * Makes them.
    *
    * @param kind {@code user} or {@code group}
    * @param key by which they are named
    */
-  MemberProcedures(AdminContext context, String kind, String key) {
+  MemberProcedures(AdminContext context, String kind, String key, String shape) {
     this.context = context;
     this.kind = kind;
     this.key = key;
+    this.shape = shape;
   }
 
   abstract @Nullable T find(Realm realm, String name);
@@ -75,41 +79,57 @@ abstract class MemberProcedures<T> {
 
   /** Returns the procedures. */
   List<AdminProcedure> all() {
+    String type = shape.substring(0, shape.indexOf(' '));
     String changed = kind + ".updated";
     String members = "/realms/{realm}/" + kind + "s";
     String member = members + "/{name}";
     return List.of(
         of("add", call -> add(call, call.dict(0)), object(kind))
+            .accepts(type + "Document")
+            .returns(type)
             .harmless()
             .tells(kind + ".added")
             .at("POST " + members, key)
             .formerly("security.add_" + kind),
         of("get", call -> view(named(call)), text("name"))
+            .returns(shape)
             .at("GET " + member)
             .formerly("security.find_" + kind),
         of("list", this::list)
+            .returns(type + "[]")
             .inPages()
             .keywords(text("group"))
             .at("GET " + members)
             .formerly("security.list_" + kind + "s"),
         of("update", call -> update(call, call.dict(1)), text("name"), object("changes"))
+            .accepts(type + "Changes {..." + type + "Document?}")
+            .returns(type)
             .tells(changed)
             .at("PUT " + member)
             .formerly("security.update_" + kind),
         of("delete", this::delete, text("name"))
+            .returnsNothing()
             .tells(kind + ".deleted")
             .at("DELETE " + member)
             .formerly("security.delete_" + kind),
         of("add_group", this::join, text("name"), text("group"))
+            .returnsNothing()
             .harmless()
             .tells(changed)
             .at("PUT " + member + "/groups/{group}"),
-        of("add_groups", this::join, text("name"), array("groups")).harmless().tells(changed),
+        of("add_groups", this::join, text("name"), array("groups"))
+            .returnsNothing()
+            .harmless()
+            .tells(changed),
         of("remove_group", this::leave, text("name"), text("group"))
+            .returnsNothing()
             .tells(changed)
             .at("DELETE " + member + "/groups/{group}"),
-        of("remove_groups", this::leave, text("name"), array("groups")).tells(changed),
+        of("remove_groups", this::leave, text("name"), array("groups"))
+            .returnsNothing()
+            .tells(changed),
         of("grants", this::grants, text("name"))
+            .returns("Grant[]")
             .inPagesBy("resources")
             .at("GET " + member + "/grants"));
   }

@@ -38,6 +38,32 @@ final class MetaApiProcedures {
   /** The role of who is in no group. */
   private static final String NO_GROUPS = "undefined";
 
+  private static final String TOP_SHAPE =
+      """
+      Top {
+        procedures: TrafficRow {realm: string, uri?: string, session?: integer, authid?: string,
+          address?: string | null, calls?: integer, events?: integer, bytes?: integer,
+          errors?: integer, drops?: integer, queue?: integer, time_ms?: integer,
+          memory?: integer}[],
+        topics: TrafficRow[], sessions: TrafficRow[], users: TrafficRow[], addresses: TrafficRow[],
+        callers: TrafficRow[], realm_memory: TrafficRow[], user_memory: TrafficRow[], losses: Loss[],
+        unreachable: string[]
+      }
+      """;
+
+  private static final String LISTED_SESSION_SHAPE =
+      "ListedSession {...Session, client_id: string | null, node: string, joined_at?: integer}";
+
+  private static final String SESSION_SHAPE =
+      """
+      Session {
+        session: integer, authid: string, authrole: string, authmethod: string,
+        authprovider: string, authextra?: {*: any},
+        transport: {type: string, peer?: string},
+        x_drain?: {drained: boolean, open_invocations: integer}, *: any
+      }
+      """;
+
   private final AdminContext context;
   private final MetaApi meta;
   private final Uri masterRealm;
@@ -63,22 +89,31 @@ final class MetaApiProcedures {
     Argument[] farewell = {text("reason"), text("message")};
     return List.of(
         ofRealm("top", this::top)
+            .returns(TOP_SHAPE)
             .keywords(number("limit"))
             .at("GET /top")
             .at("GET /realms/{realm}/top"),
-        ofRealm("session.count", call -> ask(call, SESSION + "count")),
-        ofSession("session.self", this::self).at("GET /session"),
+        ofRealm("session.count", call -> ask(call, SESSION + "count")).returns("integer"),
+        ofSession("session.self", this::self)
+            .returns("OwnSession {...Session, x_authroles: string[], x_meta: {*: any}}")
+            .at("GET /session"),
         ofRealm("session.list", this::sessions)
+            .returns(LISTED_SESSION_SHAPE + "[]")
             .inPages(number("after"))
             .keywords(text(AUTHID))
             .at("GET " + sessions),
-        ofOne("session.get", SESSION + "get").at("GET " + sessions + "/{id}"),
+        ofOne("session.get", SESSION + "get")
+            .returns(SESSION_SHAPE)
+            .at("GET " + sessions + "/{id}"),
         ofRealm("session.subscription.list", this::subscriptions, number("id"))
+            .returns("{...SessionRoute, id: integer | null}[]")
             .at("GET " + sessions + "/{id}/subscriptions"),
         ofOne("session.drain", "starling.nodes.drain")
+            .returns("Session")
             .audited("session.drained")
             .at("POST " + sessions + "/{id}/drain"),
         ofOne("session.kill", SESSION + "kill")
+            .returnsNothing()
             .keywords(farewell)
             .audited("session.killed")
             .at("DELETE " + sessions + "/{id}"),
@@ -86,25 +121,33 @@ final class MetaApiProcedures {
                 "session.kill_by_authid",
                 call -> ask(call, SESSION + "kill_by_authid", call.text(0)),
                 text("authid"))
+            .returns("integer[]")
             .keywords(farewell)
             .audited("session.killed")
             .at("DELETE " + sessions),
         ofRealm("session.kill_all", call -> ask(call, SESSION + "kill_all"))
+            .returns("integer")
             .keywords(farewell)
             .audited("session.killed"),
         ofRealm("registration.list", call -> objects(call, "wamp.registration.", "callees"))
+            .returns("ListedRegistration {...Registration, callees: integer | null}[]")
             .inPages(number("after"))
             .at("GET /realms/{realm}/registrations"),
         ofOne("registration.get", "wamp.registration.get")
+            .returns("Registration {...SessionRoute, created: instant, invoke: string}")
             .at("GET /realms/{realm}/registrations/{id}"),
         ofMembers("registration.callee.list", "wamp.registration.list_callees")
+            .returns("integer[]")
             .at("GET /realms/{realm}/registrations/{id}/callees"),
         ofRealm("subscription.list", call -> objects(call, "wamp.subscription.", "subscribers"))
+            .returns("ListedSubscription {...Subscription, subscribers: integer | null}[]")
             .inPages(number("after"))
             .at("GET /realms/{realm}/subscriptions"),
         ofOne("subscription.get", "wamp.subscription.get")
+            .returns("Subscription {...SessionRoute, created: instant}")
             .at("GET /realms/{realm}/subscriptions/{id}"),
         ofMembers("subscription.subscriber.list", "wamp.subscription.list_subscribers")
+            .returns("integer[]")
             .at("GET /realms/{realm}/subscriptions/{id}/subscribers"));
   }
 

@@ -66,8 +66,11 @@ final class OAuthProcedures {
     String name = "oauth2." + kind.name;
     String members = "/realms/{realm}/" + kind.path;
     String member = members + "/{name}";
+    String document =
+        "{...UserChanges, " + kind.nameKey + "?: string, " + kind.secretKey + "?: string}";
     AdminProcedure list =
         ofRealm(name + ".list", call -> list(kind, call))
+            .returns("User[]")
             .inPages()
             .at("GET " + members)
             .formerly("api_gateway.list_" + kind.name + "s");
@@ -76,19 +79,25 @@ final class OAuthProcedures {
     }
     return List.of(
         ofRealm(name + ".add", call -> add(kind, call), object(kind.name))
+            .accepts(document)
+            .returns("User")
             .harmless()
             .tells(name + ".added")
             .at("POST " + members, "username")
             .formerly("api_gateway.add_" + kind.name),
         ofRealm(name + ".get", call -> Views.user(named(kind, call)), text("name"))
+            .returns("User")
             .at("GET " + member)
             .formerly("api_gateway.fetch_" + kind.name),
         list,
         ofRealm(name + ".update", call -> update(kind, call), text("name"), object("changes"))
+            .accepts(document)
+            .returns("User")
             .tells(name + ".updated")
             .at("PUT " + member)
             .formerly("api_gateway.update_" + kind.name),
         ofRealm(name + ".delete", call -> delete(kind, call), text("name"))
+            .returnsNothing()
             .tells(name + ".deleted")
             .at("DELETE " + member)
             .formerly("api_gateway.delete_" + kind.name));

@@ -40,6 +40,9 @@ final class RealmDifference {
 
   private static final String HISTORY = "history";
 
+  static final String ITEM_SHAPE =
+      "Difference {action: string, kind: string, name: string, changes?: string, realm?: string}";
+
   private final @Nullable Realm present;
   private final RealmContent wanted;
   private final boolean prune;

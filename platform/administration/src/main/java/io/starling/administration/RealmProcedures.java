@@ -59,63 +59,85 @@ final class RealmProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("realm.create", this::create, object("realm"))
+            .accepts("RealmDocument")
+            .returns("Realm")
             .harmless()
             .tells("realm.created")
             .at("POST /realms", "uri")
             .formerly("security.create_realm"),
         ofMaster("realm.list", this::list)
+            .returns("Realm[]")
             .inPages()
             .at("GET /realms")
             .formerly("security.list_realms"),
         ofMaster("realm.get", call -> Views.realm(named(call)), text("uri"))
+            .returns(Views.REALM_SHAPE)
             .at("GET /realms/{realm}"),
         ofMaster("realm.issuer.list", call -> Views.issuers(named(call)), text("uri"))
+            .returns(Views.ISSUER_SHAPE + "[]")
             .at("GET /realms/{realm}/issuers"),
         ofMaster("realm.update", this::update, text("uri"), object("changes"))
+            .accepts("RealmChanges {...RealmDocument?}")
+            .returns("Realm")
             .tells("realm.updated")
             .at("PUT /realms/{realm}")
             .formerly("security.update_realm"),
         ofMaster("realm.delete", this::delete, text("uri"))
+            .returnsNothing()
             .keywords(flag("force"))
             .tells("realm.deleted")
             .at("DELETE /realms/{realm}")
             .formerly("security.delete_realm"),
         ofMaster("realm.security.enable", call -> secure(call, true), text("uri"))
+            .returnsNothing()
             .tells("realm.updated")
             .at("PUT /realms/{realm}/security_enabled")
             .formerly("security.enable"),
         ofMaster("realm.security.disable", call -> secure(call, false), text("uri"))
+            .returnsNothing()
             .tells("realm.updated")
             .at("DELETE /realms/{realm}/security_enabled")
             .formerly("security.disable"),
         ofMaster("realm.security.status", call -> Views.status(named(call)), text("uri"))
+            .returns("string")
             .formerly("security.status"),
         ofMaster("realm.security.is_enabled", call -> named(call).isSecurityEnabled(), text("uri"))
+            .returns("boolean")
             .at("GET /realms/{realm}/security_enabled")
             .formerly("security.is_enabled"),
         ofMaster(
                 "realm.grants",
                 call -> named(call).effectiveRules().grants().stream().map(Views::grant).toList(),
                 text("uri"))
+            .returns("Grant[]")
             .inPagesBy("resources"),
         ofRealm("realm.export", this::export)
+            .returns("RealmDocument | string[] | {*: any}[]")
             .keywords(flag("secrets"), text("part"))
             .inPages()
             .audited("realm.exported")
             .at("GET /realms/{realm}/export"),
         ofMaster("realm.apply", this::apply, object("realm"))
+            .accepts("RealmDocument")
+            .returns("Difference[]")
             .keywords(flag("prune"), flag("force"), number("uploaded"), number("limit"))
             .tells("realm.applied")
             .at("POST /services/apply"),
         ofMaster("realm.diff", this::diff, object("realm"))
+            .accepts("RealmDocument")
+            .returns("Difference[]")
             .keywords(
                 flag("prune"), flag("force"), number("uploaded"), number("limit"), array("beside"))
             .harmless()
             .at("POST /services/diff"),
-        ofMaster("realm.upload", this::upload, object("part")).keywords(number("number")),
+        ofMaster("realm.upload", this::upload, object("part"))
+            .accepts("RealmChanges")
+            .returnsNothing()
+            .keywords(number("number")),
         ofMaster(
                 "realm.differences",
                 call -> context.uploads().rest(call.call().session(), Pages.limit(call)))
+            .returns(RealmDifference.ITEM_SHAPE + "[]")
             .keywords(number("limit")));
   }
 

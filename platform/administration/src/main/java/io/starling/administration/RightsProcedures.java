@@ -34,6 +34,15 @@ import org.jspecify.annotations.Nullable;
 /** The procedures {@code starling.grant.*} and {@code starling.rbac.*}. */
 final class RightsProcedures {
 
+  private static final String EXPLANATION_SHAPE =
+      """
+      Explanation {
+        allowed: boolean, outcome: string, decision: string, roles: string[][],
+        rule: {grant: Grant, via: string[]} | null,
+        near_misses: {grant: Grant, differs: string}[]
+      }
+      """;
+
   private final AdminContext context;
   private final Predicate<Uri> isForAdministrators;
   private final ProtectedProcedures protection;
@@ -60,22 +69,29 @@ final class RightsProcedures {
     Argument[] question = {text("name"), text("permission"), text("uri"), text("match").optional()};
     return List.of(
         ofRealm("grant.create", this::create, object("grant"))
+            .accepts("GrantDocument")
+            .returnsNothing()
             .harmless()
             .tells("grant.created")
             .at("POST /realms/{realm}/grants"),
         ofRealm("grant.revoke", this::revoke, object("grant"))
+            .accepts("GrantDocument")
+            .returnsNothing()
             .tells("grant.revoked")
             .at("PUT /realms/{realm}/grants"),
         ofRealm("grant.list", call -> page(call, Views::grant))
+            .returns(Views.GRANT_SHAPE + "[]")
             .inPages()
             .at("GET /realms/{realm}/grants"),
         ofRealm(
-            "rbac.authorize",
-            call ->
-                explain(call.realm(), rights(call.realm(), call.text(0)), question(call))
-                    .isAllowed(),
-            question),
+                "rbac.authorize",
+                call ->
+                    explain(call.realm(), rights(call.realm(), call.text(0)), question(call))
+                        .isAllowed(),
+                question)
+            .returns("boolean"),
         ofRealm("rbac.explain", this::explanation, question)
+            .returns(EXPLANATION_SHAPE)
             .keywords(ExternalUsers.GROUPS)
             .at("GET /realms/{realm}/users/{name}/rights"));
   }

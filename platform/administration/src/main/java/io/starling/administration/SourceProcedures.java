@@ -33,6 +33,8 @@ final class SourceProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofRealm("source.add", this::add, object("source"))
+            .accepts("SourceDocument")
+            .returns(Views.SOURCE_SHAPE)
             .harmless()
             .tells("source.added")
             .at("POST /realms/{realm}/sources")
@@ -43,15 +45,18 @@ final class SourceProcedures {
                 text("name"),
                 text("cidr"),
                 text("authmethod").optional())
+            .returnsNothing()
             .keywords(text("listener"), text("path"))
             .tells("source.deleted")
             .at("DELETE /realms/{realm}/users/{name}/sources")
             .formerly("security.delete_source"),
         ofRealm("source.list", call -> page(call, Views::source))
+            .returns("Source[]")
             .inPages()
             .at("GET /realms/{realm}/sources")
             .formerly("security.list_sources"),
         ofRealm("source.match", this::match, text("name"), text("ip").optional())
+            .returns("Source[]")
             .at("GET /realms/{realm}/users/{name}/sources"));
   }
 

@@ -50,6 +50,16 @@ final class TicketProcedures {
   /** Stands for all users, of whom none has this name. */
   private static final String EVERYBODY = Role.ALL.toString();
 
+  private static final String TICKET_SHAPE =
+      """
+      Ticket {
+        id: string, authid: string, authrealm: string, authmethod: string, issued_at: integer,
+        expires_at: integer, roles?: string[],
+        scope: {type: string, realm: string | null, client_id: string | null,
+          device_id: string | null}
+      }
+      """;
+
   private final AdminContext context;
   private final Tickets tickets;
 
@@ -62,6 +72,7 @@ final class TicketProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofUser("ticket.issue", this::issue)
+            .returns("IssuedTicket {ticket: string, ...Ticket}")
             .harmless()
             .keywords(
                 duration("expiry_time_secs"),
@@ -71,15 +82,19 @@ final class TicketProcedures {
                 text("device_id"),
                 array("roles"))
             .tells("ticket.issued"),
-        ofUser("ticket.verify", call -> view(verified(call, call.text(0))), text("ticket")),
+        ofUser("ticket.verify", call -> view(verified(call, call.text(0))), text("ticket"))
+            .returns(TICKET_SHAPE),
         ofUser("ticket.revoke", this::revoke, text("ticket"))
+            .returnsNothing()
             .keywords(flag("logout"))
             .tells("ticket.revoked")
             .at("DELETE /realms/{realm}/tickets/{id}"),
         ofUser("ticket.revoke_all", this::revokeAll, text("username").optional())
+            .returns("integer")
             .tells("ticket.all_revoked")
             .at("DELETE /realms/{realm}/users/{name}/tickets"),
         ofUser("ticket.list", this::list, text("username").optional())
+            .returns("Ticket[]")
             .inPages()
             .at("GET /realms/{realm}/users/{name}/tickets"));
   }

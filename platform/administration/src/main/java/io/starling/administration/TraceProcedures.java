@@ -59,6 +59,33 @@ final class TraceProcedures {
 
   private static final int PASSAGES_UNSEEN = 10_000;
 
+  private static final String PASSAGE_SHAPE =
+      """
+      TraceLine {
+        ...Passage {...Loss?, time: integer, node: string, realm: string, type: string,
+          uri: string | null, from: string | null, to: string, outcome?: string, error?: string,
+          step?: string, publication?: integer, request?: integer, ...Payload}?,
+        time: integer, node: string, left_out?: integer
+      }
+      """;
+
+  private static final String LOSS_SHAPE =
+      """
+      Loss {
+        time: integer, node: string, realm: string, type: string, uri: string | null,
+        match?: string, from: string | null, to: string, to_session?: integer, to_authid?: string,
+        cause: string, text: string, remedy: string, number: integer
+      }
+      """;
+
+  private static final String LOGIN_SHAPE =
+      """
+      RefusedLogin {
+        time: integer, node: string, realm: string, authid: string | null, address: string | null,
+        method: string | null, reason: string, text: string, number: integer
+      }
+      """;
+
   private final AdminContext context;
   private final MetaApi meta;
   private final Uri masterRealm;
@@ -99,6 +126,7 @@ final class TraceProcedures {
 
     return List.of(
         ofRealm("trace", this::trace)
+            .returns(PASSAGE_SHAPE + "[]")
             .keywords(
                 text("uri"),
                 text("user"),
@@ -109,9 +137,11 @@ final class TraceProcedures {
             .at("GET /trace")
             .at("GET /realms/{realm}/trace"),
         ofRealm("why.dropped", call -> latest(call, LOSSES, durableLosses.get()))
+            .returns(LOSS_SHAPE + "[]")
             .at("GET /dropped")
             .at("GET /realms/{realm}/dropped"),
         ofRealm("why.login", call -> latest(call, LOGINS, List.of()))
+            .returns(LOGIN_SHAPE + "[]")
             .at("GET /refused_logins")
             .at("GET /realms/{realm}/refused_logins"));
   }

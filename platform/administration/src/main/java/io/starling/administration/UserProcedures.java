@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class UserProcedures extends MemberProcedures<User> {
 
   UserProcedures(AdminContext context) {
-    super(context, "user", "username");
+    super(context, "user", "username", Views.USER_SHAPE);
   }
 
   @Override
@@ -34,14 +34,17 @@ final class UserProcedures extends MemberProcedures<User> {
     List<AdminProcedure> all = new ArrayList<>(super.all());
     all.add(
         ofRealm("user.enable", call -> enable(call, true), text("name"))
+            .returnsNothing()
             .tells("user.updated")
             .at("PUT " + user + "/enabled"));
     all.add(
         ofRealm("user.disable", call -> enable(call, false), text("name"))
+            .returnsNothing()
             .tells("user.updated")
             .at("DELETE " + user + "/enabled"));
     all.add(
         ofRealm("user.is_enabled", call -> named(call).enabled(), text("name"))
+            .returns("boolean")
             .at("GET " + user + "/enabled"));
     all.add(
         ofRealm(
@@ -50,6 +53,7 @@ final class UserProcedures extends MemberProcedures<User> {
                 text("username"),
                 text("new_password"),
                 text("old_password").optional())
+            .returnsNothing()
             .tells("user.credentials_changed")
             .at("POST " + user + "/change_password")
             .at("POST /realms/{realm}/services/change_password")
@@ -60,6 +64,7 @@ final class UserProcedures extends MemberProcedures<User> {
                 call -> aliases(call, aliases -> with(aliases, call)),
                 text("name"),
                 text("alias"))
+            .returnsNothing()
             .harmless()
             .tells("user.updated")
             .at("POST " + user + "/aliases")
@@ -70,6 +75,7 @@ final class UserProcedures extends MemberProcedures<User> {
                 call -> aliases(call, aliases -> without(aliases, call)),
                 text("name"),
                 text("alias"))
+            .returnsNothing()
             .tells("user.updated")
             .at("DELETE " + user + "/aliases/{alias}"));
     return all;

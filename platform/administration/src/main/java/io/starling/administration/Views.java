@@ -28,6 +28,52 @@ final class Views {
 
   private static final String HISTORIES = "event_history";
 
+  static final String GROUP_SHAPE =
+      "Group {type: string, version: string, name: string, groups: string[], meta: {*: any}}";
+
+  static final String USER_SHAPE =
+      """
+      User {
+        type: string, version: string, username: string, groups: string[], enabled: boolean,
+        meta: {*: any}, aliases: string[], sso_realm_uri: string | null, has_password: boolean,
+        has_authorized_keys: boolean, authorized_keys: string[]
+      }
+      """;
+
+  static final String REALM_SHAPE =
+      """
+      Realm {
+        ...RealmRouting, uri: string, description: string, is_prototype: boolean,
+        prototype_uri: string | null, is_sso_realm: boolean, sso_realm_uri: string | null,
+        allow_connections: boolean, authmethods: string[], security_status: string,
+        limits: {*: integer | string}, event_history: HistorySettings[]
+      }
+      """;
+
+  static final String ISSUER_SHAPE =
+      """
+      Issuer {
+        issuer: string, audiences: string[], audience_claim?: string, agent_scopes?: string[],
+        authid_claim: string, groups_claim: string | null, role_mapping: {*: string}
+      }
+      """;
+
+  static final String GRANT_SHAPE =
+      """
+      Grant {
+        roles: string[], permissions: string[], effect: string,
+        resources: {uri: string, match: string}[]
+      }
+      """;
+
+  static final String SOURCE_SHAPE =
+      """
+      Source {
+        ...SourceDocument, type: string, version: string, usernames: string[], authmethod: string,
+        cidr: string, meta: {*: any}
+      }
+      """;
+
   private Views() {}
 
   static Map<String, @Nullable Object> realm(Realm realm) {

@@ -33,9 +33,11 @@ record WhyProcedures(
   List<AdminProcedure> all() {
     return List.of(
         ofRealm("why.event", this::event, text("topic"), text("from"), text("to"))
+            .returns(WhyReport.SHAPE)
             .keywords(object("options"), ExternalUsers.GROUPS)
             .at("GET /realms/{realm}/why/event"),
         ofRealm("why.call", this::call, text("procedure"), text("as"))
+            .returns("Verdict")
             .keywords(ExternalUsers.GROUPS)
             .at("GET /realms/{realm}/why/call"));
   }

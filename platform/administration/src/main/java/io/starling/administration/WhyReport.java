@@ -10,6 +10,14 @@ import org.jspecify.annotations.Nullable;
 /** The checks of one {@code starling why} request. The first obstacle is the verdict. */
 final class WhyReport {
 
+  static final String SHAPE =
+      """
+      Verdict {
+        arrives: boolean | null, verdict: string, cause: string | null,
+        rules: {rule: string, holds: boolean | null, text: string, remedy: string}[]
+      }
+      """;
+
   private final List<Check> checks = new ArrayList<>();
   private final List<String> silentNodes = new ArrayList<>();
   private @Nullable Check obstacle;

@@ -31,6 +31,17 @@ final class AuditProcedure {
   private static final int ENTRIES_MAX = 100;
   private static final int SEARCH_LENGTH_MAX = 1_000;
 
+  private static final String ENTRY_SHAPE =
+      """
+      AuditEntry {
+        node: string, seq: integer, time: instant, procedure?: string, realm?: string,
+        object?: string, error?: string | null, before?: {*: any} | null, after?: {*: any} | null,
+        number?: integer, omitted?: string, removed?: {seq: integer, hash: string},
+        who?: {realm: string, authid: string, authrole: string, authmethod: string, name?: string,
+          session: integer, address: string | null, transport: string, listener: string}
+      }
+      """;
+
   private final NodeReports reports;
   private final @Nullable Path folder;
 
@@ -43,6 +54,7 @@ final class AuditProcedure {
 
   AdminProcedure declaration() {
     return AdminProcedure.ofMaster("audit.read", this::read)
+        .returns(ENTRY_SHAPE + "[]")
         .keywords(text("search"), instant("before"), number("limit"), text("after"))
         .at("GET /audit");
   }

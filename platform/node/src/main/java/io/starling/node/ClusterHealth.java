@@ -29,6 +29,16 @@ final class ClusterHealth {
   /** Limits the blocked subjects of each node, and the losses, that a status lists. */
   private static final int LISTED_MAX = 20;
 
+  static final String STATUS_SHAPE =
+      """
+      NodeStatus {
+        ...NodeNumbers, nodes: string[], features: {*: {*: integer}}, critical: string[],
+        lost: {realm: string, subject: string, cause: string, messages: integer}[],
+        memory_budget: {size_bytes: integer, used_bytes: integer,
+          holders: {realm: string, holder: string, bytes: integer, waiting: integer}[]}
+      }
+      """;
+
   private final String node;
   private final NodeReports reports;
   private final Alarms alarms;

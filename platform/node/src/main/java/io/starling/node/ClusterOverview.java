@@ -68,12 +68,17 @@ final class ClusterOverview {
   List<AdminProcedure> procedures() {
     return List.of(
         ofMaster("cluster.overview", this::overview)
+            .returns(NodeStatus.OVERVIEW_SHAPE + "[]")
             .keywords(duration("seconds"))
             .at("GET /cluster/overview"),
-        ofMaster("alarm.history", this::pastAlarms).at("GET /alarms/history"),
+        ofMaster("alarm.history", this::pastAlarms)
+            .returns("PastAlarm {...RaisedAlarm, node: string, cleared_at: integer}[]")
+            .at("GET /alarms/history"),
         ofMaster("cluster.listener.list", call -> rows(call, reports.ask(LISTENERS)))
+            .returns(OpenListeners.SHAPE + "[]")
             .at("GET /cluster/listeners"),
         ofMaster("cluster.configuration", call -> rows(call, reports.ask(CONFIGURATION)))
+            .returns("NodeConfiguration {node: string, yaml: string, restart: string[]}[]")
             .at("GET /cluster/configuration"));
   }
 

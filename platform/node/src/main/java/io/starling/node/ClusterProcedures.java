@@ -22,6 +22,14 @@ import org.jspecify.annotations.Nullable;
 /** The procedures {@code starling.cluster.*}. */
 final class ClusterProcedures {
 
+  private static final String MEMBER_SHAPE =
+      """
+      Member {
+        name: string, id: string, self: boolean, state: string, replaced: boolean,
+        address: string | null, started_at: integer, not_linked_to: string[]
+      }
+      """;
+
   private final NodeParts node;
   private final @Nullable ClusterNode cluster;
   private final NodeReports reports;
@@ -40,13 +48,17 @@ final class ClusterProcedures {
   /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
-        ofMaster("cluster.status", _ -> status()).at("GET /cluster"),
-        ofMaster("cluster.members", _ -> members()).at("GET /cluster/members"),
+        ofMaster("cluster.status", _ -> status()).returns(ClusterView.SHAPE).at("GET /cluster"),
+        ofMaster("cluster.members", _ -> members())
+            .returns(MEMBER_SHAPE + "[]")
+            .at("GET /cluster/members"),
         ofMaster("cluster.forget", this::forget, text("name"))
+            .returns("Member")
             .keywords(flag("force"))
             .tells("cluster.member_forgotten")
             .at("DELETE /cluster/members/{name}"),
         ofMaster("cluster.leave", this::leave)
+            .returns("Member")
             .keywords(flag("force"), text("node"))
             .tells("cluster.member_left")
             .at("POST /cluster/leave"));

@@ -16,6 +16,21 @@ import org.jspecify.annotations.Nullable;
  * not known.
  */
 final class ClusterView {
+
+  static final String SHAPE =
+      """
+      Cluster {
+        cluster: string | null, warnings: string[],
+        nodes: ClusterNode {name: string, id: string | null, self: boolean, state: string,
+          refused: string | null, address: string | null, version: string | null,
+          zone: string | null, started_at: integer | null, heard_at: integer | null,
+          sessions: integer | null, round_trip_us: integer | null, clock_ahead_ms: integer | null,
+          behind: integer | null, events_sent: integer, events_received: integer,
+          events_lost: integer, calls_sent: integer, calls_received: integer, dropped: integer,
+          queued_bytes: integer}[]
+      }
+      """;
+
   private ClusterView() {}
 
   /**

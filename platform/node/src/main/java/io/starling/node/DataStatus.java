@@ -16,8 +16,17 @@ import java.util.function.Supplier;
 /** The procedure that shows the {@link DataReport}, for {@code safe-to-stop} and the console. */
 record DataStatus(String node, Supplier<Set<String>> members, ClusterData data) {
 
+  private static final String SHAPE =
+      """
+      DataStatus {
+        nodes: DataHolder {name: string, self: boolean, safe_to_stop: boolean, risks: string[]}[],
+        subjects: DataSubject {realm: string, subject: string, copies: integer, items: integer,
+          under_replicated: integer, unreachable: integer, uncertain: boolean}[]
+      }
+      """;
+
   AdminProcedure declaration() {
-    return ofMaster("data.status", _ -> view(data.report())).at("GET /cluster/data");
+    return ofMaster("data.status", _ -> view(data.report())).returns(SHAPE).at("GET /cluster/data");
   }
 
   private Object view(DataReport report) {

@@ -39,6 +39,7 @@ final class Diagnostics {
             "cluster.diagnostics",
             call -> reports.askNode(call.text(0), REPORT, Map.of()),
             text("name"))
+        .returns("{versions: string, log: string, threads: string}")
         .at("GET /cluster/members/{name}/diagnostics");
   }
 

@@ -24,12 +24,16 @@ record ListenerProcedures(OpenListeners listeners) {
   /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
-        ofMaster("listener.list", _ -> view()).at("GET /listeners"),
+        ofMaster("listener.list", _ -> view())
+            .returns("ListenerState {name: string, state: string, suspended_at: integer | null}[]")
+            .at("GET /listeners"),
         ofMaster("listener.suspend", this::suspend, text("name").optional())
+            .returns("ListenerState[]")
             .audited("listener.suspended")
             .at("PUT /listeners/suspended")
             .at("PUT /listeners/{name}/suspended"),
         ofMaster("listener.resume", this::resume, text("name").optional())
+            .returns("ListenerState[]")
             .audited("listener.resumed")
             .at("DELETE /listeners/suspended")
             .at("DELETE /listeners/{name}/suspended"));

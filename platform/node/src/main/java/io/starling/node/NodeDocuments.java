@@ -24,6 +24,14 @@ import java.util.function.Predicate;
  */
 final class NodeDocuments {
 
+  private static final String KIND_SHAPE =
+      """
+      DocumentKind {
+        name: string, noun: string, per_realm: boolean, key: string, path: string,
+        section: string, pausable: boolean, examples: string[], documents?: integer
+      }
+      """;
+
   private final List<DocumentStore<?>> stores;
 
   /** Why declared documents were refused, by their key in the configuration. */
@@ -47,6 +55,7 @@ final class NodeDocuments {
                         "document.kinds",
                         call ->
                             stores.stream().map(store -> view(store, call, masterRealm)).toList())
+                    .returns(KIND_SHAPE + "[]")
                     .at("GET /document_kinds")));
     List<String> observable = new ArrayList<>(List.of("starling.document.kinds"));
     kinds.stream()

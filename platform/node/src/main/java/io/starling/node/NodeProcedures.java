@@ -8,6 +8,7 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.node.host.Logging;
+import io.starling.node.monitoring.ClusterAlarms;
 import io.starling.node.monitoring.LastHour;
 import io.starling.settings.ConfigException;
 import java.util.List;
@@ -25,14 +26,23 @@ record NodeProcedures(
   /** Returns the procedures. */
   List<AdminProcedure> all() {
     return List.of(
-        ofMaster("node.status", _ -> health.status(status)).at("GET /status"),
+        ofMaster("node.status", _ -> health.status(status))
+            .returns(ClusterHealth.STATUS_SHAPE)
+            .at("GET /status"),
         ofMaster("node.last_hour", call -> lastHour.behind(call.unixMillisKeyword("after", 0)))
+            .returns(LastHour.SHAPE)
             .keywords(unixMillis("after"))
             .at("GET /status/last_hour"),
-        ofMaster("alarm.list", health::alarms).inPagesBy("name").at("GET /alarms"),
-        ofMaster("node.reload", _ -> reloaded()).at("POST /reload"),
-        ofMaster("log.levels", _ -> Logging.levels()).at("GET /log"),
-        ofMaster("log.set_levels", this::setLevels, object("levels")).at("PUT /log"));
+        ofMaster("alarm.list", health::alarms)
+            .returns(ClusterAlarms.SHAPE + "[]")
+            .inPagesBy("name")
+            .at("GET /alarms"),
+        ofMaster("node.reload", _ -> reloaded()).returns("{restart: string[]}").at("POST /reload"),
+        ofMaster("log.levels", _ -> Logging.levels()).returns("{*: string}").at("GET /log"),
+        ofMaster("log.set_levels", this::setLevels, object("levels"))
+            .accepts("{*: string | null}")
+            .returns("{*: string}")
+            .at("PUT /log"));
   }
 
   private Object reloaded() {

@@ -22,6 +22,19 @@ import java.util.stream.IntStream;
  * Counts are those since the start; two answers tell the rates.
  */
 final class NodeStatus {
+
+  static final String OVERVIEW_SHAPE =
+      """
+      NodeOverview {
+        samples: Samples,
+        ...NodeNumbers {node: string, version: string, state: string, started_at: integer,
+          time_ms: integer, listeners: {*: string[]}, realms: integer, connections: integer,
+          sessions: integer, messages_received: integer, messages_sent: integer, calls: integer,
+          publications: integer, events: integer, errors: integer, heap_used_bytes: integer,
+          heap_max_bytes: integer, memory_pools: {*: integer}, warnings: string[]}
+      }
+      """;
+
   private final Configuration configuration;
   private final String version;
   private final Router router;

@@ -42,6 +42,14 @@ final class OpenListeners {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenListeners.class);
 
+  static final String SHAPE =
+      """
+      Listener {
+        node: string, name: string, type: string, state: string, urls: string[],
+        for_clients: boolean
+      }
+      """;
+
   private final Configuration configuration;
   private final NettyTransport transport;
   private final Feature features;

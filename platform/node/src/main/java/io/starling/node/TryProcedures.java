@@ -76,12 +76,15 @@ final class TryProcedures {
   List<AdminProcedure> all() {
     return List.of(
         declare("try.call", "procedure", this::call)
+            .returns("Outcome {error?: string, args: any[], kwargs: {*: any}}")
             .keywords(array("args"), object("kwargs"))
             .audited("try.called"),
         declare("try.publish", "topic", TryProcedures::publish)
+            .returns("Outcome")
             .keywords(array("args"), object("kwargs"), flag("retain"))
             .audited("try.published"),
         declare("try.subscribe", "topic", this::subscribe)
+            .returns("Outcome | null")
             .keywords(text("match"), duration("seconds"))
             .audited("try.subscribed"));
   }

@@ -29,6 +29,15 @@ public final class AttemptLog {
 
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\s]++");
 
+  /** The shape in which procedures return this. */
+  public static final String ATTEMPT_SHAPE =
+      """
+      WebhookAttempt {
+        time: instant, id: string, attempt: integer, status?: integer | null,
+        duration_ms: integer, error?: string | null, response: string, node?: string
+      }
+      """;
+
   /**
    * One request of a webhook.
    *

@@ -319,8 +319,18 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
   }
 
   @Override
+  public String statusFields() {
+    return ConsumerView.SHAPE;
+  }
+
+  @Override
   public Map<String, @Nullable Object> view(Document<Definition> document, AdminCall call) {
     return view(document.content(), consumers.snapshot(document.content()), call);
+  }
+
+  @Override
+  public String viewFields() {
+    return "{match: string, created_by: string, protected: boolean, ...ConsumerProgress}";
   }
 
   Map<String, @Nullable Object> view(Definition consumer, Snapshot numbers, AdminCall call) {

@@ -18,6 +18,7 @@ import io.starling.events.consumer.running.Snapshot;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor.Plan;
 import io.starling.kit.document.DocumentEditor.Request;
+import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
@@ -57,16 +58,23 @@ final class ConsumerProcedures {
         new ArrayList<>(new RepairProcedures(consumers, access, this::named).all());
     Collections.addAll(
         own,
-        ofRealm("consumer.get", this::get, text("name")).at("GET " + all + "/{name}"),
+        ofRealm("consumer.get", this::get, text("name"))
+            .returns("ConsumerView")
+            .at("GET " + all + "/{name}"),
         ofRealm("consumer.create", this::create, object("consumer"))
+            .accepts("ConsumerChanges {...ConsumerDocument?, name: string}")
+            .returns("ConsumerView")
             .keywords(flag(ConsumerEdits.TAKE_OVER), flag(FORCE))
             .tells("consumer.created")
             .at("POST " + all, "name"),
         ofRealm("consumer.load", this::load, document("consumer"))
+            .accepts(DocumentShapes.input(documents.kind()))
+            .returns(DocumentShapes.loaded(documents.kind()))
             .keywords(flag("strict"), flag(FORCE))
             .tells("consumer.loaded")
             .at("PUT " + all),
         ofRealm("consumer.seek", this::seek, text("name"), text("start"))
+            .returns("ConsumerView")
             .keywords(flag(FORCE))
             .tells("consumer.sought")
             .at("PUT " + all + "/{name}/start"));

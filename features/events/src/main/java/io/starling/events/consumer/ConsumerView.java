@@ -36,6 +36,17 @@ final class ConsumerView {
           "waits",
           "last_error");
 
+  static final String SHAPE =
+      """
+      ConsumerProgress {
+        paused: boolean, node: string | null, pending: integer, in_flight: integer,
+        retrying: integer, next_attempt: instant | null, delayed: integer, dead_letters: integer,
+        rate: number, oldest_pending_seconds: integer | null, behind_since: instant | null,
+        missed: integer, missed_by_cause: {*: integer}, waits: string | null,
+        last_error: string | null
+      }
+      """;
+
   private ConsumerView() {}
 
   /** Returns a row of {@code consumer.status}. */

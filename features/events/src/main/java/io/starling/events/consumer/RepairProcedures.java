@@ -60,20 +60,25 @@ final class RepairProcedures {
     String one = "/realms/{realm}/consumers/{name}";
     return List.of(
         selecting(ofRealm("consumer.dead_letter.list", this::list, text("name")))
+            .returns(DeadLetter.SHAPE + "[]")
             .keywords(number("limit"), text("after"))
             .at("GET " + one + "/dead_letters"),
         selecting(ofRealm("consumer.dead_letter.replay", this::replay, text("name")))
+            .returns("{replayed: integer}")
             .keywords(flag("all"))
             .tells("consumer.replayed")
             .at("POST " + one + "/replays"),
         selecting(ofRealm("consumer.dead_letter.discard", this::discard, text("name")))
+            .returns("{discarded: integer}")
             .keywords(flag("all"))
             .tells("consumer.discarded")
             .at("DELETE " + one + "/dead_letters"),
         ofRealm("consumer.retry", this::retry, text("name"))
+            .returns("{retrying: integer}")
             .tells("consumer.retried")
             .at("POST " + one + "/retries"),
         ofRealm("consumer.skip", this::skip, text("name"))
+            .returns("{skipped: integer}")
             .keywords(number("publication"))
             .tells("consumer.skipped")
             .at("POST " + one + "/skips"));

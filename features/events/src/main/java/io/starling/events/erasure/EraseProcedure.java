@@ -59,6 +59,7 @@ public final class EraseProcedure {
   /** Returns its declaration. */
   public AdminProcedure declaration() {
     return AdminProcedure.ofRealm("history.erase", this::erase)
+        .returns("Erasure {node: string, status: string, events: integer | null}[]")
         .keywords(number("publication"), text("topic"))
         .tells("history.erased")
         .at("DELETE /realms/{realm}/events");

@@ -43,6 +43,14 @@ public final class ReadProcedure {
   /** The search for the last events looks this much further back in each round. */
   private static final int WIDENING = 16;
 
+  private static final String PAGE_SHAPE =
+      """
+      EventPage {
+        position: string, more: boolean, missed: integer,
+        events: StoredEvent {time: instant, publication: integer, topic: string, ...Payload}[]
+      }
+      """;
+
   private final Supplier<Router> router;
   private final ValueMemory values;
   private final Map<Uri, Integer> running = new ConcurrentHashMap<>();
@@ -60,6 +68,7 @@ public final class ReadProcedure {
   /** Returns its declaration. */
   public AdminProcedure declaration() {
     return AdminProcedure.ofRealm("history.read", this::limited, text("topic"))
+        .returns(PAGE_SHAPE)
         .keywords(text("match"), text("after"), number("last"), number("limit"), flag("wait"))
         .showsPayloads()
         .audited("history.read")

@@ -13,6 +13,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureException;
 import io.starling.kit.document.DocumentEditor.Request;
+import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
@@ -29,6 +30,22 @@ import java.util.function.Supplier;
 public final class KafkaFeature implements Feature {
 
   static final String FOLDER = "kafka";
+
+  private static final String TESTED_SHAPE =
+      """
+      KafkaTestRecord {
+        rules: string, client_id: string, topic?: string, partition?: integer | null, key?: any,
+        headers?: {*: any}, value?: any, error?: string
+      }
+      """;
+
+  private static final String RECORD_SHAPE =
+      """
+      KafkaRecord {
+        topic: string, key?: any, value?: any, headers?: {*: any}, partition?: integer,
+        client_id?: string
+      }
+      """;
 
   private final KafkaSettings settings;
   private final FeatureContext node;
@@ -121,11 +138,17 @@ public final class KafkaFeature implements Feature {
     return bridge
         .rules()
         .procedures(
-            ofMaster("kafka.status", status).at("GET /services/kafka_status"),
+            ofMaster("kafka.status", status)
+                .returns(DocumentShapes.status(bridge.rules().kind(), RuleStatus.FIELDS))
+                .at("GET /services/kafka_status"),
             ofMaster("kafka.test", call -> bridge.test(call.dict(0)), object("event"))
+                .accepts("{realm: string, topic: string, args?: any[], kwargs?: {*: any}}")
+                .returns(TESTED_SHAPE + "[]")
                 .harmless()
                 .at("POST /services/kafka_test"),
-            ofRealm("kafka.produce", call -> produce(bridge, call), object("record")));
+            ofRealm("kafka.produce", call -> produce(bridge, call), object("record"))
+                .accepts(RECORD_SHAPE)
+                .returns("{topic: string, partition: integer, offset: integer}"));
   }
 
   private static Object produce(BrokerBridge bridge, AdminCall call) {

@@ -17,6 +17,18 @@ final class RuleStatus {
 
   static final String REPORT = "kafka.status";
 
+  static final String FIELDS =
+      """
+      {
+        sent: integer, received: integer, send_errors: integer, skipped_addressed: integer,
+        skipped_relayed: integer, unreadable: integer, last_error: string | null,
+        lost: {*: integer},
+        consumers: KafkaConsumer {topics: string[], group: string, state: string,
+          partitions: string[], lag: integer, node: string}[],
+        connections: {*: {spool_bytes: integer, away: boolean} | string}
+      }
+      """;
+
   private RuleStatus() {}
 
   static List<Map<Object, @Nullable Object>> ofAllNodes(FeatureContext node, AdminCall call) {

@@ -33,6 +33,27 @@ public final class SessionProcedures {
 
   private static final String SESSIONS = "/realms/{realm}/mqtt/sessions";
 
+  private static final String SESSION_SHAPE =
+      """
+      MqttSession {
+        id: string, client_id: string, user: string | null, online: boolean, node: string | null,
+        since: instant, expires: instant | null, subscriptions: integer,
+        ...MqttQueue {queued: integer, queued_bytes: integer, oldest_age_ms: integer}
+      }
+      """;
+
+  private static final String DETAILS_SHAPE =
+      """
+      MqttSessionDetails {
+        ...MqttSession, in_flight: integer,
+        filters: {filter: string, qos: integer, no_local: boolean}[],
+        will: {topic: string, delay_seconds: integer} | null
+      }
+      """;
+
+  private static final String GROUP_SHAPE =
+      "MqttGroup {group: string, filter: string, members: integer, online: integer, ...MqttQueue}";
+
   /** A mailbox as it was on the store's thread. */
   private record Backlog(int messages, long bytes, long oldestAgeMillis, long inFlight) {
 
@@ -74,14 +95,19 @@ public final class SessionProcedures {
   public List<AdminProcedure> all() {
     return List.of(
         ofRealm("mqtt.session.list", this::list)
+            .returns(SESSION_SHAPE + "[]")
             .inPages()
             .keywords(text("user"), text("client_id"))
             .at("GET " + SESSIONS),
-        ofRealm("mqtt.session.get", this::get, text("id")).at("GET " + SESSIONS + "/{id}"),
+        ofRealm("mqtt.session.get", this::get, text("id"))
+            .returns(DETAILS_SHAPE)
+            .at("GET " + SESSIONS + "/{id}"),
         ofRealm("mqtt.session.delete", this::delete, text("id"))
+            .returns("{id: string, client_id: string, discarded: integer}")
             .tells("mqtt.session.deleted")
             .at("DELETE " + SESSIONS + "/{id}"),
         ofRealm("mqtt.group.list", this::groups)
+            .returns(GROUP_SHAPE + "[]")
             .inPagesBy("group")
             .at("GET /realms/{realm}/mqtt/groups"));
   }

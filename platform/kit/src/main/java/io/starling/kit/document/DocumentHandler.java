@@ -102,4 +102,14 @@ public interface DocumentHandler<T> {
   default Map<String, @Nullable Object> view(Document<T> document, AdminCall call) {
     return Map.of();
   }
+
+  /** Declares what {@link #status} returns, as a shape such as <code>{node: string}</code>. */
+  default String statusFields() {
+    return "{}";
+  }
+
+  /** Declares what {@link #view} returns, as a shape. */
+  default String viewFields() {
+    return "{}";
+  }
 }

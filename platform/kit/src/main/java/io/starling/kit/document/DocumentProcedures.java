@@ -40,27 +40,40 @@ final class DocumentProcedures<T> {
     String one = all + "/{" + kind.key() + "}";
     String service =
         (kind.scope() == Scope.REALM ? "/realms/{realm}" : "") + "/services/" + kind.name();
+    String view = DocumentShapes.view(kind, handler.viewFields());
     Argument id = text(kind.key());
     add("load", this::load, document(kind.argument()))
+        .accepts(DocumentShapes.input(kind))
+        .returns(DocumentShapes.loaded(kind))
         .keywords(flag("strict"), flag("force"))
         .tells(kind.name() + ".loaded")
         .at("POST " + all, kind.key(), kind.scope() == Scope.REALM ? "" : all);
     add("check", this::check, document(kind.argument()))
+        .accepts(DocumentShapes.input(kind))
+        .returns("{warnings: string[]}")
         .harmless()
         .keywords(flag("strict"), flag("force"))
         .at("POST " + service + "_check");
-    add("list", this::list).inPagesBy(kind.columns().toArray(String[]::new)).at("GET " + all);
-    add("get", this::get, id).at("GET " + one);
+    add("list", this::list)
+        .returns(view + "[]")
+        .inPagesBy(kind.columns().toArray(String[]::new))
+        .at("GET " + all);
+    add("get", this::get, id).returns(view).at("GET " + one);
     add("delete", call -> change(Action.DELETE, call), id)
+        .returnsNothing()
         .keywords(flag("force"))
         .tells(kind.name() + ".deleted")
         .at("DELETE " + one);
-    add("status", call -> store.status(Request.of(call))).at("GET " + service + "_status");
+    add("status", call -> store.status(Request.of(call)))
+        .returns(DocumentShapes.status(kind, handler.statusFields()))
+        .at("GET " + service + "_status");
     if (kind.isPausable()) {
       add("pause", call -> change(Action.PAUSE, call), id)
+          .returnsNothing()
           .tells(kind.name() + ".paused")
           .at("PUT " + one + "/paused");
       add("resume", call -> change(Action.RESUME, call), id)
+          .returnsNothing()
           .tells(kind.name() + ".resumed")
           .at("DELETE " + one + "/paused");
     }

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 public record JobStatus(
     String state, @Nullable Long pending, @Nullable Long lost, @Nullable String problem) {
 
+  /** The shape in which procedures return this. */
+  public static final String SHAPE =
+      "JobStatus {state: string, pending: integer | null, lost: integer, problem: string | null}";
+
   /** Returns the fields of a job whose state on one node is that of the cluster. */
   public static JobStatus of(Status status, @Nullable Long pending, @Nullable Long lost) {
     boolean isBlocked = status.state() == Status.State.BLOCKED;

@@ -21,6 +21,16 @@ public final class ClusterAlarms {
   /** Each node counts the whole cluster's items for this alarm, but at a different moment. */
   private static final String SHARED_COUNT = "data_under_replicated";
 
+  /** The shape in which procedures return this. */
+  public static final String SHAPE =
+      """
+      Alarm {
+        nodes: string[], caused_by?: string,
+        ...RaisedAlarm {name: string, subject: string, severity: string, raised_at: integer,
+          text: string}
+      }
+      """;
+
   private record Key(String name, String subject, String text) {}
 
   private record Raised(String node, Map<?, ?> view) {

@@ -36,6 +36,17 @@ public final class LastHour implements AutoCloseable {
           "errors",
           "heap_used_bytes");
 
+  /** The shape in which procedures return this. */
+  public static final String SHAPE =
+      """
+      Samples {
+        time_ms: integer[], connections: integer[], sessions: integer[],
+        messages_received: integer[], messages_sent: integer[], calls: integer[],
+        publications: integer[], events: integer[], errors: integer[], heap_used_bytes: integer[],
+        callee_p99_us: integer[], router_p99_us: integer[]
+      }
+      """;
+
   private final Supplier<Map<String, Object>> status;
   private final CallQuantiles calls;
   private final Deque<long[]> samples = new ArrayDeque<>();

@@ -37,6 +37,16 @@ public record DeadLetter(
   private static final String TOO_LARGE = "(larger than 4 KiB; use starling history read)";
   private static final String HIDDEN = "(addressed to other receivers)";
 
+  /** The shape in which procedures return this. */
+  public static final String SHAPE =
+      """
+      DeadLetter {
+        publication: integer, dead_letter_publication: integer, failed_at: instant, topic: string,
+        time: instant, x_id: string | null, attempt: integer, error: string | null,
+        message: string | null, ...Payload
+      }
+      """;
+
   /** Returns null if the event is not a dead letter; any client may publish to the topic. */
   public static @Nullable DeadLetter read(PlacedEvent stored) {
     if (LastKeyword.value(stored.event().payload(), KEYWORD) instanceof Map<?, ?> reason
