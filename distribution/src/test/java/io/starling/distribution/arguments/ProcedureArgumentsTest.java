@@ -37,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Calls every built-in procedure with valid arguments, of which one at a time is replaced by {@link
- * OddValues}. The seed chooses a few values for each argument, and the long tier uses all.
+ * OddValues}. The seed chooses a few values for each argument, and the long tier uses all. Each
+ * result of an administration procedure must have its declared shape.
  */
 @FullTier
 @Sweep
@@ -61,10 +62,12 @@ class ProcedureArgumentsTest {
   private final Map<String, String> failures = new TreeMap<>();
   private final Random random = new Random(Seeds.first());
   private final int valuesPerSlot = Tier.current() == Tier.LONG ? OddValues.ALL.size() : 2;
+  private ServedDescription description;
 
   @Test
   void everyAnswerIsAResultOrAClearError(@TempDir Path folder) throws IOException {
     try (TestNode node = TestNode.start(folder, "realms: [{uri: idle}]")) {
+      description = new ServedDescription(node);
       Map<String, Consumer<Shop>> trials = new TreeMap<>();
       List<String> sources = sources();
       Set<String> words =
@@ -212,7 +215,18 @@ class ProcedureArgumentsTest {
     return caller
         .call(waits ? call.withProgress(_ -> {}).withTimeout(Duration.ofMillis(100)) : call)
         .orTimeout(1, TimeUnit.MINUTES)
-        .handle((_, failure) -> failure == null ? "" : check(call, failure));
+        .handle(
+            (result, failure) ->
+                failure == null ? check(call, result.args()) : check(call, failure));
+  }
+
+  private synchronized String check(CallRequest call, List<?> result) {
+    List<String> faults = description.faultsOfResult(call.procedure(), result);
+    if (!faults.isEmpty()) {
+      failures.putIfAbsent(
+          call.procedure(), "%s returned %.300s: %s".formatted(call.procedure(), result, faults));
+    }
+    return "";
   }
 
   private synchronized String check(CallRequest call, Throwable failure) {

@@ -5,7 +5,11 @@ import io.starling.gateway.admin.AdminApi;
 import io.starling.gateway.admin.ConsoleLogins;
 import io.starling.gateway.files.ConsoleFiles;
 import io.starling.gateway.files.ManualFiles;
+import io.starling.kit.document.DocumentKind;
+import io.starling.kit.document.DocumentStore;
 import io.starling.node.config.Configuration;
+import io.starling.node.openapi.AdminDescription;
+import io.starling.node.openapi.DescriptionRoute;
 import io.starling.transport.http.HttpRoutes;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -68,8 +72,15 @@ record AdminEndpoint(NodeParts node, NodeMonitoring monitoring) {
             .withFrontPage(FrontPages.ofAdministration(node.version()))
             .withBodies(configuration.limits().messages().messageSize().toIntBytes());
     ManualFiles.ofThisNode().addTo(routes);
+    new DescriptionRoute(this::description).addTo(routes);
     node.features().addToAdmin(routes);
     return routes;
+  }
+
+  private String description() {
+    List<DocumentKind<?>> kinds =
+        node.features().documents().stream().<DocumentKind<?>>map(DocumentStore::kind).toList();
+    return AdminDescription.of(node.version(), node.administration().procedures().all(), kinds);
   }
 
   private AdminApi api() {
