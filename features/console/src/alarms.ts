@@ -12,7 +12,7 @@ export interface RootAlarm extends Alarm {
 }
 
 async function askAlarms(): Promise<Answer<RootAlarm[]>> {
-  const answer = await ask<Alarm[]>('alarm.list')
+  const answer = await ask('alarm.list')
   const roots: RootAlarm[] = []
   for (const alarm of answer.value) {
     const cause = alarm.caused_by && roots.at(-1)

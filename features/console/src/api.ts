@@ -1,5 +1,6 @@
 // The administration of the node over HTTP: the same procedures, rights and audit log as for all others.
 import { parse } from './json'
+import type { Results } from './model'
 
 /** The node has refused a request, or could not be reached. */
 export class Refusal extends Error {
@@ -74,11 +75,24 @@ export function actAs(who: Login | undefined, refused: (refusal: Refusal) => voi
 }
 
 /** Calls a procedure of administration, such as `user.list`. */
+export function call<P extends keyof Results>(
+  procedure: P,
+  args?: Arguments,
+  kwargs?: Keywords,
+): Promise<Results[P]>
+/** Calls a procedure whose name is known only at run time. */
+export function call<T>(procedure: string, args?: Arguments, kwargs?: Keywords): Promise<T>
 export async function call<T>(procedure: string, args: Arguments = [], kwargs: Keywords = {}): Promise<T> {
   return (await ask<T>(procedure, args, kwargs)).value
 }
 
 /** Does the same for an answer with remarks. */
+export function ask<P extends keyof Results>(
+  procedure: P,
+  args?: Arguments,
+  kwargs?: Keywords,
+): Promise<Answer<Results[P]>>
+export function ask<T>(procedure: string, args?: Arguments, kwargs?: Keywords): Promise<Answer<T>>
 export function ask<T>(procedure: string, args: Arguments = [], kwargs: Keywords = {}): Promise<Answer<T>> {
   return asUser((who) => request<T>(who, procedure, args, kwargs))
 }

@@ -6,7 +6,6 @@ import { integrationsOf } from './integrations'
 import { asRefusal, useLoad } from './load'
 import { BOOTSTRAP, logOut, storedLogin } from './login'
 import { Menu } from './menu'
-import type { Realm } from './model'
 import { FirstPage } from './pages/first'
 import { LoginPage } from './pages/login'
 import { Failure } from './parts/page'
@@ -51,9 +50,7 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
   // The administrator of one realm cannot list the others.
   const realms = useLoad(
     async () =>
-      login.realm
-        ? [login.realm]
-        : (await call<Realm[]>('realm.list', [], { limit: 1000 })).map(({ uri }) => uri),
+      login.realm ? [login.realm] : (await call('realm.list', [], { limit: 1000 })).map(({ uri }) => uri),
     [login, segments.length === 1],
   )
   const who = useMemo(() => whoIs(login), [login])

@@ -1,8 +1,8 @@
 // Groups the lines of a trace, so that each call is one row.
-import type { Passage } from './model'
+import type { Passage, TraceLine } from './model'
 import { sessionOf } from './parts/scope'
 
-export interface Line extends Passage {
+export interface Line extends Passage, Pick<TraceLine, 'left_out'> {
   /** The line's number in the trace. */
   nth: number
 }

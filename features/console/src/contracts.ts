@@ -1,37 +1,32 @@
 // A realm's descriptions, as `contract.export` returns them.
 import { ask, call } from './api'
-import type { Payload, Route } from './model'
+import type {
+  ContractDocumentProcedures,
+  ContractDocumentProceduresExamples,
+  ContractDocumentTopics,
+  ContractDocumentTopicsExamples,
+  ListedRegistration,
+  ListedSubscription,
+  Payload,
+  RealmContract,
+  Subscription,
+} from './model'
 
-export interface Example {
-  arguments?: Record<string, unknown>
-  parameters?: Record<string, string>
-  payload?: unknown
-}
+export type Example = ContractDocumentProceduresExamples & ContractDocumentTopicsExamples
 
 /** A procedure or a topic. */
-export interface Described {
-  title?: string
-  description?: string
-  arguments?: unknown
-  positional?: string[]
-  result?: unknown
-  progress?: unknown
-  payload?: unknown
-  errors?: Record<string, { description?: string; details?: unknown }>
-  examples?: Example[]
+export type Described = Omit<ContractDocumentProcedures & ContractDocumentTopics, 'examples'> & {
+  examples?: Example[] | null
 }
 
-export interface Contract {
-  types: Record<string, unknown>
-  procedures: Record<string, Described>
-  topics: Record<string, Described>
-}
+/** A registration or a subscription. */
+export type Route = Subscription & Partial<ListedRegistration & ListedSubscription>
 
 export type Side = 'procedures' | 'topics'
 
 export const ROUTES_MAX = 1000
 
-export const contractOf = (realm: string) => ask<Contract>('contract.export', [realm])
+export const contractOf = (realm: string) => ask<RealmContract>('contract.export', [realm])
 
 /** Returns the registrations or subscriptions whose URIs contain a text, up to `ROUTES_MAX`. */
 export const routesOf = (realm: string, side: Side, search = '') =>

@@ -1,19 +1,8 @@
 // The integrations that a node offers, and which of them are in use.
 import { call, type Login } from './api'
+import type { DocumentKind } from './model'
 import { to } from './route'
 import { capital } from './text'
-
-/** An item of `document.kinds`. */
-export interface DocumentKind {
-  name: string
-  noun: string
-  per_realm: boolean
-  key: string
-  pausable: boolean
-  examples: string[]
-  /** Missing if the user cannot have documents of this kind. */
-  documents?: number
-}
 
 export interface Integration {
   title: string
@@ -64,8 +53,8 @@ const hasAny = (procedure: string, realm: string, search?: string) =>
 
 export async function integrationsOf(login: Login, realm: string): Promise<Integration[]> {
   const [ofRealm, ofCluster] = await Promise.all([
-    call<DocumentKind[]>('document.kinds', [realm]),
-    login.realm ? [] : call<DocumentKind[]>('document.kinds'),
+    call('document.kinds', [realm]),
+    login.realm ? [] : call('document.kinds'),
   ])
   const kinds = ofRealm
     .map((kind, at) => (kind.per_realm || kind.name === 'api' ? kind : (ofCluster[at] ?? kind)))

@@ -34,7 +34,7 @@ export function whoIs(login: Login): Pick<Viewer, 'login' | 'may'> {
   const may = (procedure: string) => {
     const answer =
       known.get(procedure) ??
-      call<boolean>('rbac.authorize', [login.user, 'wamp.call', `starling.${procedure}`]).catch(() => true)
+      call('rbac.authorize', [login.user, 'wamp.call', `starling.${procedure}`]).catch(() => true)
     known.set(procedure, answer)
     return answer
   }

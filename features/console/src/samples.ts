@@ -24,7 +24,7 @@ export class LastHour {
   async next(): Promise<Measured> {
     const asked = Date.now()
     const seconds = Math.ceil(Math.min(HOUR, asked - this.#completeAt + 2 * STEP) / 1000)
-    const answer = await ask<NodeOverview[]>('cluster.overview', [], { seconds })
+    const answer = await ask('cluster.overview', [], { seconds })
     const hasNewNode = seconds * 1000 < HOUR && answer.value.some(({ node }) => !this.#samples.has(node))
     for (const { node, time_ms, samples } of answer.value) {
       if (!this.#offsets.has(node)) {

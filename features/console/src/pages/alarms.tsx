@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks'
 import { affects, type RootAlarm, useAlarms } from '../alarms'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
-import type { Alarm, Member, PastAlarm } from '../model'
+import type { Alarm, PastAlarm } from '../model'
 import { Advice } from '../parts/advice'
 import { useNodeFilter } from '../parts/nodes'
 import { Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
@@ -39,8 +39,8 @@ function Subject({ name, subject }: { name: string; subject: string }) {
 export function AlarmsPage() {
   const active = useAlarms()
   useEffect(active.reload, [])
-  const past = useLoad(() => ask<PastAlarm[]>('alarm.history'), [active.value?.value.length], FRESH)
-  const members = useLoad(() => call<Member[]>('cluster.members'), [])
+  const past = useLoad(() => ask('alarm.history'), [active.value?.value.length], FRESH)
+  const members = useLoad(() => call('cluster.members'), [])
   const [node, nodeChoice] = useNodeFilter(members.value?.map(({ name }) => name) ?? [])
   return (
     <>

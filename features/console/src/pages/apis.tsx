@@ -1,7 +1,7 @@
 import { call } from '../api'
 import { present } from '../few'
 import { FRESH, useLoad } from '../load'
-import type { Api } from '../model'
+import type { ApiView } from '../model'
 import { Act, Opener } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
 import { ListPage } from '../parts/list'
@@ -24,25 +24,25 @@ const example = (realm: string) => ({
   },
 })
 
-const pathsOf = ({ versions = {} }: Api) =>
+const pathsOf = ({ versions = {} }: ApiView) =>
   Object.entries(versions).flatMap(([version, { base_path = '', paths = {} }]) =>
     Object.entries(paths).map(([path, content]) => ({
       version,
       path: base_path + path,
-      methods: METHODS.filter((method) => method in content).map((method) => method.toUpperCase()),
+      methods: METHODS.filter((method) => method in Object(content)).map((method) => method.toUpperCase()),
     })),
   )
 
 /** Returns what was loaded, without what the node says of it. */
-const documentOf = ({ refused: _, ...document }: Api) => document
+const documentOf = ({ refused: _, ...document }: ApiView) => document
 
 /** The master realm lists the APIs of all realms. */
-const isOf = (realm: string) => (api: Api) => api.realm_uri === realm
+const isOf = (realm: string) => (api: ApiView) => api.realm_uri === realm
 
 const findApi = async (realm: string, id: string) =>
-  (await call<Api[]>('api.list', [realm], { search: id })).filter(isOf(realm)).find((api) => api.id === id)
+  (await call('api.list', [realm], { search: id })).filter(isOf(realm)).find((api) => api.id === id)
 
-function Edit({ realm, api, onDone }: { realm: string; api?: Api; onDone: () => void }) {
+function Edit({ realm, api, onDone }: { realm: string; api?: ApiView; onDone: () => void }) {
   return (
     <Opener label={api ? 'Edit' : 'Load an API'} does="api.load">
       {(close) => (
@@ -72,7 +72,7 @@ export function Apis({ realm }: { realm: string }) {
         {
           title: 'Id',
           sort: 'id',
-          cell: (api: Api) => <a href={to('realms', api.realm_uri, 'apis', api.id)}>{api.id}</a>,
+          cell: (api: ApiView) => <a href={to('realms', api.realm_uri, 'apis', api.id)}>{api.id}</a>,
         },
         { title: 'Name', sort: 'name', isMinor: true, cell: (api) => plain(api.name) },
         { title: 'Versions', isMinor: true, cell: (api) => plain(Object.keys(api.versions ?? {})) },
@@ -83,7 +83,7 @@ export function Apis({ realm }: { realm: string }) {
         },
         { title: 'Paths', isNumber: true, cell: (api) => count(pathsOf(api).length) },
       ]}
-      load={(part) => call<Api[]>('api.list', [realm], { ...part })}
+      load={(part) => call('api.list', [realm], { ...part })}
       name={(api) => api.id}
       empty="This realm has no APIs."
     />

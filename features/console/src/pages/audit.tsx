@@ -11,7 +11,7 @@ import { instant, plain, when } from '../text'
 export function AuditLog() {
   const [warnings, setWarnings] = useState<string[]>([])
   const load = async ({ search, limit, after }: Part) => {
-    const answer = await ask<AuditEntry[]>('audit.read', [], { search, limit, before: after })
+    const answer = await ask('audit.read', [], { search, limit, before: after })
     setWarnings(answer.warnings)
     return answer.value
   }

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { find, present } from '../few'
 import { FRESH, LIVE, useLoad } from '../load'
-import type { Bridge, Crossed, Span } from '../model'
+import type { BridgeStatus, BridgeTraffic, BridgeView } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
 import { ListPage, type Part } from '../parts/list'
@@ -20,13 +20,13 @@ const example = (realm: string) => ({
   realms: [{ uri: realm, authid: 'plant-7', password: '', topics: [{ uri: 'com.heat.', match: 'prefix' }] }],
 })
 
-const findBridge = (name: string) => find<Bridge>('bridge.list', [], 'name', name)
+const findBridge = (name: string) => find<BridgeView>('bridge.list', [], 'name', name)
 
-const allSpans = () => call<Span[]>('bridge.status')
+const allSpans = () => call('bridge.status')
 
 const State = ({ state }: { state: string }) => <Tag mood={MOODS[state] ?? 'plain'}>{state}</Tag>
 
-function Edit({ bridge, onDone }: { bridge?: Bridge; onDone: () => void }) {
+function Edit({ bridge, onDone }: { bridge?: BridgeView; onDone: () => void }) {
   const { realm } = useWho()
   return (
     <Opener label={bridge ? 'Edit' : 'Load a bridge'} does="bridge.load">
@@ -48,17 +48,17 @@ function Edit({ bridge, onDone }: { bridge?: Bridge; onDone: () => void }) {
 }
 
 export function Bridges() {
-  const [spans, setSpans] = useState<Span[]>([])
+  const [spans, setSpans] = useState<BridgeStatus[]>([])
   /** The realm that is down or blocked, if there is one. */
-  const worst = ({ name }: Bridge) => {
+  const worst = ({ name }: BridgeView) => {
     const own = spans.filter(({ bridge }) => bridge === name)
     return own.find(({ state }) => state === 'down' || state === 'blocked') ?? own[0]
   }
-  const sum = ({ name }: Bridge, key: 'pending' | 'rate' | 'lost') =>
+  const sum = ({ name }: BridgeView, key: 'pending' | 'rate' | 'lost') =>
     spans.filter(({ bridge }) => bridge === name).reduce((all, span) => all + (span[key] ?? 0), 0)
   const load = async (part: Part) => {
     setSpans(await allSpans())
-    return call<Bridge[]>('bridge.list', [], { ...part })
+    return call('bridge.list', [], { ...part })
   }
   return (
     <ListPage
@@ -71,7 +71,7 @@ export function Bridges() {
         {
           title: 'Name',
           sort: 'name',
-          cell: ({ name }: Bridge) => <a href={to('bridges', name)}>{name}</a>,
+          cell: ({ name }: BridgeView) => <a href={to('bridges', name)}>{name}</a>,
         },
         {
           title: 'To',
@@ -145,10 +145,10 @@ export function BridgePage({ name }: { name: string }) {
   )
 }
 
-const crossed = (traffic: Crossed | undefined) =>
+const crossed = (traffic: BridgeTraffic | undefined) =>
   traffic && `${count(traffic.events)} events, ${count(traffic.calls)} calls, ${count(traffic.lost)} lost`
 
-function Crossing({ span }: { span: Span }) {
+function Crossing({ span }: { span: BridgeStatus }) {
   const refused = Object.entries(span.refused ?? {}).map(([what, why]) => `refused: ${what}: ${why}`)
   const waits = Object.entries(span.waits ?? {}).map(([topic, since]) =>
     since === 'unknown' ? `perhaps of ${topic}` : `${topic} since ${instant(since)}`,
@@ -163,7 +163,7 @@ function Crossing({ span }: { span: Span }) {
           ['Node', span.node ?? undefined],
           ['Out', crossed(span.out)],
           ['In', crossed(span.in)],
-          ['Backlog', span.pending === undefined ? undefined : count(span.pending)],
+          ['Backlog', span.pending === null ? undefined : count(span.pending)],
           ['In flight', span.in_flight === undefined ? undefined : count(span.in_flight)],
           ['Events per second', span.rate === undefined ? undefined : rate(span.rate)],
           ['Lost', span.lost === undefined ? undefined : count(span.lost)],

@@ -7,13 +7,6 @@ import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { useNoted } from '../route'
 
-/** An item of `cluster.configuration`. */
-interface Configured {
-  node: string
-  yaml: string
-  restart: string[]
-}
-
 interface Setting {
   key: string
   value: string
@@ -50,7 +43,7 @@ const SHOWN: [string, string][] = [
 ]
 
 export function Configuration() {
-  const loaded = useLoad(() => ask<Configured[]>('cluster.configuration'), [])
+  const loaded = useLoad(() => ask('cluster.configuration'), [])
   const [chosen, choose] = useNoted('node')
   const [shown, setShown] = useNoted('show', 'set')
   const [search, setSearch] = useNoted('search')

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { ask, call, Refusal } from '../api'
 import { find, present } from '../few'
 import { FRESH, LIVE, useLoad } from '../load'
-import type { Consumer } from '../model'
+import type { ConsumerView } from '../model'
 import { Act, Change, Opener, Pause } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
@@ -48,7 +48,7 @@ function textOf(value: unknown) {
   return parts.join(', ')
 }
 
-const settingsOf = (consumer: Consumer): Record<string, unknown> =>
+const settingsOf = (consumer: ConsumerView): Record<string, unknown> =>
   Object.fromEntries(
     Object.entries(consumer)
       .filter(([key, value]) => !TOLD.includes(key) && value !== 0)
@@ -58,7 +58,7 @@ const settingsOf = (consumer: Consumer): Record<string, unknown> =>
 export function ConsumerState({
   of: { paused, waits, dead_letters, retrying, pending, delayed },
 }: {
-  of: Consumer
+  of: ConsumerView
 }) {
   if (paused || waits) {
     return <Tag mood="warning">{paused ? 'paused' : 'waits'}</Tag>
@@ -72,12 +72,12 @@ export function ConsumerState({
   return <Tag mood="good">caught up</Tag>
 }
 
-const behind = ({ behind_since }: Consumer) => (behind_since ? when(Date.parse(behind_since)) : '–')
+const behind = ({ behind_since }: ConsumerView) => (behind_since ? when(Date.parse(behind_since)) : '–')
 
-export const nextAttempt = ({ next_attempt }: Consumer) => (next_attempt ? instant(next_attempt) : '–')
+export const nextAttempt = ({ next_attempt }: ConsumerView) => (next_attempt ? instant(next_attempt) : '–')
 
 /** Ends the delay of a consumer's failed events, if it has any. */
-export function RetryNow({ realm, of, onDone }: { realm: string; of: Consumer; onDone: () => void }) {
+export function RetryNow({ realm, of, onDone }: { realm: string; of: ConsumerView; onDone: () => void }) {
   return (
     of.next_attempt && (
       <Act
@@ -94,7 +94,7 @@ export function RetryNow({ realm, of, onDone }: { realm: string; of: Consumer; o
 }
 
 /** The backlog, rate and dead letters of a consumer. */
-export const backlogColumns = (realm: string): Column<Consumer>[] => [
+export const backlogColumns = (realm: string): Column<ConsumerView>[] => [
   { title: 'Backlog', sort: 'pending', isNumber: true, cell: ({ pending }) => count(pending) },
   { title: 'Per second', sort: 'rate', isNumber: true, cell: (consumer) => rate(consumer.rate) },
   {
@@ -105,7 +105,7 @@ export const backlogColumns = (realm: string): Column<Consumer>[] => [
   },
 ]
 
-export function DeadLetterCount({ realm, of: { name, dead_letters } }: { realm: string; of: Consumer }) {
+export function DeadLetterCount({ realm, of: { name, dead_letters } }: { realm: string; of: ConsumerView }) {
   const mayRead = useMay('consumer.dead_letter.replay')
   return dead_letters && mayRead ? (
     <a href={showing(to('realms', realm, 'dead-letters'), { consumer: name })}>{count(dead_letters)}</a>
@@ -130,7 +130,7 @@ export function Consumers({ realm }: { realm: string }) {
         {
           title: 'Name',
           sort: 'name',
-          cell: ({ name }: Consumer) => <a href={to('realms', realm, 'consumers', name)}>{name}</a>,
+          cell: ({ name }: ConsumerView) => <a href={to('realms', realm, 'consumers', name)}>{name}</a>,
         },
         { title: 'Topic', sort: 'topic', cell: ({ topic }) => <Uri of={topic} /> },
         {
@@ -143,7 +143,7 @@ export function Consumers({ realm }: { realm: string }) {
         ...backlogColumns(realm),
         { title: 'Behind since', sort: 'behind_since', isMinor: true, cell: behind },
       ]}
-      load={(part) => call<Consumer[]>('consumer.list', [realm], { ...part })}
+      load={(part) => call('consumer.list', [realm], { ...part })}
       name={(consumer) => consumer.name}
       empty="This realm has no consumers."
     />
@@ -152,7 +152,7 @@ export function Consumers({ realm }: { realm: string }) {
 
 export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
   const consumer = useLoad(
-    async () => present(await find<Consumer>('consumer.list', [realm], 'name', name), `consumer ${name}`),
+    async () => present(await find<ConsumerView>('consumer.list', [realm], 'name', name), `consumer ${name}`),
     [realm, name],
     LIVE,
   )
@@ -213,7 +213,7 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
   )
 }
 
-function Acts({ realm, consumer, reload }: { realm: string; consumer: Consumer; reload: () => void }) {
+function Acts({ realm, consumer, reload }: { realm: string; consumer: ConsumerView; reload: () => void }) {
   const { name } = consumer
   return (
     <>
@@ -247,7 +247,7 @@ interface Dialog {
   onDone: () => void
 }
 
-function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: Consumer }) {
+function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: ConsumerView }) {
   const [start, setStart] = useState('')
   const [force, setForce] = useState(false)
   return (
@@ -270,7 +270,7 @@ function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: Consumer 
   )
 }
 
-function Delete({ realm, consumer, close, onDone }: Dialog & { consumer: Consumer }) {
+function Delete({ realm, consumer, close, onDone }: Dialog & { consumer: ConsumerView }) {
   const { name, topic, procedure } = consumer
   const [force, setForce] = useState(false)
   return (
@@ -318,7 +318,7 @@ const OPTIONS = [
 ]
 
 /** Adds a consumer, or edits one, which goes on where it is. */
-function Edit({ realm, consumer, close, onDone }: Dialog & { consumer?: Consumer }) {
+function Edit({ realm, consumer, close, onDone }: Dialog & { consumer?: ConsumerView }) {
   const [before] = useState<Record<string, unknown>>(consumer ? settingsOf(consumer) : {})
   const [after, setAfter] = useState<Record<string, unknown>>({ match: 'exact', ...before })
   const field = (key: string, isNumber = false) => ({
@@ -326,7 +326,7 @@ function Edit({ realm, consumer, close, onDone }: Dialog & { consumer?: Consumer
     onInput: (text: string) => setAfter({ ...after, [key]: (isNumber && Number(text)) || text || null }),
   })
   const apply = async () => {
-    if (!consumer && (await find<Consumer>('consumer.list', [realm], 'name', String(after.name)))) {
+    if (!consumer && (await find<ConsumerView>('consumer.list', [realm], 'name', String(after.name)))) {
       throw new Refusal(409, 'already_exists', `the consumer ${after.name} already exists`)
     }
     const changed = Object.entries(after).filter(([key, value]) => key === 'name' || value !== before[key])

@@ -1,11 +1,11 @@
 // The API documentation of a realm: its described procedures and topics.
 import {
-  type Contract,
   callOf,
   contractOf,
   type Described,
   type Example,
   ROUTES_MAX,
+  type Route,
   receives,
   routesOf,
   type Side,
@@ -13,7 +13,7 @@ import {
   topicOf,
 } from '../contracts'
 import { FRESH, useLoad } from '../load'
-import type { Route } from '../model'
+import type { RealmContract } from '../model'
 import { Text } from '../parts/fields'
 import { Heading, Of, Remarks, Section } from '../parts/page'
 import { Json } from '../parts/payload'
@@ -63,7 +63,7 @@ export function Contracts({ realm }: { realm: string }) {
 interface Place {
   realm: string
   side: Side
-  contract: Contract
+  contract: RealmContract
 }
 
 function Index({ realm, side, contract, filter }: Place & { filter: string }) {
@@ -131,7 +131,7 @@ export function ContractPage({
     )
   return (
     <>
-      <Heading text={uri || TITLE} about={described?.title}>
+      <Heading text={uri || TITLE} about={described?.title ?? undefined}>
         {tryIt('Try it', described?.examples?.[0])}
       </Heading>
       <Of loaded={contract}>
@@ -167,19 +167,19 @@ export function ContractPage({
 }
 
 /** Returns the values with which the page "Try it" sends an example. */
-function request(side: Side, uri: string, { positional = [] }: Described, example: Example | undefined) {
+function request(side: Side, uri: string, { positional }: Described, example: Example | undefined) {
   if (side === 'topics') {
     const payload = example?.payload === undefined ? '' : JSON.stringify({ args: [example.payload] })
     return { action: 'publish', topic: topicOf(uri, example ?? {}), payload }
   }
   return {
     procedure: uri,
-    payload: example ? JSON.stringify(callOf(positional, example.arguments ?? {})) : '',
+    payload: example ? JSON.stringify(callOf(positional?.map(String) ?? [], example.arguments ?? {})) : '',
   }
 }
 
-function Schemas({ described, types }: { described: Described; types: Contract['types'] }) {
-  const { positional, errors = {} } = described
+function Schemas({ described, types }: { described: Described; types: RealmContract['types'] }) {
+  const { positional, errors } = described
   const parts: [string, unknown][] = [
     ['Arguments', described.arguments],
     ['Result', described.result],
@@ -192,13 +192,16 @@ function Schemas({ described, types }: { described: Described; types: Contract['
         .filter(([, schema]) => schema !== undefined)
         .map(([title, schema]) => (
           <Section key={title} title={title}>
-            <SchemaView of={schema} positional={title === 'Arguments' ? positional : undefined} />
+            <SchemaView
+              of={schema}
+              positional={title === 'Arguments' ? positional?.map(String) : undefined}
+            />
           </Section>
         ))}
-      {Object.keys(errors).length > 0 && (
+      {Object.keys(errors ?? {}).length > 0 && (
         <Section title="Errors">
           <Table
-            rows={Object.entries(errors)}
+            rows={Object.entries(errors ?? {})}
             columns={[
               { title: 'URI', cell: ([uri]) => <Uri of={uri} /> },
               { title: 'Details', cell: ([, { details }]) => details !== undefined && <Type of={details} /> },

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { useAlarms } from '../alarms'
 import { ask, call } from '../api'
 import { LIVE, useLoad } from '../load'
-import type { Consumer, DeadLetter } from '../model'
+import type { ConsumerView, DeadLetter } from '../model'
 import { Change, Opener } from '../parts/change'
 import { contains } from '../parts/events'
 import { Choice, Text, Time } from '../parts/fields'
@@ -13,13 +13,12 @@ import { Uri } from '../parts/uri'
 import { to, useNoted } from '../route'
 import { count, counted, instant, rate, when } from '../text'
 import { ConsumerState } from './consumers'
-import type { EventPage } from './stored'
 
 /** The node lists this in place of a large payload. */
 const TOO_LARGE = /^\(larger than /
 
 export function DeadLetters({ realm }: { realm: string }) {
-  const consumers = useLoad(() => call<Consumer[]>('consumer.list', [realm]), [realm], LIVE)
+  const consumers = useLoad(() => call('consumer.list', [realm]), [realm], LIVE)
   const [chosen, choose] = useNoted('consumer')
   const all = consumers.value?.filter(({ dead_letter }) => dead_letter) ?? []
   const consumer = chosen
@@ -64,7 +63,7 @@ export function DeadLetters({ realm }: { realm: string }) {
 
 interface Source {
   realm: string
-  consumer: Consumer
+  consumer: ConsumerView
 }
 
 function Letters({ realm, consumer, onChange }: Source & { onChange: () => void }) {
@@ -74,7 +73,7 @@ function Letters({ realm, consumer, onChange }: Source & { onChange: () => void 
   const [outcome, setOutcome] = useState('')
   const alarms = useAlarms()
   const letters = useLoad(
-    () => ask<DeadLetter[]>('consumer.dead_letter.list', [realm, consumer.name], { since, until }),
+    () => ask('consumer.dead_letter.list', [realm, consumer.name], { since, until }),
     [since, until, consumer.dead_letters, consumer.pending === 0],
   )
   const onDone = (done: string) => {
@@ -195,7 +194,7 @@ function Detail({ letter, ...source }: Source & { letter: DeadLetter }) {
 function LargePayload({ realm, consumer, letter }: Source & { letter: DeadLetter }) {
   const loaded = useLoad(async () => {
     const after = new Date(Date.parse(letter.failed_at) - 1).toISOString()
-    const { events } = await call<EventPage>('history.read', [realm, consumer.dead_letter], {
+    const { events } = await call('history.read', [realm, consumer.dead_letter], {
       after,
       limit: 20,
     })

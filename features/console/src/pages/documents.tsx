@@ -2,9 +2,10 @@
 import type { ComponentChildren } from 'preact'
 import { call } from '../api'
 import { present } from '../few'
-import { type DocumentKind, textsOf } from '../integrations'
+import { textsOf } from '../integrations'
 import { isObject } from '../json'
 import { FRESH, LIVE, useLoad } from '../load'
+import type { DocumentKind } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
 import { FailedRows } from '../parts/failed-rows'
@@ -81,7 +82,7 @@ export function KindPage({ realm, name, below }: { realm: string; name: string; 
   const kind = useLoad(
     async () =>
       present(
-        (await call<DocumentKind[]>('document.kinds')).find((each) => each.name === name),
+        (await call('document.kinds')).find((each) => each.name === name),
         `integration ${name}`,
       ),
     [name],

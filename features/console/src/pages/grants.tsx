@@ -77,7 +77,7 @@ export function Grants({ realm }: { realm: string }) {
         of="grants"
         version={version}
         columns={columns(realm, reload)}
-        load={(part) => call<Grant[]>('grant.list', [realm], { ...part })}
+        load={(part) => call('grant.list', [realm], { ...part })}
         empty="This realm has no grants, so only its administrators may do anything."
       />
     </>

@@ -28,7 +28,7 @@ export function EditSchema({
   const [failure, setFailure] = useState<Refusal>()
 
   const generate = () =>
-    call<{ schema: string }>('graphql.init', args).then(
+    call('graphql.init', args).then(
       (generated) => setSchema(generated.schema),
       (refused) => setFailure(asRefusal(refused)),
     )
@@ -42,11 +42,11 @@ export function EditSchema({
         `${name} has changed on the node since it was shown. Review the changes again`,
       )
     }
-    const { value, warnings } = await ask<{ warnings?: string[] }>('graphql.load', [
-      ...args,
-      { name, schema },
-    ])
-    return { value, warnings: [...new Set([...warnings, ...(value.warnings ?? [])])] }
+    const { value, warnings } = await ask('graphql.load', [...args, { name, schema }])
+    return {
+      value,
+      warnings: [...new Set([...warnings, ...[value].flat().flatMap((each) => each.warnings)])],
+    }
   }
 
   return (

@@ -28,7 +28,7 @@ export function Groups({ realm }: { realm: string }) {
         },
         { title: 'Belongs to', cell: (group) => plain(group.groups) },
       ]}
-      load={(part) => call<Group[]>('group.list', [realm], { ...part })}
+      load={(part) => call('group.list', [realm], { ...part })}
       name={(group) => group.name}
       empty="This realm has no groups."
     />
@@ -79,7 +79,7 @@ function EditGroup({
 
 export function GroupPage({ realm, name }: { realm: string; name: string }) {
   const [version, setVersion] = useState(0)
-  const group = useLoad(() => call<Group>('group.get', [realm, name]), [realm, name, version], FRESH)
+  const group = useLoad(() => call('group.get', [realm, name]), [realm, name, version], FRESH)
   const reload = () => setVersion(version + 1)
   return (
     <>

@@ -29,7 +29,7 @@ const WHEN_FULL: [string, string][] = [
 const place = ({ durable }: History) => (durable ? 'on disk' : 'in memory')
 
 const findHistory = async (realm: string, uri: string, match: string) =>
-  (await call<History[]>('history.list', [realm], { search: uri })).find(
+  (await call('history.list', [realm], { search: uri })).find(
     (each) => each.uri === uri && each.match === match,
   )
 
@@ -68,7 +68,7 @@ export function Histories({ realm }: { realm: string }) {
           cell: (history) => bytes(history.stored_bytes),
         },
       ]}
-      load={(part) => call<History[]>('history.list', [realm], { ...part })}
+      load={(part) => call('history.list', [realm], { ...part })}
       empty="This realm stores no events."
     />
   )
@@ -101,7 +101,7 @@ export function HistoryPage({ realm, name: uri }: { realm: string; name: string 
                 ['Maximum events', value.events ? count(value.events) : USUAL],
                 ['Maximum size', value.size || USUAL],
                 ['Maximum age', value.time ?? USUAL],
-                ['When full', value.durable ? new Map(WHEN_FULL).get(value.full) : undefined],
+                ['When full', value.full ? new Map(WHEN_FULL).get(value.full) : undefined],
                 ['Replicas', value.durable ? value.copies : undefined],
                 ['While replicas are missing', value.durable ? plain(value.copies_missing) : undefined],
                 ['Zone replication', value.durable ? plain(value.zone_replication) : undefined],

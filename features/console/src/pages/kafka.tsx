@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { find, present } from '../few'
 import { LIVE, useLoad } from '../load'
-import type { Rules, RulesStatus } from '../model'
+import type { KafkaStatus, KafkaView } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
 import { ListPage, type Part } from '../parts/list'
@@ -18,13 +18,16 @@ const example = (realm: string) => ({
   subscriptions: [{ match: { realm, topic: 'com.shop.sold' }, action: { topic: 'orders' } }],
 })
 
-const findRules = (id: string) => find<Rules>('kafka.list', [], 'id', id)
+const findRules = (id: string) => find<KafkaView>('kafka.list', [], 'id', id)
 
-const statuses = () => call<RulesStatus[]>('kafka.status')
+const statuses = () => call('kafka.status')
 
-function State({ status }: { status: RulesStatus | undefined }) {
+function State({ status }: { status: KafkaStatus | undefined }) {
   if (!status || status.paused) {
     return status && <Tag mood="warning">paused</Tag>
+  }
+  if (!status.connections || !status.consumers) {
+    return <Tag mood="bad">{status.state}</Tag>
   }
   const isAway =
     Object.values(status.connections).some((each) => typeof each === 'object' && each.away) ||
@@ -32,7 +35,7 @@ function State({ status }: { status: RulesStatus | undefined }) {
   return isAway ? <Tag mood="bad">Kafka is unreachable</Tag> : <Tag mood="good">running</Tag>
 }
 
-function Edit({ rules, onDone }: { rules?: Rules; onDone: () => void }) {
+function Edit({ rules, onDone }: { rules?: KafkaView; onDone: () => void }) {
   const { realm } = useWho()
   return (
     <Opener label={rules ? 'Edit' : 'Load rules'} does="kafka.load">
@@ -52,11 +55,11 @@ function Edit({ rules, onDone }: { rules?: Rules; onDone: () => void }) {
 }
 
 export function KafkaRules() {
-  const [all, setAll] = useState<RulesStatus[]>([])
-  const statusOf = ({ id }: Rules) => all.find((each) => each.id === id)
+  const [all, setAll] = useState<KafkaStatus[]>([])
+  const statusOf = ({ id }: KafkaView) => all.find((each) => each.id === id)
   const load = async (part: Part) => {
     setAll(await statuses())
-    return call<Rules[]>('kafka.list', [], { ...part })
+    return call('kafka.list', [], { ...part })
   }
   return (
     <ListPage
@@ -65,7 +68,7 @@ export function KafkaRules() {
       adder={(onDone) => <Edit onDone={onDone} />}
       of="rules"
       columns={[
-        { title: 'Id', sort: 'id', cell: ({ id }: Rules) => <a href={to('kafka', id)}>{id}</a> },
+        { title: 'Id', sort: 'id', cell: ({ id }: KafkaView) => <a href={to('kafka', id)}>{id}</a> },
         { title: 'State', cell: (rules) => <State status={statusOf(rules)} /> },
         { title: 'Sent', isNumber: true, cell: (rules) => count(statusOf(rules)?.sent ?? 0) },
         {
@@ -106,7 +109,12 @@ export function RulesPage({ id }: { id: string }) {
         {loaded.value && (
           <>
             <Edit rules={loaded.value.rules} onDone={loaded.reload} />
-            <Pause kind="kafka" args={[id]} isPaused={loaded.value.status.paused} onDone={loaded.reload}>
+            <Pause
+              kind="kafka"
+              args={[id]}
+              isPaused={loaded.value.status.paused ?? false}
+              onDone={loaded.reload}
+            >
               <p>All nodes stop applying these rules.</p>
             </Pause>
             <Act
@@ -137,25 +145,25 @@ export function RulesPage({ id }: { id: string }) {
   )
 }
 
-function Status({ status }: { status: RulesStatus }) {
+function Status({ status }: { status: KafkaStatus }) {
   return (
     <>
       <Remarks of={status.last_error ? [`the last error: ${status.last_error}`] : []} />
       <Facts
         of={[
           ['State', <State status={status} />],
-          ['Sent', count(status.sent)],
-          ['Not sent', count(status.send_errors)],
-          ['Received', count(status.received)],
-          ['Unreadable', count(status.unreadable)],
-          ...Object.entries(status.connections).map(([name, each]): [string, string] => [
+          ['Sent', count(status.sent ?? 0)],
+          ['Not sent', count(status.send_errors ?? 0)],
+          ['Received', count(status.received ?? 0)],
+          ['Unreadable', count(status.unreadable ?? 0)],
+          ...Object.entries(status.connections ?? {}).map(([name, each]): [string, string] => [
             `Spool of ${name}`,
             typeof each === 'string' ? each : bytes(each.spool_bytes),
           ]),
         ]}
       />
       <Table
-        rows={status.consumers}
+        rows={status.consumers ?? []}
         columns={[
           { title: 'Reads', cell: ({ topics }) => <Uri of={plain(topics)} /> },
           { title: 'Group', isMinor: true, cell: ({ group }) => group },

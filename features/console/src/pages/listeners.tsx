@@ -9,8 +9,8 @@ import { Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 
 export function Listeners() {
-  const listeners = useLoad(() => ask<Listener[]>('cluster.listener.list'), [], FRESH)
-  const here = useLoad(() => call<{ node: string }>('node.status'), []).value?.node
+  const listeners = useLoad(() => ask('cluster.listener.list'), [], FRESH)
+  const here = useLoad(() => call('node.status'), []).value?.node
   const [node, nodeChoice] = useNodeFilter(listeners.value?.value.map((listener) => listener.node) ?? [])
   return (
     <>

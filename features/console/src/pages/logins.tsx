@@ -31,7 +31,7 @@ const COLUMNS: Column<RefusedLogin>[] = [
 export function RefusedLogins() {
   const scope = useScope()
   const [who, setWho] = useNoted('who')
-  const logins = useLoad(() => ask<RefusedLogin[]>('why.login', scope.args), [scope.realm], FRESH)
+  const logins = useLoad(() => ask('why.login', scope.args), [scope.realm], FRESH)
   const isWanted = ({ authid, address }: RefusedLogin) =>
     [authid, address].join(' ').toLowerCase().includes(who.toLowerCase())
   return (

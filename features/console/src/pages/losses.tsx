@@ -17,7 +17,7 @@ const FOLLOWING = ['starling.trace', 'starling.try.subscribe']
 
 /** Whoever stops a trace cancels a call, and has lost nothing. */
 async function lost(args: string[]): Promise<Answer<Loss[]>> {
-  const { value, warnings } = await ask<Loss[]>('why.dropped', args)
+  const { value, warnings } = await ask('why.dropped', args)
   return {
     value: value.filter(({ uri, cause }) => !FOLLOWING.includes(uri ?? '') || cause !== 'canceled'),
     warnings,

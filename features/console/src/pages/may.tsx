@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { useLoad } from '../load'
-import type { Explanation, Grant, Source, Verdict } from '../model'
+import type { Explanation, Grant, Verdict } from '../model'
 import { Advice } from '../parts/advice'
 import { Choice, Text } from '../parts/fields'
 import { ExternalGroups, groupsKeyword } from '../parts/groups'
@@ -102,14 +102,15 @@ function Form({ onAsk, children }: { onAsk: () => void; children: ComponentChild
 async function judge(question: Question): Promise<Verdict> {
   const { realm, user, groups, action, uri, receiver, address } = question
   const way = await (action === 'call'
-    ? call<Verdict>('why.call', [realm, uri, user], groupsKeyword(groups))
-    : call<Verdict>('why.event', [realm, uri, user, receiver], groupsKeyword(groups)))
+    ? call('why.call', [realm, uri, user], groupsKeyword(groups))
+    : call('why.event', [realm, uri, user, receiver], groupsKeyword(groups)))
   // Without security, nobody logs in; and of whom the realm refuses, the address makes no difference.
   if (!address || !way.rules.some(({ rule, holds }) => rule === 'login' && holds)) {
     return way
   }
   const source = await admission(question)
   return {
+    ...way,
     arrives: source.holds && way.arrives,
     verdict: source.holds ? way.verdict : `${user} cannot log in from ${address}`,
     rules: [source, ...way.rules],
@@ -117,7 +118,7 @@ async function judge(question: Question): Promise<Verdict> {
 }
 
 async function admission({ realm, user, address }: Question): Promise<Verdict['rules'][number]> {
-  const sources = await call<Source[]>('source.match', [realm, user, address])
+  const sources = await call('source.match', [realm, user, address])
   const ways = sources.map(({ authmethod, cidr }) => `${authmethod} from ${from(cidr)}`)
   return ways.length
     ? { rule: 'source', holds: true, text: `sources admit ${user} by ${ways.join(', by ')}`, remedy: '' }
@@ -187,8 +188,7 @@ export function Permission({ realm, user, version }: { realm: string; user: stri
   const [uri, setUri] = useState('')
   const [asked, setAsked] = useState<string[]>()
   const answer = useLoad(
-    async () =>
-      asked ? { asked, why: await call<Explanation>('rbac.explain', [realm, user, ...asked]) } : null,
+    async () => (asked ? { asked, why: await call('rbac.explain', [realm, user, ...asked]) } : null),
     [realm, user, asked, version],
   )
   return (

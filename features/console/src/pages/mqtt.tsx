@@ -1,6 +1,7 @@
 import { call } from '../api'
 import { textsOf } from '../integrations'
 import { FRESH, LIVE, useLoad } from '../load'
+import type { MqttGroup, MqttQueue, MqttSession } from '../model'
 import { Act } from '../parts/change'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section, Tag } from '../parts/page'
@@ -9,44 +10,13 @@ import { Uri } from '../parts/uri'
 import { go, to } from '../route'
 import { bytes, count, counted, duration, instant, plain, when } from '../text'
 
-interface Queue {
-  queued: number
-  queued_bytes: number
-  oldest_age_ms: number
-}
-
-interface MqttSession extends Queue {
-  id: string
-  client_id: string
-  user: string | null
-  online: boolean
-  node: string | null
-  since: string
-  expires: string | null
-  subscriptions: number
-}
-
-interface Details extends MqttSession {
-  in_flight: number
-  filters: { filter: string; qos: number; no_local: boolean }[]
-  will: { topic: string; delay_seconds: number } | null
-}
-
-/** A shared subscription. */
-interface Group extends Queue {
-  group: string
-  filter: string
-  members: number
-  online: number
-}
-
 const State = ({ online }: MqttSession) => (
   <Tag mood={online ? 'good' : 'plain'}>{online ? 'online' : 'offline'}</Tag>
 )
 
-const oldest = ({ queued, oldest_age_ms }: Queue) => (queued ? duration(oldest_age_ms / 1000) : '–')
+const oldest = ({ queued, oldest_age_ms }: MqttQueue) => (queued ? duration(oldest_age_ms / 1000) : '–')
 
-const QUEUE: Column<Queue>[] = [
+const QUEUE: Column<MqttQueue>[] = [
   { title: 'Queued', sort: 'queued', isNumber: true, cell: ({ queued }) => count(queued) },
   {
     title: 'Size',
@@ -59,7 +29,7 @@ const QUEUE: Column<Queue>[] = [
 ]
 
 export function MqttSessions({ realm }: { realm: string }) {
-  const groups = useLoad(() => call<Group[]>('mqtt.group.list', [realm]), [realm], FRESH)
+  const groups = useLoad(() => call('mqtt.group.list', [realm]), [realm], FRESH)
   const { title, about } = textsOf('mqtt')
   return (
     <>
@@ -88,13 +58,13 @@ export function MqttSessions({ realm }: { realm: string }) {
           },
           ...QUEUE,
         ]}
-        load={(part) => call<MqttSession[]>('mqtt.session.list', [realm], { ...part })}
+        load={(part) => call('mqtt.session.list', [realm], { ...part })}
         name={({ id }) => id}
         empty="This realm has no persistent MQTT sessions."
       />
       {!!groups.value?.length && (
         <Section title="Shared subscriptions">
-          <Table<Group>
+          <Table<MqttGroup>
             rows={groups.value}
             columns={[
               { title: 'Group', cell: ({ group }) => <span class="words">{group}</span> },
@@ -114,7 +84,7 @@ export function MqttSessions({ realm }: { realm: string }) {
 }
 
 export function MqttSessionPage({ realm, id }: { realm: string; id: string }) {
-  const loaded = useLoad(() => call<Details>('mqtt.session.get', [realm, id]), [realm, id], LIVE)
+  const loaded = useLoad(() => call('mqtt.session.get', [realm, id]), [realm, id], LIVE)
   const session = loaded.value
   return (
     <>

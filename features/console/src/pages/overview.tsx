@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks'
 import { affects, useAlarms } from '../alarms'
 import { call } from '../api'
 import { FRESH, useLoad } from '../load'
-import type { Cluster, ClusterNode, Member, NodeOverview, Samples } from '../model'
+import type { ClusterNode, NodeOverview, Samples } from '../model'
 import { Links } from '../parts/links'
 import { useNodeFilter } from '../parts/nodes'
 import { Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
@@ -21,8 +21,8 @@ export function Overview() {
   const alarms = useAlarms().value?.value ?? []
   const hour = useMemo(() => new LastHour(), [])
   const measured = useLoad(() => hour.next(), [hour], FRESH)
-  const cluster = useLoad(() => call<Cluster>('cluster.status'), [], FRESH)
-  const members = useLoad(() => call<Member[]>('cluster.members'), [], FRESH)
+  const cluster = useLoad(() => call('cluster.status'), [], FRESH)
+  const members = useLoad(() => call('cluster.members'), [], FRESH)
   const isCurrent = !measured.failure && !cluster.failure
   const rows = rowsOf(measured.value?.value ?? [], cluster.value?.nodes ?? [], isCurrent)
   const [node, nodeChoice] = useNodeFilter(rows.map(({ name }) => name))

@@ -38,7 +38,7 @@ export function Realms() {
         { title: 'Description', sort: 'description', isMinor: true, cell: (realm) => realm.description },
         { title: 'Security', sort: 'security_status', cell: security },
       ]}
-      load={(part) => call<Realm[]>('realm.list', [], { ...part })}
+      load={(part) => call('realm.list', [], { ...part })}
       name={(realm) => realm.uri}
       empty="There are no realms."
     />
@@ -69,8 +69,8 @@ function NewRealm({ close, onDone }: { close: () => void; onDone: () => void }) 
 
 export function RealmPage({ realm: uri }: { realm: string }) {
   const [version, setVersion] = useState(0)
-  const realm = useLoad(() => call<Realm>('realm.get', [uri]), [uri, version], FRESH)
-  const sessions = useLoad(() => call<number>('session.count', [uri]), [uri])
+  const realm = useLoad(() => call('realm.get', [uri]), [uri, version], FRESH)
+  const sessions = useLoad(() => call('session.count', [uri]), [uri])
   const reload = () => setVersion(version + 1)
   return (
     <>
@@ -110,7 +110,7 @@ export function RealmPage({ realm: uri }: { realm: string }) {
 }
 
 function Issuers({ realm }: { realm: string }) {
-  const issuers = useLoad(() => call<Issuer[]>('realm.issuer.list', [realm]), [realm])
+  const issuers = useLoad(() => call('realm.issuer.list', [realm]), [realm])
   const groups = ({ groups_claim, role_mapping }: Issuer) =>
     Object.entries(role_mapping).map(([value, group]) => `${group} if ${groups_claim} has ${value}`)
   return (

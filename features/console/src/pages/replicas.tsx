@@ -1,27 +1,13 @@
 import { call } from '../api'
 import { FRESH, useLoad } from '../load'
+import type { DataHolder, DataSubject } from '../model'
 import { Heading, Of, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { count, sentence } from '../text'
 
-interface Holder {
-  name: string
-  safe_to_stop: boolean
-  risks: string[]
-}
-
-interface Stored {
-  realm: string
-  subject: string
-  copies: number
-  items: number
-  under_replicated: number
-  uncertain: boolean
-}
-
 /** The replicas of all stored data, and the nodes that the cluster could lose. */
 export function Replicas() {
-  const status = useLoad(() => call<{ nodes: Holder[]; subjects: Stored[] }>('data.status'), [], FRESH)
+  const status = useLoad(() => call('data.status'), [], FRESH)
   return (
     <>
       <Heading text="Replicas" />
@@ -45,7 +31,7 @@ export function Replicas() {
   )
 }
 
-const nodeColumns = (isCurrent: boolean): Column<Holder>[] => [
+const nodeColumns = (isCurrent: boolean): Column<DataHolder>[] => [
   { title: 'Node', cell: ({ name }) => name },
   {
     title: 'State',
@@ -58,7 +44,7 @@ const nodeColumns = (isCurrent: boolean): Column<Holder>[] => [
   { title: 'At risk', isWide: true, cell: ({ risks }) => risks.map(sentence).join(' ') },
 ]
 
-const SUBJECTS: Column<Stored>[] = [
+const SUBJECTS: Column<DataSubject>[] = [
   { title: 'Data', cell: ({ subject }) => subject },
   { title: 'Realm', cell: ({ realm }) => realm },
   { title: 'Items', isNumber: true, isMinor: true, cell: ({ items }) => count(items) },
@@ -66,7 +52,7 @@ const SUBJECTS: Column<Stored>[] = [
   { title: 'State', cell: stateOf },
 ]
 
-function stateOf({ uncertain, under_replicated }: Stored) {
+function stateOf({ uncertain, under_replicated }: DataSubject) {
   if (uncertain) return <Tag mood="bad">may be incomplete</Tag>
   if (under_replicated) return <Tag mood="warning">{count(under_replicated)} under-replicated</Tag>
   return <Tag mood="good">complete</Tag>

@@ -19,9 +19,7 @@ export function RetainedEvents({ realm }: { realm: string }) {
           { title: 'Topic', cell: ({ topic }: ShownEvent) => <Uri of={topic} /> },
           { title: 'Payload', isWide: true, cell: (event) => <Preview of={event} /> },
         ]}
-        load={({ search, limit, after }) =>
-          call<ShownEvent[]>('retained.read', [realm], { search, limit, after })
-        }
+        load={({ search, limit, after }) => call('retained.read', [realm], { search, limit, after })}
         name={({ topic }) => topic}
         detail={(event) =>
           event.omitted ? <Alone realm={realm} topic={event.topic} /> : <EventDetail of={event} />
@@ -34,7 +32,7 @@ export function RetainedEvents({ realm }: { realm: string }) {
 
 /** Loads a payload that the list has left out. */
 function Alone({ realm, topic }: { realm: string; topic: string }) {
-  const loaded = useLoad(() => call<ShownEvent[]>('retained.read', [realm], { topic }), [realm, topic])
+  const loaded = useLoad(() => call('retained.read', [realm], { topic }), [realm, topic])
   return (
     <Of loaded={loaded}>
       {([event]) => <EventDetail of={event ?? { topic, omitted: 'the event is gone' }} />}

@@ -1,8 +1,8 @@
 // Registrations and subscriptions: both are a URI with sessions behind it.
 
 import { call } from '../api'
+import type { Route } from '../contracts'
 import { useLoad } from '../load'
-import type { Route, Session } from '../model'
 import { List } from '../parts/list'
 import { Facts, Heading, Of, Section } from '../parts/page'
 import { Uri } from '../parts/uri'
@@ -147,7 +147,7 @@ export function Members({ realm, id, of }: { realm: string; id: number; of: Kind
       limit: MEMBERS + 1,
     })
     const found = await Promise.allSettled(
-      ids.slice(0, MEMBERS).map((session) => call<Session>('session.get', [realm, session])),
+      ids.slice(0, MEMBERS).map((session) => call('session.get', [realm, session])),
     )
     return {
       hasMore: ids.length > MEMBERS,

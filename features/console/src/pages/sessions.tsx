@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
-import type { Inspection, Session, SessionRoute } from '../model'
+import type { Inspection, ListedSession, Session, SessionRoute } from '../model'
 import { Change, Opener } from '../parts/change'
 import { Text } from '../parts/fields'
 import { List, type Part } from '../parts/list'
@@ -19,7 +19,7 @@ const groups = ({ authrole }: Session) => (authrole === 'undefined' ? '–' : au
 
 const age = (joinedAt: number) => duration(Math.max(0, Date.now() / 1000 - joinedAt))
 
-const columns = (realm: string): Column<Session>[] => [
+const columns = (realm: string): Column<ListedSession>[] => [
   {
     title: 'User',
     sort: 'authid',
@@ -42,7 +42,7 @@ const columns = (realm: string): Column<Session>[] => [
 ]
 
 export function Sessions({ realm }: { realm: string }) {
-  const all = useLoad(() => call<number>('session.count', [realm]), [realm], FRESH)
+  const all = useLoad(() => call('session.count', [realm]), [realm], FRESH)
   return (
     <>
       <Heading text="Sessions">
@@ -60,7 +60,7 @@ export function SessionList({ realm, user }: { realm: string; user?: string }) {
       of="sessions"
       isInside={user !== undefined}
       columns={columns(realm)}
-      load={(part) => call<Session[]>('session.list', [realm], { ...part, authid: user })}
+      load={(part) => call('session.list', [realm], { ...part, authid: user })}
       name={(session) => session.session}
       empty={user === undefined ? 'This realm has no sessions.' : `${user} is not connected.`}
     />
@@ -68,8 +68,8 @@ export function SessionList({ realm, user }: { realm: string; user?: string }) {
 }
 
 export function SessionPage({ realm, id }: { realm: string; id: string }) {
-  const session = useLoad(() => call<Session>('session.get', [realm, Number(id)]), [realm, id])
-  const inspection = useLoad(() => call<Inspection>('session.inspect', [realm, Number(id)]), [realm, id])
+  const session = useLoad(() => call('session.get', [realm, Number(id)]), [realm, id])
+  const inspection = useLoad(() => call('session.inspect', [realm, Number(id)]), [realm, id])
   return (
     <>
       <Heading text={session.value ? `Session of ${session.value.authid}` : 'Session'}>

@@ -61,7 +61,7 @@ export function Sources({ realm }: { realm: string }) {
             ),
           },
         ]}
-        load={(part) => call<Source[]>('source.list', [realm], { ...part })}
+        load={(part) => call('source.list', [realm], { ...part })}
         empty="This realm has no sources, so no client can log in."
       />
     </>

@@ -2,20 +2,12 @@ import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { useLoad } from '../load'
 import type { History } from '../model'
-import { contains, EventTable, type ShownEvent } from '../parts/events'
+import { contains, EventTable } from '../parts/events'
 import { Text, Time } from '../parts/fields'
 import { usePause } from '../parts/list'
 import { Of, Remarks } from '../parts/page'
 import { useNoted } from '../route'
 import { count, counted } from '../text'
-
-/** The result of `history.read`. */
-export interface EventPage {
-  events: ShownEvent[]
-  position: string
-  more: boolean
-  missed: number
-}
 
 const ROWS = 100
 
@@ -29,7 +21,7 @@ export function StoredEvents({ realm, history }: { realm: string; history: Histo
   const after = positions.at(-1) ?? since
   const page = useLoad(
     () =>
-      call<EventPage>('history.read', [realm, exact || history.uri], {
+      call('history.read', [realm, exact || history.uri], {
         match: exact ? 'exact' : history.match,
         limit: ROWS,
         ...(after ? { after } : { last: ROWS }),

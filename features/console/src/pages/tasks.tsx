@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, LIVE, useLoad } from '../load'
-import type { Payload } from '../model'
+import type { Payload, Task, TaskOutput, TaskStatus } from '../model'
 import { Act, Change, Opener } from '../parts/change'
 import { Choice, Text, Time } from '../parts/fields'
 import { usePause } from '../parts/list'
@@ -25,37 +25,10 @@ const MOODS: Record<string, Mood> = {
   blocked: 'bad',
 }
 
-type State = (typeof STATES)[number]
-type Totals = Record<State, number> & { procedure: string; state: string; problem?: string }
-
-interface Task {
-  id: string
-  procedure: string
-  owner: string
-  state: State
-  attempt: number
-  created: string
-  updated: string
-  expires: string
-  output_count: number
-  due?: string
-  waiting?: { message: string }
-  result?: Payload
-  error?: Payload & { uri: string }
-  last_error?: { uri: string; message?: string }
-  conflict?: true
-}
-
-interface OutputPage {
-  offset: number
-  output: Payload[]
-  position: string
-}
-
 const StateTag = ({ state }: { state: string }) => <Tag mood={MOODS[state] ?? 'plain'}>{state}</Tag>
 
 export function Tasks({ realm }: { realm: string }) {
-  const totals = useLoad(() => ask<Totals[]>('realm.task.status', [realm]), [realm], LIVE)
+  const totals = useLoad(() => ask('realm.task.status', [realm]), [realm], LIVE)
   // The node warns of each hold, even if no task waits for it.
   const hasHolds = !!totals.value?.warnings.length
   return (
@@ -112,7 +85,7 @@ function Hold({
 
 interface RealmTotals {
   realm: string
-  totals: Totals[]
+  totals: TaskStatus[]
   onChange: () => void
 }
 
@@ -185,7 +158,7 @@ function Procedures({ realm, totals, onChange }: RealmTotals) {
         ...STATES.map((state) => ({
           title: capital(state),
           isNumber: true,
-          cell: ({ procedure, [state]: total }: Totals) =>
+          cell: ({ procedure, [state]: total }: TaskStatus) =>
             total ? (
               <a href={showing(to('realms', realm, 'tasks'), { procedure, state })}>{count(total)}</a>
             ) : (
@@ -214,7 +187,7 @@ function TaskList({ realm, filter }: { realm: string; filter: TaskFilter }) {
   const after = cursors.at(-1)
   const page = useLoad(
     () =>
-      call<{ tasks: Task[]; next: string | null }>('realm.task.list', [realm], {
+      call('realm.task.list', [realm], {
         ...conditionsOf(filter),
         after,
         limit: ROWS,
@@ -275,7 +248,7 @@ const shortId = (id: string) => id.slice(0, 8)
 const isUnfinished = ({ state }: Task) => state === 'waiting' || state === 'running'
 
 export function TaskPage({ realm, id }: { realm: string; id: string }) {
-  const loaded = useLoad(() => call<Task>('realm.task.get', [realm, id]), [realm, id], LIVE)
+  const loaded = useLoad(() => call('realm.task.get', [realm, id]), [realm, id], LIVE)
   const seesPayloads = useMay('trace.payload')
   const state = loaded.value?.state
   const action = { args: [realm, id], onDone: loaded.reload }
@@ -347,7 +320,7 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
 
 function Payloads({ realm, task }: { realm: string; task: Task }) {
   const loaded = useLoad(
-    () => call<Task & { input: Payload }>('realm.task.inspect', [realm, task.id]),
+    () => call('realm.task.inspect', [realm, task.id]),
     [task.id, isUnfinished(task) || task.updated],
   )
   return (
@@ -374,9 +347,9 @@ function Output({ realm, task }: { realm: string; task: Task }) {
   const known = useRef({ items: [] as Payload[], after: '' })
   const loaded = useLoad(async () => {
     let { items, after } = known.current
-    let page: OutputPage
+    let page: TaskOutput
     do {
-      page = await call<OutputPage>('realm.task.output', [realm, task.id], { after })
+      page = await call('realm.task.output', [realm, task.id], { after })
       items = items.slice(0, page.offset).concat(page.output)
       after = page.position
       known.current = { items, after }

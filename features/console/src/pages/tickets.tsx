@@ -56,7 +56,7 @@ export function TicketList({ realm, name }: { realm: string; name: string }) {
           ),
         },
       ]}
-      load={(part) => call<Ticket[]>('ticket.list', [realm, name], { ...part })}
+      load={(part) => call('ticket.list', [realm, name], { ...part })}
       name={(ticket) => ticket.id}
       empty="There are no tickets."
     />

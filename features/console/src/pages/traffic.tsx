@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { useLoad } from '../load'
-import type { Busy, Measure, Top } from '../model'
+import type { Top, TrafficRow } from '../model'
 import { CallMap } from '../parts/call-map'
 import { Heading, Of, Remarks, Section } from '../parts/page'
 import { useScope } from '../parts/scope'
@@ -18,14 +18,16 @@ const ROWS = 10
 /** The node's limit for each measure. */
 const MAP_ROWS = 50
 
-const measure = (title: string, key: Measure, text = count): Column<Busy> => ({
+type Measure = Exclude<keyof TrafficRow, 'realm' | 'uri' | 'session' | 'authid' | 'address'>
+
+const measure = (title: string, key: Measure, text = count): Column<TrafficRow> => ({
   title,
   sort: key,
   isNumber: true,
   cell: (row) => text(row[key] ?? 0),
 })
 
-const minor = (column: Column<Busy>): Column<Busy> => ({ ...column, isMinor: true })
+const minor = (column: Column<TrafficRow>): Column<TrafficRow> => ({ ...column, isMinor: true })
 
 const TIME = measure('Time', 'time_ms', (sum) => millis(sum * 1000))
 const BYTES = minor(measure('Payload', 'bytes', bytes))
@@ -35,14 +37,14 @@ const SENT = [
   minor(measure('Errors', 'errors')),
   BYTES,
 ]
-const REALM: Column<Busy> = { title: 'Realm', isMinor: true, cell: (row) => row.realm }
+const REALM: Column<TrafficRow> = { title: 'Realm', isMinor: true, cell: (row) => row.realm }
 
-const uri = (title: string): Column<Busy> => ({
+const uri = (title: string): Column<TrafficRow> => ({
   title,
   cell: ({ realm, uri = '' }) => <Uri of={uri} href={showing(to('why', 'trace'), { realm, uri })} />,
 })
 
-const SESSION: Column<Busy> = {
+const SESSION: Column<TrafficRow> = {
   title: 'Session of',
   cell: ({ realm, session = 0, authid, address }) => (
     <>
@@ -51,21 +53,21 @@ const SESSION: Column<Busy> = {
   ),
 }
 
-const USER: Column<Busy> = {
+const USER: Column<TrafficRow> = {
   title: 'User',
   cell: ({ realm, authid = '' }) => (
     <a href={showing(to('realms', realm, 'sessions'), { search: authid })}>{authid}</a>
   ),
 }
 
-const ADDRESS: Column<Busy> = {
+const ADDRESS: Column<TrafficRow> = {
   title: 'Address',
   cell: ({ realm, address }) => (
     <a href={showing(to('realms', realm, 'sessions'), { search: address ?? '' })}>{address}</a>
   ),
 }
 
-const EACH: Column<Busy> = {
+const EACH: Column<TrafficRow> = {
   title: 'Each',
   isNumber: true,
   cell: ({ calls = 0, queue = 0, time_ms = 0 }) =>
@@ -156,7 +158,7 @@ export const Callers = () => (
   </Traffic>
 )
 
-const Senders = ({ title, rows, name }: { title: string; rows: Busy[]; name: Column<Busy> }) => (
+const Senders = ({ title, rows, name }: { title: string; rows: TrafficRow[]; name: Column<TrafficRow> }) => (
   <Ranking
     title={title}
     rows={rows}
@@ -166,7 +168,15 @@ const Senders = ({ title, rows, name }: { title: string; rows: Busy[]; name: Col
   />
 )
 
-const Memory = ({ title, rows, names }: { title: string; rows: Busy[]; names: Column<Busy>[] }) => (
+const Memory = ({
+  title,
+  rows,
+  names,
+}: {
+  title: string
+  rows: TrafficRow[]
+  names: Column<TrafficRow>[]
+}) => (
   <Ranking
     title={title}
     rows={rows}
@@ -186,7 +196,7 @@ function Traffic({
   children: (top: Top) => ComponentChildren
 }) {
   const scope = useScope()
-  const top = useLoad(() => call<Top>('top', scope.args, { limit }), [scope.realm, limit], SECONDS)
+  const top = useLoad(() => call('top', scope.args, { limit }), [scope.realm, limit], SECONDS)
   return (
     <>
       <Heading text={title} about="Totals for the last minute, across all nodes." />
@@ -217,15 +227,16 @@ function Ranking({
   empty,
 }: {
   title: string
-  rows: Busy[]
+  rows: TrafficRow[]
   limit?: number
   by: Measure[]
-  columns: Column<Busy>[]
+  columns: Column<TrafficRow>[]
   empty: string
 }) {
   const [chosen, choose] = useState<Measure>()
-  const sum = (row: Busy, measures: Measure[]) => measures.reduce((all, key) => all + (row[key] ?? 0), 0)
-  const weight = (row: Busy) => sum(row, chosen ? [chosen] : by)
+  const sum = (row: TrafficRow, measures: Measure[]) =>
+    measures.reduce((all, key) => all + (row[key] ?? 0), 0)
+  const weight = (row: TrafficRow) => sum(row, chosen ? [chosen] : by)
   // The node tells the greatest only, so there is no other direction.
   const onSort = (sort: string) => choose(sort.startsWith('-') ? (sort.slice(1) as Measure) : undefined)
   return (

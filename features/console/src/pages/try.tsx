@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks'
 import { call, type Refusal } from '../api'
 import { parse } from '../json'
 import { asRefusal, useLoad } from '../load'
-import type { Description, Outcome, Realm, Route, User } from '../model'
+import type { Outcome, SessionRoute, User } from '../model'
 import { useArguments } from '../parts/arguments'
 import { EventTable, type ShownEvent } from '../parts/events'
 import { Choice, Text } from '../parts/fields'
@@ -47,7 +47,7 @@ export function TryIt({ realm }: { realm: string }) {
   const actor = { realm, user, groups }
   const [action, setAction] = useNoted('action', 'call')
   const users = useSuggestions<User>('user.list', realm, user, ({ username }) => username)
-  const settings = useLoad(async () => (login.realm ? null : call<Realm>('realm.get', [realm])), [realm])
+  const settings = useLoad(async () => (login.realm ? null : call('realm.get', [realm])), [realm])
   const isOpen = settings.value?.security_status === 'disabled'
   return (
     <>
@@ -93,11 +93,10 @@ export function TryIt({ realm }: { realm: string }) {
 
 function Call({ realm, user, groups }: Actor) {
   const [procedure, setProcedure] = useNoted('procedure')
-  const procedures = useSuggestions<Route>('registration.list', realm, procedure, ({ uri }) => uri)
+  const procedures = useSuggestions<SessionRoute>('registration.list', realm, procedure, ({ uri }) => uri)
   const settled = usePause(procedure)
   const described = useLoad(
-    async () =>
-      settled ? call<Description>('registration.describe', [realm, settled]).catch(() => null) : null,
+    async () => (settled ? call('registration.describe', [realm, settled]).catch(() => null) : null),
     [realm, settled],
   )
   const description = described.value ?? undefined
@@ -105,9 +104,7 @@ function Call({ realm, user, groups }: Actor) {
   return (
     <Request
       verb="Send the call"
-      send={() =>
-        call<Outcome>('try.call', [realm, procedure], { user, ...groupsKeyword(groups), ...read() })
-      }
+      send={() => call('try.call', [realm, procedure], { user, ...groupsKeyword(groups), ...read() })}
       why={showing(to('why', 'may'), { realm, user, groups, uri: procedure })}
       result={(outcome) => (
         <>
@@ -132,14 +129,12 @@ function Call({ realm, user, groups }: Actor) {
 function Publish({ realm, user, groups }: Actor) {
   const [topic, setTopic] = useNoted('topic')
   const [retain, setRetain] = useState(false)
-  const topics = useSuggestions<Route>('subscription.list', realm, topic, ({ uri }) => uri)
+  const topics = useSuggestions<SessionRoute>('subscription.list', realm, topic, ({ uri }) => uri)
   const [fields, read] = useArguments()
   return (
     <Request
       verb="Send the event"
-      send={() =>
-        call<Outcome>('try.publish', [realm, topic], { user, ...groupsKeyword(groups), retain, ...read() })
-      }
+      send={() => call('try.publish', [realm, topic], { user, ...groupsKeyword(groups), retain, ...read() })}
       why={showing(to('why', 'may'), { realm, user, groups, action: 'event', uri: topic })}
       result={({ kwargs }) => <p>Published with the id {String(kwargs?.publication_id)}.</p>}
     >

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
-import type { Grant, Group, User } from '../model'
+import type { Grant, User } from '../model'
 import { Act, Change, changed, Opener } from '../parts/change'
 import { Choices, Text } from '../parts/fields'
 import { List } from '../parts/list'
@@ -53,7 +53,7 @@ export function UserList({ realm, group, version = 0 }: { realm: string; group?:
           cell: (user) => (user.has_password ? 'yes' : 'no'),
         },
       ]}
-      load={(part) => call<User[]>('user.list', [realm], { ...part, group })}
+      load={(part) => call('user.list', [realm], { ...part, group })}
       name={(user) => user.username}
       empty={group === undefined ? 'This realm has no users.' : 'This group has no members.'}
     />
@@ -62,7 +62,7 @@ export function UserList({ realm, group, version = 0 }: { realm: string; group?:
 
 /** Returns the names of the groups of a realm. */
 export function useGroups(realm: string): string[] {
-  const groups = useLoad(() => call<Group[]>('group.list', [realm], { limit: 1000 }), [realm])
+  const groups = useLoad(() => call('group.list', [realm], { limit: 1000 }), [realm])
   return groups.value?.map((group) => group.name) ?? []
 }
 
@@ -103,7 +103,7 @@ function NewUser({ realm, close, onDone }: { realm: string; close: () => void; o
 }
 
 export function UserPage({ realm, name }: { realm: string; name: string }) {
-  const user = useLoad(() => call<User>('user.get', [realm, name]), [realm, name], FRESH)
+  const user = useLoad(() => call('user.get', [realm, name]), [realm, name], FRESH)
   const [version, setVersion] = useState(0)
   const reload = () => {
     user.reload()

@@ -1,22 +1,11 @@
 import { ask } from '../api'
 import { FRESH, useLoad } from '../load'
+import type { Violation } from '../model'
 import { Heading, Of, Remarks, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { to } from '../route'
 import { count, when } from '../text'
-
-/** One sender's violations of one part of a contract. The node includes nothing from a payload. */
-interface Violation {
-  uri: string
-  part: string
-  sender: string
-  session?: number
-  mode: 'warn' | 'enforce'
-  problem: string
-  count: number
-  time: string
-}
 
 const columns = (realm: string): Column<Violation>[] => [
   { title: 'Last', isMinor: true, isTight: true, cell: ({ time }) => when(Date.parse(time)) },
@@ -48,7 +37,7 @@ const columns = (realm: string): Column<Violation>[] => [
 ]
 
 export function Violations({ realm }: { realm: string }) {
-  const violations = useLoad(() => ask<Violation[]>('contract.violation.list', [realm]), [realm], FRESH)
+  const violations = useLoad(() => ask('contract.violation.list', [realm]), [realm], FRESH)
   return (
     <>
       <Heading text="Contract violations" about="Senders of invalid messages, on all nodes, newest first." />

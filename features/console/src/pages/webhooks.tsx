@@ -3,7 +3,7 @@ import { ask, call, Refusal } from '../api'
 import { present } from '../few'
 import { textsOf, WEBHOOK_PREFIX } from '../integrations'
 import { FRESH, LIVE, useLoad } from '../load'
-import type { Consumer } from '../model'
+import type { AddedWebhook, ConsumerView, WebhookAttempt } from '../model'
 import { Act, Change, changed, Opener } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
@@ -15,43 +15,18 @@ import { count, moment } from '../text'
 import { backlogColumns, ConsumerState, DeadLetterCount, Force, nextAttempt, RetryNow } from './consumers'
 import { MATCHES, resource } from './grants'
 
-interface Connector {
-  name: string
-  base_url: string | { secret: string }
-}
-
-interface ConnectorStatus {
-  name: string
-  paused: boolean
-}
-
 /** A webhook is a consumer and a connector with the same `name`. Its own name is `webhook`. */
-interface Webhook extends Consumer {
+interface Webhook extends ConsumerView {
   webhook: string
   url: string
   isConnectorPaused: boolean
 }
 
-interface Attempt {
-  time: string
-  id: string
-  attempt: number
-  status?: number | null
-  duration_ms: number
-  error?: string | null
-  response: string
-}
-
-interface Added {
-  name: string
-  keys: string[]
-}
-
 async function webhooksOf(realm: string, search = WEBHOOK_PREFIX): Promise<Webhook[]> {
   const [consumers, connectors, statuses] = await Promise.all([
-    call<Consumer[]>('consumer.list', [realm], { search }),
-    call<Connector[]>('connector.list', [realm], { search }),
-    call<ConnectorStatus[]>('connector.status', [realm]),
+    call('consumer.list', [realm], { search }),
+    call('connector.list', [realm], { search }),
+    call('connector.status', [realm]),
   ])
   return consumers.flatMap((consumer) => {
     const connector = connectors.find(({ name }) => name === consumer.name && name.startsWith(WEBHOOK_PREFIX))
@@ -63,7 +38,7 @@ async function webhooksOf(realm: string, search = WEBHOOK_PREFIX): Promise<Webho
     return {
       ...consumer,
       webhook: consumer.name.slice(WEBHOOK_PREFIX.length),
-      url: typeof base_url === 'string' ? base_url : `secret:${base_url.secret}`,
+      url: typeof base_url === 'string' ? base_url : `secret:${(base_url as { secret: string }).secret}`,
       paused: consumer.paused || isConnectorPaused,
       isConnectorPaused,
     }
@@ -75,9 +50,9 @@ const findWebhook = async (realm: string, name: string) =>
 
 export function Webhooks({ realm }: { realm: string }) {
   const webhooks = useLoad(() => webhooksOf(realm), [realm], FRESH)
-  const [added, setAdded] = useState<Added>()
+  const [added, setAdded] = useState<AddedWebhook>()
   const { title, about } = textsOf('webhook')
-  const onAdded = (result?: Added) => {
+  const onAdded = (result?: AddedWebhook) => {
     setAdded(result)
     webhooks.reload()
   }
@@ -170,7 +145,7 @@ export function WebhookPage({ realm, name }: { realm: string; name: string }) {
   )
 }
 
-const ATTEMPT_COLUMNS: Column<Attempt>[] = [
+const ATTEMPT_COLUMNS: Column<WebhookAttempt>[] = [
   { title: 'Time', isTight: true, cell: ({ time }) => moment(Date.parse(time)) },
   { title: 'Id', isMinor: true, cell: ({ id }) => <Uri of={id} /> },
   { title: 'Attempt', isNumber: true, cell: ({ attempt }) => attempt },
@@ -188,7 +163,7 @@ const ATTEMPT_COLUMNS: Column<Attempt>[] = [
 ]
 
 function Attempts({ realm, name }: { realm: string; name: string }) {
-  const attempts = useLoad(() => ask<Attempt[]>('webhook.attempts', [realm, name]), [realm, name], LIVE)
+  const attempts = useLoad(() => ask('webhook.attempts', [realm, name]), [realm, name], LIVE)
   return (
     <Section title="Recent attempts" about="Each node remembers its last 20 attempts until it restarts.">
       <Of loaded={attempts}>
@@ -299,7 +274,7 @@ function Edit({
   realm: string
   webhook?: Webhook
   close: () => void
-  onDone: (result?: Added) => void
+  onDone: (result?: AddedWebhook) => void
 }) {
   const [before] = useState<Record<string, string>>(
     webhook ? { topic: webhook.topic, match: webhook.match, key: webhook.key ?? '' } : {},
@@ -314,7 +289,7 @@ function Edit({
     if (!webhook && (await findWebhook(realm, name))) {
       throw new Refusal(409, 'already_exists', `the webhook ${name} already exists`)
     }
-    return ask<Added>('webhook.add', [realm, { ...changed(before, after), name }])
+    return ask('webhook.add', [realm, { ...changed(before, after), name }])
   }
   return (
     <Change

@@ -4,9 +4,11 @@ import { useState } from 'preact/hooks'
 import { Refusal } from '../api'
 import { callOf } from '../contracts'
 import { isObject, parse } from '../json'
-import type { Description, Payload, Schema } from '../model'
+import type { Description, Payload } from '../model'
 import { useNoted } from '../route'
 import { Choice, Code, Text } from './fields'
+
+type Schema = NonNullable<Description['arguments']>
 
 function parsed(label: string, text: string, expected: string, isValid: (value: unknown) => boolean) {
   let value: unknown

@@ -1,7 +1,7 @@
 // Users on the left, procedures on the right, and a line for each pair. The page's table has the same figures.
 
 import { useState } from 'preact/hooks'
-import type { Busy } from '../model'
+import type { TrafficRow } from '../model'
 import { to } from '../route'
 import { count } from '../text'
 
@@ -17,7 +17,7 @@ type Line = { user: string; procedure: string; calls: number; errors: number }
 
 const keyOf = (side: string, realm: string, name = '') => JSON.stringify([side, realm, name])
 
-function endsOf(rows: Busy[], side: 'authid' | 'uri'): End[] {
+function endsOf(rows: TrafficRow[], side: 'authid' | 'uri'): End[] {
   const ends = new Map<string, End>()
   for (const { realm, calls = 0, [side]: name = '' } of rows) {
     const key = keyOf(side, realm, name)
@@ -27,7 +27,7 @@ function endsOf(rows: Busy[], side: 'authid' | 'uri'): End[] {
   return [...ends.values()].toSorted((one, other) => one.key.localeCompare(other.key))
 }
 
-export function CallMap({ rows }: { rows: Busy[] }) {
+export function CallMap({ rows }: { rows: TrafficRow[] }) {
   const [chosen, choose] = useState<string>()
   const shown = rows.toSorted((one, other) => (other.calls ?? 0) - (one.calls ?? 0)).slice(0, LINES_MAX)
   const users = endsOf(shown, 'authid')

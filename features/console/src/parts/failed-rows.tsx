@@ -9,14 +9,6 @@ import { Of, Section } from './page'
 import { Table } from './table'
 import { Uri } from './uri'
 
-/** An item of `postgres.failed`. */
-interface Row {
-  id: number
-  action: string
-  topic: string
-  error: string
-}
-
 interface Outbox {
   name: string
   /** The number of failed rows; undefined while the table is not counted. */
@@ -43,7 +35,7 @@ function Rows({ name, total }: Outbox) {
   // A retried row can fail again before the total changes.
   const [retries, setRetries] = useState(0)
   const rows = useLoad(
-    () => inTurn(() => call<Row[]>('postgres.failed', [name])),
+    () => inTurn(() => call('postgres.failed', [name])),
     [name, total, retries],
     retries ? LIVE : FRESH,
   )

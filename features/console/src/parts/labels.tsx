@@ -1,17 +1,12 @@
 // The rate, errors and latency of each label of a call policy.
 import { useRef } from 'preact/hooks'
+import type { LabelCounts } from '../model'
 import { count, millis, rate } from '../text'
 import { Section } from './page'
 import { Table } from './table'
 
-interface Counts {
-  results: number
-  errors: number
-  micros: number
-}
-
 /** The field `labels` of `policy.status`: totals by label value. */
-export type Labels = Record<string, Counts>
+export type Labels = Record<string, LabelCounts>
 
 interface Sample {
   labels: Labels
@@ -23,7 +18,7 @@ const SAMPLES = 6
 
 /** Returns what has happened between two samples. A node's restart lowers the totals. */
 function change(label: string, first: Sample, last: Sample) {
-  const grown = (key: keyof Counts) =>
+  const grown = (key: keyof LabelCounts) =>
     Math.max(0, (last.labels[label]?.[key] ?? 0) - (first.labels[label]?.[key] ?? 0))
   const calls = grown('results') + grown('errors')
   return {
