@@ -136,6 +136,9 @@ TOOLS: list[Tool] = [
         'scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library',
         Smallest('protocol-trials', 'examples webhooks', minutes=5, variables='EXAMPLES=^petstore.json', needs=[NODE, NPM])),
     Script(
+        'scripts/generated-client', 'A client that openapi-typescript generates for the admin API',
+        Smallest('client-trials', '', minutes=1, needs=[NODE, NPM])),
+    Script(
         'scripts/frameworks', 'The packaged clients in projects of real frameworks',
         Smallest('client-trials', '-m slow', minutes=15, needs=[NODE, NPM, PYTHON_CLIENT])),
     Script(
