@@ -72,6 +72,9 @@ final class RouteFields {
   private static final int DISCLOSE_CALLER = 1;
   private static final int FORWARD_TIMEOUT = 2;
 
+  /** Older nodes ignore it. */
+  private static final int HIDES_CALLER = 4;
+
   private RegisterOptions options = RegisterOptions.DEFAULT;
   private long featureBits;
   private Set<Feature> features = Set.of();
@@ -94,7 +97,8 @@ final class RouteFields {
         out.integer(
             6,
             (options.discloseCaller() ? DISCLOSE_CALLER : 0)
-                | (options.forwardTimeout() ? FORWARD_TIMEOUT : 0));
+                | (options.forwardTimeout() ? FORWARD_TIMEOUT : 0)
+                | (options.hidesCaller() ? HIDES_CALLER : 0));
         out.integer(7, r.order());
         out.integer(8, r.registration());
         out.integer(9, r.session());
@@ -164,6 +168,7 @@ final class RouteFields {
             .withMatch(match)
             .withInvoke(invoke)
             .withDiscloseCaller((flags & DISCLOSE_CALLER) != 0)
+            .withHidesCaller((flags & HIDES_CALLER) != 0)
             .withForwardTimeout((flags & FORWARD_TIMEOUT) != 0)
             .withAttributes(attributes);
     if (!found.equals(options)) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param receivers the black and white lists
  * @param passthru payload passthru attributes, or null
  * @param attributes custom attributes ({@code _...} and {@code x_...}), usually empty
+ * @param hidesMe whether {@code disclose_me} is false rather than absent
  */
 public record PublishOptions(
     boolean acknowledge,
@@ -21,51 +22,64 @@ public record PublishOptions(
     boolean retain,
     Receivers receivers,
     @Nullable Passthru passthru,
-    Map<String, Object> attributes) {
+    Map<String, Object> attributes,
+    boolean hidesMe) {
 
   /** Nothing given: what most messages have, shared. */
   public static final PublishOptions DEFAULT =
       new PublishOptions(false, true, false, false, Receivers.ALL, null, Map.of());
 
+  /** Creates options without the distinctions that only Bondy makes. */
+  public PublishOptions(
+      boolean acknowledge,
+      boolean excludeMe,
+      boolean discloseMe,
+      boolean retain,
+      Receivers receivers,
+      @Nullable Passthru passthru,
+      Map<String, Object> attributes) {
+    this(acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, false);
+  }
+
   /** Returns these options with or without the wish for an answer. */
   public PublishOptions withAcknowledge(boolean acknowledge) {
     return new PublishOptions(
-        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes);
+        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 
   /** Returns these options with the publisher left out or not. */
   public PublishOptions withExcludeMe(boolean excludeMe) {
     return new PublishOptions(
-        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes);
+        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 
   /** Returns these options with or without the wish that subscribers are told who published. */
   public PublishOptions withDiscloseMe(boolean discloseMe) {
     return new PublishOptions(
-        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes);
+        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 
   /** Returns these options with or without the wish that the event is kept. */
   public PublishOptions withRetain(boolean retain) {
     return new PublishOptions(
-        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes);
+        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 
   /** Returns these options with other black and white lists. */
   public PublishOptions withReceivers(Receivers receivers) {
     return new PublishOptions(
-        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes);
+        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 
   /** Returns these options with other payload passthru attributes. */
   public PublishOptions withPassthru(@Nullable Passthru passthru) {
     return new PublishOptions(
-        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes);
+        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 
   /** Returns these options with other custom attributes. */
   public PublishOptions withAttributes(Map<String, Object> attributes) {
     return new PublishOptions(
-        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes);
+        acknowledge, excludeMe, discloseMe, retain, receivers, passthru, attributes, hidesMe);
   }
 }

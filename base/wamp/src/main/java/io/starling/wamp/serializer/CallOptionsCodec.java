@@ -6,23 +6,27 @@ import org.jspecify.annotations.Nullable;
 /** CALL.Options. */
 final class CallOptionsCodec extends DictCodec<CallOptions> {
 
+  private static final String PARTITION = "partition";
+
   CallOptionsCodec() {
     super("Options", CallOptions.DEFAULT);
   }
 
   @Override
   CallOptions read(DictReader in) {
-    long timeoutMillis = 0;
+    long timeoutMillis = -1;
+    boolean isPartitioned = false;
     boolean receiveProgress = false;
     boolean progress = false;
-    boolean discloseMe = false;
+    Boolean discloseMe = null;
     @Nullable String routingKey = null;
     for (Key key = in.nextKey(); key != null; key = in.nextKey()) {
       switch (key) {
-        case TIMEOUT -> timeoutMillis = in.count();
+        case TIMEOUT -> timeoutMillis = in.level();
+        case RUNMODE -> isPartitioned = in.is(PARTITION);
         case RECEIVE_PROGRESS -> receiveProgress = in.flag();
         case PROGRESS -> progress = in.flag();
-        case DISCLOSE_ME -> discloseMe = in.flag();
+        case DISCLOSE_ME -> discloseMe = in.optionalFlag();
         case RKEY -> routingKey = in.scalar();
         case PPT_SCHEME, PPT_SERIALIZER, PPT_CIPHER, PPT_KEYID, ENC_ALGO, ENC_SERIALIZER, ENC_KEY ->
             in.passthru(key);
@@ -30,22 +34,30 @@ final class CallOptionsCodec extends DictCodec<CallOptions> {
       }
     }
     return new CallOptions(
-        timeoutMillis,
+        Math.max(0, timeoutMillis),
         receiveProgress,
         progress,
-        discloseMe,
+        Boolean.TRUE.equals(discloseMe),
         routingKey,
         in.passthru(),
-        in.attributes());
+        in.attributes(),
+        Boolean.FALSE.equals(discloseMe),
+        timeoutMillis == 0,
+        isPartitioned);
   }
 
   @Override
   void write(CallOptions options, DictWriter out) {
-    out.number(Key.TIMEOUT, options.timeoutMillis());
+    if (options.hasZeroTimeout()) {
+      out.level(Key.TIMEOUT, options.timeoutMillis());
+    } else {
+      out.number(Key.TIMEOUT, options.timeoutMillis());
+    }
     out.flag(Key.RECEIVE_PROGRESS, options.receiveProgress());
     out.flag(Key.PROGRESS, options.progress());
-    out.flag(Key.DISCLOSE_ME, options.discloseMe());
+    out.optionalFlag(Key.DISCLOSE_ME, options.discloseMe(), options.hidesMe());
     out.string(Key.RKEY, options.routingKey());
+    out.string(Key.RUNMODE, options.isPartitioned() ? PARTITION : null);
     out.passthru(options.passthru());
     out.attributes(options.attributes());
   }

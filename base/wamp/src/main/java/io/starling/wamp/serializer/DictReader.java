@@ -156,6 +156,21 @@ final class DictReader {
     };
   }
 
+  /** Reads a bool whose absence differs from both values. */
+  @Nullable Boolean optionalFlag() {
+    ValueKind found = tokens.next();
+    return switch (found) {
+      case BOOL -> tokens.bool;
+      case NULL -> null;
+      default -> throw Violations.expected(where(), "bool", found);
+    };
+  }
+
+  /** Reads a value of any type, and returns whether it is a certain string. */
+  boolean is(String word) {
+    return word.equals(ValueReader.ENVELOPE.read(tokens, memory));
+  }
+
   @Nullable String string() {
     return enterString() ? tokens.string() : null;
   }

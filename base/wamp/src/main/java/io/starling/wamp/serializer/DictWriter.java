@@ -42,6 +42,11 @@ final class DictWriter {
     }
   }
 
+  /** Writes a bool, even a false one if that was stated. */
+  void optionalFlag(Key key, boolean value, boolean isStatedFalse) {
+    flag(key, value, !value && isStatedFalse);
+  }
+
   void string(Key key, @Nullable String value) {
     if (value != null) {
       tokens.key(key.bytes);

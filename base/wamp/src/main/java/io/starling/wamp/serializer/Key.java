@@ -53,6 +53,7 @@ enum Key {
   RETAINED,
   RKEY,
   ROLES,
+  RUNMODE,
   SUBSCRIPTION,
   TIMEOUT,
   TOPIC,

@@ -15,7 +15,7 @@ final class PublishOptionsCodec extends DictCodec<PublishOptions> {
   PublishOptions read(DictReader in) {
     boolean acknowledge = false;
     boolean excludeMe = true;
-    boolean discloseMe = false;
+    Boolean discloseMe = null;
     boolean retain = false;
     Set<Long> exclude = null;
     Set<String> excludeAuthid = null;
@@ -27,7 +27,7 @@ final class PublishOptionsCodec extends DictCodec<PublishOptions> {
       switch (key) {
         case ACKNOWLEDGE -> acknowledge = in.flag();
         case EXCLUDE_ME -> excludeMe = in.flag(true);
-        case DISCLOSE_ME -> discloseMe = in.flag();
+        case DISCLOSE_ME -> discloseMe = in.optionalFlag();
         case RETAIN -> retain = in.flag();
         case EXCLUDE -> exclude = in.idSet();
         case EXCLUDE_AUTHID -> excludeAuthid = in.stringSet();
@@ -50,7 +50,14 @@ final class PublishOptionsCodec extends DictCodec<PublishOptions> {
                 eligibleAuthid,
                 eligibleAuthrole));
     return new PublishOptions(
-        acknowledge, excludeMe, discloseMe, retain, receivers, in.passthru(), in.attributes());
+        acknowledge,
+        excludeMe,
+        Boolean.TRUE.equals(discloseMe),
+        retain,
+        receivers,
+        in.passthru(),
+        in.attributes(),
+        Boolean.FALSE.equals(discloseMe));
   }
 
   /** That there is no list at all is then told by one comparison of references. */
@@ -62,7 +69,7 @@ final class PublishOptionsCodec extends DictCodec<PublishOptions> {
   void write(PublishOptions options, DictWriter out) {
     out.flag(Key.ACKNOWLEDGE, options.acknowledge());
     out.flag(Key.EXCLUDE_ME, options.excludeMe(), true);
-    out.flag(Key.DISCLOSE_ME, options.discloseMe());
+    out.optionalFlag(Key.DISCLOSE_ME, options.discloseMe(), options.hidesMe());
     out.flag(Key.RETAIN, options.retain());
     writeReceivers(options.receivers(), out);
     out.passthru(options.passthru());

@@ -15,7 +15,7 @@ final class RegisterOptionsCodec extends DictCodec<RegisterOptions> {
   RegisterOptions read(DictReader in) {
     MatchPolicy match = MatchPolicy.EXACT;
     InvocationPolicy invoke = InvocationPolicy.SINGLE;
-    boolean discloseCaller = false;
+    Boolean discloseCaller = null;
     boolean forwardTimeout = false;
     int concurrency = 0;
     boolean force = false;
@@ -23,7 +23,7 @@ final class RegisterOptionsCodec extends DictCodec<RegisterOptions> {
       switch (key) {
         case MATCH -> match = SubscribeOptionsCodec.match(in);
         case INVOKE -> invoke = invoke(in);
-        case DISCLOSE_CALLER -> discloseCaller = in.flag();
+        case DISCLOSE_CALLER -> discloseCaller = in.optionalFlag();
         case FORWARD_TIMEOUT -> forwardTimeout = in.flag();
         case CONCURRENCY -> concurrency = (int) Math.min(in.count(), Integer.MAX_VALUE);
         case FORCE_REREGISTER -> force = in.flag();
@@ -31,7 +31,13 @@ final class RegisterOptionsCodec extends DictCodec<RegisterOptions> {
       }
     }
     return new RegisterOptions(
-            match, invoke, discloseCaller, forwardTimeout, concurrency, in.attributes())
+            match,
+            invoke,
+            Boolean.TRUE.equals(discloseCaller),
+            forwardTimeout,
+            concurrency,
+            in.attributes(),
+            Boolean.FALSE.equals(discloseCaller))
         .withForceReregister(force);
   }
 
@@ -53,7 +59,7 @@ final class RegisterOptionsCodec extends DictCodec<RegisterOptions> {
     if (options.invoke() != InvocationPolicy.SINGLE) {
       out.string(Key.INVOKE, options.invoke().wireName());
     }
-    out.flag(Key.DISCLOSE_CALLER, options.discloseCaller());
+    out.optionalFlag(Key.DISCLOSE_CALLER, options.discloseCaller(), options.hidesCaller());
     out.flag(Key.FORWARD_TIMEOUT, options.forwardTimeout());
     out.number(Key.CONCURRENCY, options.concurrency());
     out.attributes(options.attributes());
