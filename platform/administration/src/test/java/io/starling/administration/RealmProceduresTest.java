@@ -219,4 +219,27 @@ class RealmProceduresTest extends AdminProceduresFixture {
     assertThat(admin("realm.update", SHOP, document)).asString().contains("not_authorized");
     assertThat(admin("realm.apply", document)).asString().contains("not_authorized");
   }
+
+  @Test
+  void aStarIsAWildcardOnlyInGrantsThatAreWrittenForABondyRealm() {
+    admin("grant.create", wildcard("com.*.before"));
+    master(
+        "realm.update",
+        SHOP,
+        Map.of("compatibility", "bondy", "grants", List.of(wildcard("com.*.get"))));
+    admin("grant.create", wildcard("com.*.*.put"));
+    admin("grant.create", wildcard("com.a*.put"));
+    admin("grant.create", wildcard("com.*.revoked"));
+    admin("grant.revoke", wildcard("com.*.revoked"));
+
+    assertThat(master("realm.apply", master("realm.export", SHOP))).isEqualTo(List.of());
+    assertThat(shop().rules().grants())
+        .map(grant -> grant.resource().uri().text())
+        .filteredOn(uri -> uri.startsWith("com."))
+        .containsExactlyInAnyOrder("com.*.before", "com..get", "com...put", "com.a*.put");
+  }
+
+  private static Map<String, Object> wildcard(String uri) {
+    return Map.of("permissions", "wamp.call", "roles", "ada", "uri", uri, "match", "wildcard");
+  }
 }

@@ -402,6 +402,13 @@ final class Administration implements AutoCloseable {
     return store.failure() == null ? 1 : 0;
   }
 
+  /** Starts checking realm settings against the members' versions. */
+  BondyRealmGuard guardRealms(NodeContext node) {
+    BondyRealmGuard guard = new BondyRealmGuard(node, executor);
+    durable.checkDefinitions(guard::check);
+    return guard;
+  }
+
   void alongWithNewHistories(DurableDirectory.HistoryCreation creation) {
     durable.alongWithNewHistories(creation);
   }

@@ -476,7 +476,11 @@ final class Publications implements MetaEvents {
     PublishOptions options = request.options();
     Told told =
         Told.of(
-            rules.discloses(publisher, Action.PUBLISH, request.topic(), options.discloseMe())
+            rules.discloses(
+                    publisher,
+                    Action.PUBLISH,
+                    request.topic(),
+                    rules.wantsDisclosure(options.discloseMe(), options.hidesMe()))
                 ? publisher.discloser()
                 : null,
             rules.trustLevel(publisher),

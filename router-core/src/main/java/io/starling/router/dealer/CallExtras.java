@@ -1,6 +1,7 @@
 package io.starling.router.dealer;
 
 import io.starling.router.dealer.PendingCall.Chunk;
+import io.starling.router.heap.Lease;
 import io.starling.router.loop.Timer;
 import io.starling.router.port.Rejection;
 import io.starling.router.port.Span;
@@ -43,6 +44,12 @@ final class CallExtras extends Timer {
   /** Set if the call has a policy. */
   @Nullable PolicyCall policy;
 
+  /** Set if the realm imitates Bondy. */
+  @Nullable BondyCall bondy;
+
+  /** The memory of the {@link CallerSessionInfo}. */
+  @Nullable Lease<?> sessionInfo;
+
   /** Tells the service that handles the call when it ends. */
   @Nullable Runnable onEnd;
 
@@ -57,6 +64,13 @@ final class CallExtras extends Timer {
   @Override
   public void expired(long nowNanos) {
     call.home.timedOut(call);
+  }
+
+  void releaseSessionInfo() {
+    if (sessionInfo != null) {
+      sessionInfo.release();
+      sessionInfo = null;
+    }
   }
 
   void reject(Callee by, Rejection reason) {

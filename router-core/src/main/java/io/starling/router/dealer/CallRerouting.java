@@ -62,7 +62,9 @@ final class CallRerouting {
         registration.policy != InvocationPolicy.SINGLE
             || call.isIdempotent()
             || (policy != null && policy.mayWait());
-    if (mayFindAnother && mayStillMove(call, callee)) {
+    BondyCall bondy = call.bondy();
+    if ((mayFindAnother && mayStillMove(call, callee))
+        || (bondy != null && bondy.isRetriedAfter(callee))) {
       keep(call, call.extras(), payload);
     }
   }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class CallTimeouts {
 
   /** Applies if the realm has no maximum, because a timer that is too far away is due at once. */
-  private static final long TIME_LIMIT_MAX = TimeUnit.DAYS.toMillis(3_650);
+  static final long TIME_LIMIT_MAX = TimeUnit.DAYS.toMillis(3_650);
 
   private final Loop loop;
   private final Rules rules;
@@ -24,23 +24,37 @@ final class CallTimeouts {
 
   /** Starts the time limit of a call that has one. */
   void start(PendingCall call) {
-    loop.timers()
-        .schedule(call.extras(), loop.now() + TimeUnit.MILLISECONDS.toNanos(limitMillis(call)));
+    schedule(call, loop.now());
   }
 
-  /** Makes sure that the time limit of a call with a policy runs from the call's arrival. */
+  private void schedule(PendingCall call, long from) {
+    long end = from + TimeUnit.MILLISECONDS.toNanos(limitMillis(call));
+    BondyCall bondy = call.bondy();
+    loop.timers().schedule(call.extras(), bondy == null ? end : bondy.capped(end));
+  }
+
+  /**
+   * Makes sure that the time limit of a call with a policy runs from the call's arrival. A call
+   * with retries can wait until its deadline, and has the whole limit for each callee.
+   */
   void resume(PendingCall call) {
-    if (call.options.timeoutMillis() > 0 && !call.extras().isScheduled()) {
-      long limit = TimeUnit.MILLISECONDS.toNanos(limitMillis(call));
-      loop.timers().schedule(call.extras(), call.begun + limit);
+    BondyCall bondy = call.bondy();
+    if (bondy != null && bondy.retries() > 0) {
+      schedule(call, call.callee == null ? bondy.deadline() : loop.now());
+    } else if (call.timeoutMillis() > 0 && !call.extras().isScheduled()) {
+      schedule(call, call.begun);
     }
   }
 
   /** Returns the time limit of a call that has one, in milliseconds. */
   long limitMillis(PendingCall call) {
-    long wanted = call.options.timeoutMillis();
+    return Math.min(call.timeoutMillis(), maxMillis());
+  }
+
+  /** Returns the realm's longest time limit. */
+  long maxMillis() {
     long most = rules.settings().routing().callTimeoutMaximum().toMillis();
-    return Math.min(wanted, most == 0 ? TIME_LIMIT_MAX : most);
+    return most == 0 ? TIME_LIMIT_MAX : most;
   }
 
   /** Starts a running time limit again, after a chunk or a progressive result. */

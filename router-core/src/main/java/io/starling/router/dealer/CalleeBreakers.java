@@ -37,7 +37,7 @@ final class CalleeBreakers {
       if (TopicMatch.matches(rule.match(), rule.uri(), call.procedure)) {
         CircuitBreaker breaker = callee.breaker(rule);
         boolean countsTimeout =
-            call.options.timeoutMillis() - call.waitedMillis() >= rule.minTimeout().toMillis();
+            call.timeoutMillis() - call.waitedMillis() >= rule.minTimeout().toMillis();
         call.extras().admission = new Admission(breaker, countsTimeout);
         return breaker.admit(loop.now());
       }

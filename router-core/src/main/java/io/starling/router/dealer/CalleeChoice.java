@@ -49,6 +49,9 @@ final class CalleeChoice {
 
   private @Nullable Callee chooseNearest(
       Registration registration, PendingCall call, boolean evenDetached) {
+    if (call.isPartitioned()) {
+      return scan(registration, call, evenDetached, hashed(registration, call), 1);
+    }
     long first = registration.id + CURSORS_PER_SUBSET * registration.subset * Ids.MAX;
     for (int i = 0; i < registration.preferred.length; i++) {
       long cursor = first + (i + 1) * Ids.MAX; // Each subset rotates by itself.

@@ -184,6 +184,14 @@ final class Calls {
           request,
           WampUris.OPTION_DISALLOWED_DISCLOSE_ME,
           "this realm does not allow caller disclosure");
+    } else if (request.options().isPartitioned()
+        && request.options().routingKey() == null
+        && rules.hasBondyOptions()) {
+      refuse(
+          caller,
+          request,
+          WampUris.INVALID_ARGUMENT,
+          "CALL.Options.rkey is missing; runmode partition requires it");
     } else {
       enter(caller, request);
     }
@@ -228,7 +236,7 @@ final class Calls {
       answerItself(open(caller, request), request);
       return;
     }
-    Active policy = reserved ? null : lookup.find(procedure, registration);
+    Active policy = reserved ? null : policyOf(caller, request, registration);
     if (forgesTask(caller.peer, lookup.detailsArg(procedure, policy), request.payload())) {
       caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
       refuse(
@@ -248,6 +256,19 @@ final class Calls {
     } else {
       offers.offer(open(caller, request), registration, request.payload());
     }
+  }
+
+  private @Nullable Active policyOf(
+      Participant caller, Call request, @Nullable Registration registration) {
+    CallOptions options = request.options();
+    if (options.isPartitioned() || !options.attributes().isEmpty()) {
+      if (!rules.hasBondyOptions()) {
+        procedures.bondyOptions.logIgnored(realm(), options);
+      } else if (BondyCall.retries(options) > 0 && !caller.peer.runsTask()) {
+        return lookup.forRetries(request.procedure());
+      }
+    }
+    return lookup.find(request.procedure(), registration);
   }
 
   private boolean forgesTask(Peer caller, @Nullable String keyword, Payload arguments) {
@@ -296,9 +317,18 @@ final class Calls {
             caller,
             request,
             told.after(span),
-            rules.discloses(caller.peer, Action.CALL, request.procedure(), options.discloseMe()));
+            rules.discloses(
+                caller.peer,
+                Action.CALL,
+                request.procedure(),
+                rules.wantsDisclosure(options.discloseMe(), options.hidesMe())));
     if (span.isRecorded()) {
       call.extras().span = span;
+    }
+    if (rules.hasBondyOptions() && !caller.peer.runsTask()) {
+      boolean needsTimeout =
+          caller.peer.link().isWampTransport() && !ReservedUris.contain(call.procedure);
+      call.extras().bondy = BondyCall.of(options, loop.now(), timeouts.maxMillis(), needsTimeout);
     }
     caller.addCall(call);
     if (loop.isObserved(realm())) {
@@ -310,7 +340,7 @@ final class Calls {
 
   /** A call of a procedure of the router's own, which may take its time. */
   private void answerItself(PendingCall call, Call request) {
-    if (call.options.timeoutMillis() > 0) {
+    if (call.timeoutMillis() > 0) {
       timeouts.start(call);
     }
     Call traced = CallTrace.within(call.span(), request);
@@ -384,8 +414,33 @@ final class Calls {
       return;
     }
     breakers.timedOut(call);
+    if (repeats(call, Cause.REFUSAL)) {
+      return;
+    }
     finish(call, WampUris.TIMEOUT, "no answer within the call's time limit");
-    giveUp(call);
+    if (call.bondy() != null && call.caller.peer.link().isWampTransport()) {
+      release(call, null); // Bondy lets the callee finish.
+    } else {
+      giveUp(call);
+    }
+  }
+
+  private boolean repeats(PendingCall call, Cause cause) {
+    BondyCall bondy = call.bondy();
+    PolicyCall state = call.policy();
+    return state != null && bondy != null && policies().repeat(state, bondy, cause);
+  }
+
+  /** Ends an attempt without an answer, and returns the call that replaces it. */
+  PendingCall nextAttempt(PendingCall last, Payload payload) {
+    endAttempt(last);
+    release(last, null);
+    Call request = new Call(last.request, last.options, last.procedure, payload);
+    PendingCall next = new PendingCall(this, last.caller, request, last.told, last.disclosed);
+    next.extras().span = last.span();
+    next.extras().bondy = last.bondy();
+    last.caller.addCall(next);
+    return next;
   }
 
   /** Answers the calls of a session that the router is about to end. */
@@ -503,7 +558,11 @@ final class Calls {
   /** The callee is gone: whether another one has the call now, which may be carried out twice. */
   private boolean goesOn(PendingCall call) {
     Callee gone = call.callee;
-    return gone != null && call.isIdempotent() && rerouting.allows(call, gone) && move(call, gone);
+    return repeats(call, Cause.LOSS)
+        || (gone != null
+            && call.isIdempotent()
+            && rerouting.allows(call, gone)
+            && move(call, gone));
   }
 
   private boolean move(PendingCall call, Callee gone) {
@@ -597,6 +656,12 @@ final class Calls {
   }
 
   void end(PendingCall call) {
+    endAttempt(call);
+    call.caller.removeCall(call);
+    call.caller.peer.leave(Resource.CALLS, CallSize.of(call.procedure, call.options));
+  }
+
+  private void endAttempt(PendingCall call) {
     call.done = true;
     callees.forget(call);
     for (Chunk chunk : call.takeParked()) {
@@ -607,6 +672,7 @@ final class Calls {
     CallExtras extras = call.extrasIfAny();
     if (extras != null) {
       loop.timers().cancel(extras);
+      extras.releaseSessionInfo();
       if (extras.policy != null) {
         policies().callEnded(extras.policy);
       }
@@ -614,7 +680,5 @@ final class Calls {
         extras.onEnd.run();
       }
     }
-    call.caller.removeCall(call);
-    call.caller.peer.leave(Resource.CALLS, CallSize.of(call.procedure, call.options));
   }
 }

@@ -68,6 +68,10 @@ final class Offers {
   /** Offers a call to one callee. Returns why it has refused at once, or null. */
   @Nullable Rejection offerTo(
       PendingCall call, Registration registration, Callee callee, Payload payload) {
+    if (call.bondy() != null
+        && !CallerSessionInfo.prepare(call, callee, !rules.forbidsDisclosure())) {
+      return Rejection.OVER_BUDGET;
+    }
     if (!breakers.admit(call, callee)) {
       return Rejection.CIRCUIT_OPEN;
     }
@@ -89,10 +93,12 @@ final class Offers {
     call.receiveProgress = call.options.receiveProgress() && mayProgress(callee);
     call.told =
         call.told.disclosing(
-            call.disclosed || callee.options.discloseCaller()
+            call.disclosed
+                    || rules.wantsDisclosure(
+                        callee.options.discloseCaller(), callee.options.hidesCaller())
                 ? call.caller.peer.discloser()
                 : null);
-    if (call.options.timeoutMillis() > 0) {
+    if (call.timeoutMillis() > 0) {
       limitTime(call, callee);
     }
   }
@@ -100,6 +106,7 @@ final class Offers {
   private void limitTime(PendingCall call, Callee callee) {
     boolean forwarded =
         callee.options.forwardTimeout()
+            && !call.hasDeadline()
             && callee.has(Feature.CALL_TIMEOUT)
             && call.rejection() != Rejection.DECLINED;
     CallExtras extras = call.extras();

@@ -99,6 +99,28 @@ final class PendingCall extends OfferedCall {
     return present == null ? null : present.policy;
   }
 
+  /** Returns the call's limits in a realm that imitates Bondy, and otherwise null. */
+  @Nullable BondyCall bondy() {
+    CallExtras present = extras;
+    return present == null ? null : present.bondy;
+  }
+
+  /** Returns the time limit in milliseconds, or 0 for none. */
+  long timeoutMillis() {
+    BondyCall bondy = bondy();
+    return bondy == null ? options.timeoutMillis() : bondy.timeoutMillis();
+  }
+
+  boolean hasDeadline() {
+    BondyCall bondy = bondy();
+    return bondy != null && bondy.hasDeadline();
+  }
+
+  /** Returns whether the routing key chooses the callee, whatever the invocation policy. */
+  boolean isPartitioned() {
+    return options.isPartitioned() && bondy() != null;
+  }
+
   /** Returns how much of its time limit a call with a policy has used before this offer. */
   long waitedMillis() {
     return policy() == null ? 0 : TimeUnit.NANOSECONDS.toMillis(home.loop().now() - begun);

@@ -67,7 +67,9 @@ final class PolicyChoice {
         callee ->
             !(state.mayWait() && (callee.isDetached || isClosed.test(callee)))
                 && !(avoidsEjected && isEjected(callee));
-    if (state.policy.slowStart().isPositive() && spreadsCalls(candidates.policy)) {
+    if (state.policy.slowStart().isPositive()
+        && spreadsCalls(candidates.policy)
+        && !state.call.isPartitioned()) {
       double threshold = loop.random().nextDouble();
       Callee warm = chooseIf(state, candidates, isOpen.and(it -> threshold < share(state, it)));
       if (warm != null) {

@@ -38,6 +38,7 @@ final class PolicyLookup {
   private final CallPolicies policies;
   private final Descriptions written;
   private @Nullable Active described;
+  private @Nullable Active retried;
   private long calls;
 
   PolicyLookup(
@@ -93,10 +94,30 @@ final class PolicyLookup {
     return described;
   }
 
+  /** Returns the policy for a call with Bondy's {@code _retries}, which always needs one. */
+  Active forRetries(Uri procedure) {
+    if (retried == null) {
+      retried = new Active(REMOVED, new PolicyCounts());
+    }
+    return Objects.requireNonNullElse(policies.match(rules.settings().uri(), procedure), retried);
+  }
+
+  /** Returns whether the administrator's policy, if there is one, allows another attempt. */
+  boolean allowsRetry(PolicyCall state) {
+    Active active = policies.match(rules.settings().uri(), state.call.procedure);
+    return active == null
+        || (!Boolean.FALSE.equals(active.policy().idempotent())
+            && state.retries < active.policy().retries().attempts());
+  }
+
   /** Attaches a policy to a new call. */
   PolicyCall attach(PendingCall call, Active active) {
     PolicyCall state = new PolicyCall(call, active, calls++);
     call.extras().policy = state;
+    BondyCall bondy = call.bondy();
+    if (!state.mayWait() && bondy != null && bondy.retries() > 0) {
+      state.waiting = bondy.waiting(loop.now());
+    }
     state.counts.retryBudget().callBegan(loop.now());
     assignVariant(state);
     return state;

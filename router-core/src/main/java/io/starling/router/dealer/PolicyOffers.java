@@ -211,6 +211,41 @@ final class PolicyOffers extends Timer {
     return true;
   }
 
+  /**
+   * Starts the next attempt of a call with Bondy's {@code _retries}.
+   *
+   * @return false if the call gets none; it is then left without an answer
+   */
+  boolean repeat(PolicyCall state, BondyCall bondy, Cause cause) {
+    PendingCall call = state.call;
+    Payload kept = call.extras().kept();
+    boolean isWanted =
+        state.retries < bondy.retries()
+            && bondy.deadline() - loop.now() > 0
+            && !call.killed
+            && !state.isWithdrawn;
+    if (!isWanted
+        || kept == null
+        || call.callee == null
+        || !bondy.isRetriedAfter(call.callee)
+        || !isAllowed(state)) {
+      return false;
+    }
+    if (!lookup.allowsRetry(state)
+        || !state.counts.takeRetry(state.policy.retries(), cause, loop.now())) {
+      state.counts.add(Event.RETRY_REFUSED);
+      return false;
+    }
+    state.counts.add(Event.RETRIED);
+    loop.count(Counter.CALLS_REROUTED);
+    Payload payload = kept.onHeap();
+    PolicyCall next =
+        lookup.attach(calls.nextAttempt(call, payload), lookup.forRetries(call.procedure));
+    next.retries = state.retries + 1;
+    submit(next, payload);
+    return true;
+  }
+
   // -------------------------------------------------------------------------------- waiting
 
   private void waitOrFail(PolicyCall state, @Nullable Registration candidates, Payload payload) {
@@ -385,7 +420,7 @@ final class PolicyOffers extends Timer {
    */
   private boolean isOverloaded(CallQueue queue, PolicyCall state) {
     long limit = state.waitNanos();
-    if (state.call.options.timeoutMillis() > 0) {
+    if (state.call.timeoutMillis() > 0) {
       limit =
           Math.min(limit, TimeUnit.MILLISECONDS.toNanos(calls.timeouts().limitMillis(state.call)));
     }

@@ -95,6 +95,8 @@ public final class Procedures {
   /** The memory of each user's calls that wait for a callee, on all loops. */
   final UserShares waitingBytes = new UserShares();
 
+  final BondyOptions bondyOptions = new BondyOptions();
+
   private volatile Snapshot snapshot = Snapshot.EMPTY;
 
   /**
@@ -314,6 +316,11 @@ public final class Procedures {
     Object locality = options.attributes().get(Locality.OPTION);
     if (locality != null) {
       shared.put(Locality.OPTION, locality);
+    }
+    for (String flag : BondyOptions.OF_CALLEES) {
+      if (BondyOptions.isSet(options, flag)) {
+        shared.put(flag, true);
+      }
     }
     if (callee.isDetached) {
       shared.put(RemoteCallee.DETACHED, true);

@@ -117,6 +117,9 @@ final class Registrations {
     if (options.discloseCaller() && rules.settings().compatibility().ignoresDiscloseCaller()) {
       options = options.withDiscloseCaller(false);
     }
+    if (!rules.hasBondyOptions()) {
+      procedures.bondyOptions.logIgnored(rules.settings().uri(), options);
+    }
     return new Register(request.request(), options, request.procedure());
   }
 

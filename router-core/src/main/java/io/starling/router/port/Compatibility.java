@@ -14,7 +14,9 @@ public enum Compatibility {
   /** No router is imitated. */
   NONE,
   /** Crossbar.io. */
-  CROSSBAR;
+  CROSSBAR,
+  /** Bondy Connect. */
+  BONDY;
 
   private static final Uri CLOSE_NORMAL = Uri.of("wamp.close.normal");
   private static final Uri NO_AUTH_METHOD = Uri.of("wamp.error.no_auth_method");
@@ -29,7 +31,7 @@ public enum Compatibility {
 
   /** Returns the reason of the ABORT for a refused login. */
   public Uri abortReason(Uri reason) {
-    if (this == NONE) {
+    if (this != CROSSBAR) {
       return reason;
     }
     if (reason.equals(WampUris.NO_MATCHING_AUTH_METHOD)
@@ -78,6 +80,21 @@ public enum Compatibility {
   /** Returns whether a callee's option {@code disclose_caller} has no effect. */
   public boolean ignoresDiscloseCaller() {
     return this == CROSSBAR;
+  }
+
+  /** Returns whether callers and publishers are disclosed unless the clients decline. */
+  public boolean disclosesByDefault() {
+    return this == BONDY;
+  }
+
+  /** Returns whether calls have Bondy's time limits, and Bondy's options take effect. */
+  public boolean hasBondyOptions() {
+    return this == BONDY;
+  }
+
+  /** Returns whether {@code *} can stand for the empty component of a wildcard grant. */
+  public boolean acceptsStarsInGrants() {
+    return this == BONDY;
   }
 
   /** Returns whether a client gets the error URI and message of a dynamic authenticator. */
@@ -138,7 +155,7 @@ public enum Compatibility {
 
   /** Returns a client's address as a dynamic authenticator gets it. */
   public String peer(String address) {
-    if (this == NONE) {
+    if (this != CROSSBAR) {
       return address;
     }
     // The client's port is unknown, but applications split the string into three parts.

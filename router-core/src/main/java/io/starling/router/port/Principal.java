@@ -1,6 +1,7 @@
 package io.starling.router.port;
 
 import io.starling.router.heap.HeapSize;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,11 @@ public record Principal(
     long createdMillis,
     Map<String, Object> publicExtra,
     Set<String> roleLimit) {
+
+  /** Returns the groups that {@link #authrole} lists. */
+  public List<String> authroles() {
+    return authrole.equals("undefined") ? List.of() : List.of(authrole.split(","));
+  }
 
   /** Creates an identity whose credential has no role limit. */
   public Principal(

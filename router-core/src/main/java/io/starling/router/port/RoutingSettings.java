@@ -99,7 +99,8 @@ public record RoutingSettings(
     @Key(
             fallback = "none",
             doc =
-                "Imitates [Crossbar.io](crossbar-compatibility.md) where it differs from the WAMP"
+                "Imitates [Crossbar.io](crossbar-compatibility.md) or"
+                    + " [Bondy](bondy-compatibility.md) where it differs from the WAMP"
                     + " specification or from Starling.")
         Compatibility compatibility)
     implements Checked {

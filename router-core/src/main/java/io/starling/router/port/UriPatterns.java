@@ -51,16 +51,19 @@ public final class UriPatterns {
     if (!hasStar(prefix)) {
       return "write '" + prefix + "' with match: prefix";
     }
-    String[] components = text.split("\\.", -1);
-    if (Arrays.stream(components).anyMatch(part -> hasStar(part) && !part.equals("*"))) {
+    String wildcard = withEmptyComponents(text);
+    if (hasStar(wildcard)) {
       // Emptying that component would match more than its author meant.
       return "use match: prefix, or match: wildcard with an empty component for any value";
     }
-    String wildcard =
-        Arrays.stream(components)
-            .map(component -> hasStar(component) ? "" : component)
-            .collect(Collectors.joining("."));
     return "write '" + wildcard + "' with match: wildcard";
+  }
+
+  /** Returns a URI in which each component {@code *} is empty, as in a wildcard pattern. */
+  public static String withEmptyComponents(String uri) {
+    return Arrays.stream(uri.split("\\.", -1))
+        .map(component -> component.equals("*") ? "" : component)
+        .collect(Collectors.joining("."));
   }
 
   /** Returns whether a URI matches a filter in which {@code *} stands for any characters. */

@@ -4,6 +4,7 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Access;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.Compatibility;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Principal.Rights;
@@ -47,6 +48,8 @@ public final class Rules {
   private RealmSettings settings;
   private long invocationsMax;
   private long descriptionMax;
+  private boolean disclosesByDefault;
+  private boolean hasBondyOptions;
   private @Nullable DynamicPermissions dynamic;
 
   /** Makes the rules of a realm on a loop. */
@@ -68,6 +71,8 @@ public final class Rules {
     Quotas quotas = settings.quotas().over(limits().quotas());
     this.invocationsMax = quotas.of(Quota.PENDING_INVOCATIONS);
     this.descriptionMax = quotas.of(Quota.DESCRIPTION_SIZE);
+    this.disclosesByDefault = settings.compatibility().disclosesByDefault() && !forbidsDisclosure();
+    this.hasBondyOptions = settings.compatibility().hasBondyOptions();
   }
 
   /**
@@ -248,6 +253,16 @@ public final class Rules {
     return settings.disclosure() == Disclosure.NEVER;
   }
 
+  /** Returns whether a client wants disclosure, given that it has asked, declined or neither. */
+  public boolean wantsDisclosure(boolean asks, boolean declines) {
+    return asks ? !forbidsDisclosure() : disclosesByDefault && !declines;
+  }
+
+  /** See {@link Compatibility#hasBondyOptions}. */
+  public boolean hasBondyOptions() {
+    return hasBondyOptions;
+  }
+
   /** Returns whether a peer is disclosed, given what it wants itself. */
   public boolean discloses(Peer peer, Action action, Uri uri, boolean wanted) {
     Decision asked = currentDecision(peer, action, uri, MatchPolicy.EXACT);
@@ -314,6 +329,7 @@ public final class Rules {
         || name.equals(Told.MQTT)
         || name.equals(Told.MCP_RESULT)
         || name.equals(RETAINED_TTL)
+        || (hasBondyOptions && name.equals("_baggage"))
         || (settings.routing().relayCustomAttributes().contains(name)
             && !name.equals(TaskUris.DETAILS)
             && !name.equals(SubscribeOptions.GAP)

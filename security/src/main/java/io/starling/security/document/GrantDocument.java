@@ -1,5 +1,6 @@
 package io.starling.security.document;
 
+import io.starling.router.port.Compatibility;
 import io.starling.router.port.UriPatterns;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Permission;
@@ -47,8 +48,8 @@ final class GrantDocument {
 
   private GrantDocument() {}
 
-  static List<Grant> read(Location grant, RoleNames names) {
-    return read(grant, names, permission -> false);
+  static List<Grant> read(Location grant, RoleNames names, Compatibility compatibility) {
+    return read(grant, names, compatibility, permission -> false);
   }
 
   /**
@@ -56,7 +57,8 @@ final class GrantDocument {
    *
    * @param isPresent finds permissions and URIs that are right whatever they look like
    */
-  static List<Grant> read(Location grant, RoleNames names, Predicate<String> isPresent) {
+  static List<Grant> read(
+      Location grant, RoleNames names, Compatibility compatibility, Predicate<String> isPresent) {
     Keys keys = grant.bind(Keys.class);
     Set<String> permissions =
         new LinkedHashSet<>(
@@ -74,7 +76,7 @@ final class GrantDocument {
         }
       }
     }
-    List<Resource> resources = new Resources(effect, isPresent).read(keys, grant);
+    List<Resource> resources = new Resources(effect, compatibility, isPresent).read(keys, grant);
     List<Grant> grants = new ArrayList<>();
     if (!permissions.isEmpty()) {
       for (Role role : roles) {
@@ -95,7 +97,8 @@ final class GrantDocument {
   }
 
   /** Reads the URIs of one grant. */
-  private record Resources(Grant.Effect effect, Predicate<String> isPresent) {
+  private record Resources(
+      Grant.Effect effect, Compatibility compatibility, Predicate<String> isPresent) {
 
     List<Resource> read(Keys keys, Location grant) {
       List<Resource> resources = new ArrayList<>();
@@ -122,7 +125,12 @@ final class GrantDocument {
         return;
       }
       if (UriPatterns.hasStar(text) && !isPresent.test(text)) {
-        warnOfStar(resource, text);
+        String wildcard = asWildcard(text, match);
+        if (wildcard == null) {
+          warnOfStar(resource, text);
+        } else {
+          text = wildcard;
+        }
       }
       Uri uri = Uri.of(text);
       MatchPolicy policy = match == null ? derived(uri) : MatchPolicy.ofSubscription(match);
@@ -156,6 +164,15 @@ final class GrantDocument {
         }
         to.add(new Resource(uri, policy));
       }
+    }
+
+    /** Returns the pattern that stars stand for, or null. A final star could also mean a prefix. */
+    private @Nullable String asWildcard(String text, @Nullable String match) {
+      String pattern = UriPatterns.withEmptyComponents(text);
+      boolean isWildcard = match == null ? !text.endsWith("*") : match.equals("wildcard");
+      return compatibility.acceptsStarsInGrants() && isWildcard && !UriPatterns.hasStar(pattern)
+          ? pattern
+          : null;
     }
 
     /** No MQTT topic has a URI with a slash, so a denial with one would have no effect. */

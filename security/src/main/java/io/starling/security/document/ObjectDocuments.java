@@ -88,12 +88,14 @@ public final class ObjectDocuments {
 
   /** Reads grants, one for each role and resource of the document. */
   public List<Grant> grants(Map<String, ?> document) {
-    return read(document, section -> GrantDocument.read(section, names()));
+    return read(document, section -> GrantDocument.read(section, names(), realm.compatibility()));
   }
 
   /** Reads what shall be taken from grants: the same, with any text that is in one of them. */
   public List<Grant> revoked(Map<String, ?> document) {
-    return read(document, section -> GrantDocument.read(section, names(), this::isGranted));
+    return read(
+        document,
+        section -> GrantDocument.read(section, names(), realm.compatibility(), this::isGranted));
   }
 
   private boolean isGranted(String text) {

@@ -373,7 +373,11 @@ public final class RealmDocuments {
       RoleNames names = new RoleNames(names(users.keySet()), among);
       List<Grant> grants =
           section.child("grants").children().stream()
-              .flatMap(grant -> GrantDocument.read(grant, names, unresolved::takes).stream())
+              .flatMap(
+                  grant ->
+                      GrantDocument.read(
+                          grant, names, defined.routing().compatibility(), unresolved::takes)
+                          .stream())
               .toList();
       List<Source> sources =
           section.child("sources").children().stream()

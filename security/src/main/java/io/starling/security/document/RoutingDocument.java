@@ -50,11 +50,23 @@ public final class RoutingDocument {
   /** More than a cluster can have. */
   private static final int UNREACHABLE_COPIES = 10_000;
 
+  /**
+   * Stands for {@code compatibility: bondy} among the relayed options. Older versions fail on an
+   * unknown value and erase an unknown key, but they keep this name, which no option can have.
+   */
+  private static final String BONDY_MARK = "compatibility=bondy";
+
   private RoutingDocument() {}
 
   /** Writes settings. */
   public static Map<String, Object> write(RoutingSettings settings) {
     Map<String, Object> all = all(settings);
+    if (settings.compatibility() == Compatibility.BONDY) {
+      all.remove(COMPATIBILITY);
+      all.put(
+          ATTRIBUTES,
+          Stream.concat(settings.relayCustomAttributes().stream(), Stream.of(BONDY_MARK)).toList());
+    }
     Map<String, Object> usual = all(RoutingSettings.LENIENT);
     all.entrySet().removeIf(entry -> Objects.equals(entry.getValue(), usual.get(entry.getKey())));
     return all;
@@ -171,13 +183,14 @@ public final class RoutingDocument {
   public static RoutingSettings read(Map<String, Object> document) {
     Map<String, Object> all = all(RoutingSettings.LENIENT);
     all.putAll(document);
+    List<?> relayed = (List<?>) value(all, ATTRIBUTES);
     return new RoutingSettings(
         constant(Conformance.class, all, CONFORMANCE),
         constant(Conformance.class, all, REQUEST_IDS),
         constant(Conformance.class, all, ROLE_CHECK),
         constant(UriStrictness.class, all, URIS),
         constant(Disclosure.class, all, DISCLOSURE),
-        ((List<?>) value(all, ATTRIBUTES)).stream().map(String::valueOf).toList(),
+        relayed.stream().map(String::valueOf).filter(name -> !name.equals(BONDY_MARK)).toList(),
         Duration.ofMillis(number(all, TIMEOUT)),
         new TrustLevels(levels(all, AUTHIDS), levels(all, AUTHROLES)),
         Stream.of(HISTORY, DURABLE_HISTORY)
@@ -186,7 +199,9 @@ public final class RoutingDocument {
             .toList(),
         Boolean.TRUE.equals(all.get(TRANSACTION_HASH)),
         ((List<?>) value(all, BREAKERS)).stream().map(form -> breaker((Map<?, ?>) form)).toList(),
-        constant(Compatibility.class, all, COMPATIBILITY));
+        relayed.contains(BONDY_MARK)
+            ? Compatibility.BONDY
+            : constant(Compatibility.class, all, COMPATIBILITY));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.starling.security.document;
 
+import io.starling.router.port.Compatibility;
 import io.starling.router.port.RealmSettings;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
@@ -60,7 +61,7 @@ public final class StoredObjects {
 
   /** Reads a grant. */
   public static Grant grant(Map<String, Object> form) {
-    return read(form, section -> GrantDocument.read(section, ANY).getFirst());
+    return read(form, section -> GrantDocument.read(section, ANY, Compatibility.NONE).getFirst());
   }
 
   /** Reads a source. */

@@ -11,6 +11,7 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.PasswordMaker;
 import io.starling.security.model.RealmContent;
+import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
 import io.starling.security.password.KnownPasswords;
 import io.starling.security.token.BuiltMemory;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,6 +76,7 @@ public final class DurableDirectory implements Changes {
       new CopyOnWriteArrayList<>();
 
   private volatile HistoryCreation onNewHistory = (_, _, _) -> {};
+  private volatile Consumer<RealmDefinition> definitionCheck = _ -> {};
   private volatile @Nullable StoreQuota quota;
   private volatile BuiltMemory builtMemory = BuiltMemory.UNLIMITED;
   private volatile LongSupplier clockLeadMillis = () -> 0;
@@ -254,6 +257,7 @@ public final class DurableDirectory implements Changes {
   private <T extends @Nullable Object> T propose(
       Proposal proposal, BiFunction<SecurityDirectory, Proposal, T> change) {
     SecurityDirectory draft = following.draft(proposal);
+    draft.onChange(made -> checkDefinition(made, draft));
     draft.onChange(made -> follows(made, proposal));
     draft.onChange(made -> recordRemovedHistories(made, draft, proposal));
     draft.onChange(made -> recordNewHistories(made, draft, proposal));
@@ -360,6 +364,19 @@ public final class DurableDirectory implements Changes {
           .map(it -> Objects.requireNonNull(it.after()))
           .filter(it -> !HistoryRemovals.isIn(proposal.seen(), realm, it))
           .forEach(it -> onNewHistory.record(realm, it, proposal));
+    }
+  }
+
+  /** Sets a check of each realm that this node creates or edits. It refuses by throwing. */
+  public void checkDefinitions(Consumer<RealmDefinition> check) {
+    definitionCheck = check;
+  }
+
+  private void checkDefinition(Change change, SecurityDirectory draft) {
+    if (change instanceof Change.DefinitionChanged || change instanceof Change.RealmAdded) {
+      Optional.ofNullable(draft.realm(change.realm()))
+          .map(Realm::definition)
+          .ifPresent(definitionCheck);
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.router.port.CircuitBreakerSettings;
+import io.starling.router.port.Compatibility;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.Full;
 import io.starling.router.port.HistorySettings.MissingCopies;
@@ -95,5 +96,14 @@ class RoutingDocumentTest {
   void whatANewerVersionWroteIsNotGuessed() {
     assertThatThrownBy(() -> RoutingDocument.read(Map.of("conformance", "perhaps")))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void bondyIsStoredInAFormThatOlderVersionsReadAndKeep() {
+    RoutingSettings bondy = RoutingSettings.LENIENT.withCompatibility(Compatibility.BONDY);
+
+    assertThat(RoutingDocument.write(bondy))
+        .isEqualTo(Map.of("relay_custom_attributes", List.of("compatibility=bondy")));
+    assertThat(RoutingDocument.read(RoutingDocument.write(bondy))).isEqualTo(bondy);
   }
 }

@@ -71,7 +71,8 @@ final class OptionLoads {
                         "node",
                         "x_description",
                         large.structure(i)),
-                    "x_last_resort")),
+                    "x_last_resort",
+                    "x_disclose_session_info")),
         requests(
             "callers",
             User.CALL,

@@ -1,0 +1,86 @@
+package io.starling.node;
+
+import io.starling.administration.AdminException;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.member.MemberVersions;
+import io.starling.router.Router;
+import io.starling.router.port.Compatibility;
+import io.starling.security.directory.Changer;
+import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.model.RealmDefinition;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Refuses {@code compatibility: bondy} while a member would ignore it. A realm in the configuration
+ * causes only a warning, because a node must start even if it knows no other member's version yet.
+ *
+ * <p>Threads: safe for all.
+ */
+final class BondyRealmGuard implements Feature {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BondyRealmGuard.class);
+  private static final int FIRST_PROTOCOL = 9;
+
+  private final SecurityDirectory directory;
+  private final MemberVersions versions;
+
+  /** Creates a guard that waits for the store on {@code background}. */
+  BondyRealmGuard(FeatureContext node, Executor background) {
+    this.directory = node.directory();
+    this.versions =
+        new MemberVersions(
+            node,
+            new MemberVersions.Capability("bondy_node", FIRST_PROTOCOL, this::isInUse),
+            background);
+    versions.open();
+    node.onLink(
+        (member, protocol) -> {
+          if (protocol < FIRST_PROTOCOL && isInUse()) {
+            warn(List.of(member));
+          }
+        });
+  }
+
+  @Override
+  public void start(Router router) {
+    versions.start();
+  }
+
+  /** Checks a realm's definition before it is stored. */
+  void check(RealmDefinition realm) {
+    if (realm.routing().compatibility() != Compatibility.BONDY
+        || imitatesBondy(directory.realm(realm.uri()))) {
+      return;
+    }
+    List<String> older = versions.older();
+    if (older.isEmpty()) {
+      return;
+    }
+    if (Changer.present() != null) {
+      throw AdminException.invalid(
+          "compatibility: bondy needs this version on every node; upgrade or start "
+              + String.join(", ", older));
+    }
+    warn(older);
+  }
+
+  private boolean isInUse() {
+    return directory.realms().stream().anyMatch(BondyRealmGuard::imitatesBondy);
+  }
+
+  private static boolean imitatesBondy(@Nullable Realm realm) {
+    return realm != null && realm.compatibility() == Compatibility.BONDY;
+  }
+
+  private static void warn(List<String> members) {
+    LOG.atWarn()
+        .addKeyValue("nodes", members)
+        .log("some nodes may run an older version, which ignores 'compatibility: bondy'");
+  }
+}
