@@ -561,7 +561,8 @@ class ClusterTest {
     assertThat(administrator(first).tells("DELETE", "/cluster/members/b", null))
         .startsWith("400")
         .contains("starling cluster leave");
-    assertThat(administrator(second).tells("POST", "/cluster/leave", null)).startsWith("200");
+    assertThat(administrator(first).tells("POST", "/cluster/leave", Map.of("node", "b")))
+        .startsWith("200");
 
     stop.join();
     await().untilAsserted(() -> assertThat(members(first)).doesNotContain("\"b\""));
