@@ -435,7 +435,9 @@ class EventStreamTest {
     assertThat(refused.headers().firstValue("Allow")).hasValue("GET, OPTIONS");
     HttpResponse<String> unknown = exchange(receiving("AAAAAAAAAAAAAAAAAAAAAAAA", null));
     assertThat(unknown.statusCode()).isEqualTo(404);
-    assertThat(unknown.body()).contains("\"error\":\"transport_not_found\"");
+    assertThat(unknown.body())
+        .contains(
+            "\"error\":\"transport_not_found\"", "\"code\":\"transport_not_found\",\"message\":");
   }
 
   @Test

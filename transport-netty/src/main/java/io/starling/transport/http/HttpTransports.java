@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
  *   POST path/ID/close                           2xx
  * </pre>
  *
- * <p>Errors are {@code {"error": code, "message": text}}, with Bondy's codes. A transport that is
- * unknown, ended, of another listener or of another client certificate is 404. Scripts of web pages
- * are admitted by the origins that WebSockets are admitted by.
+ * <p>Errors are {@code {"error": code, "code": code, "message": text}}, with Bondy's codes. A
+ * transport that is unknown, ended, of another listener or of another client certificate is 404.
+ * Scripts of web pages are admitted by the origins that WebSockets are admitted by.
  *
  * <p>Threads: safe for all loops.
  */

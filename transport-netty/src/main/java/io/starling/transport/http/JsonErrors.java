@@ -15,9 +15,17 @@ final class JsonErrors {
 
   private JsonErrors() {}
 
-  /** As those of WAMP over HTTP are: {@code {"error": code, "message": text}}. */
+  /** As those of WAMP over HTTP are: {@code {"error": code, "code": code, "message": text}}. */
   static FullHttpResponse ofTransports(HttpResponseStatus status, String code, String text) {
-    return json(status, "{\"error\":" + quoted(code) + ",\"message\":" + quoted(text) + "}");
+    return json(
+        status,
+        "{\"error\":"
+            + quoted(code)
+            + ",\"code\":"
+            + quoted(code)
+            + ",\"message\":"
+            + quoted(text)
+            + "}");
   }
 
   /**

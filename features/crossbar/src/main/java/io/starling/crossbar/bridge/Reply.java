@@ -51,11 +51,14 @@ record Reply(Outcome outcome, int status, byte[] body) {
 
   /** Returns the response to a request that the bridge itself refuses or fails. */
   static Reply of(ApiError error) {
-    String body = Json.write(error(String.valueOf(error.getMessage()), List.of(), Map.of()));
+    String text = String.valueOf(error.getMessage());
+    Map<String, Object> body = error(text, List.of(), Map.of());
+    body.put("code", error.code());
+    body.put("message", text);
     return new Reply(
         error.status() < 500 ? Outcome.REFUSED : Outcome.FAILED,
         error.status(),
-        body.getBytes(UTF_8));
+        Json.write(body).getBytes(UTF_8));
   }
 
   /** Empty parts are omitted, but a result without any value is the single argument null. */

@@ -158,7 +158,7 @@ class HttpBridgeTest {
     assertThat(post(path, body))
         .startsWith(status + " {\"error\":")
         .contains(cause)
-        .endsWith(",\"args\":[],\"kwargs\":{}}");
+        .contains(",\"args\":[],\"kwargs\":{},\"code\":\"", "\"message\":\"");
   }
 
   @Test
