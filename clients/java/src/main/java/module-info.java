@@ -25,5 +25,6 @@ module io.starling.client {
       io.starling.kit,
       io.starling.rabbitmq;
   exports io.starling.client.transport to
-      io.starling.bridge;
+      io.starling.bridge,
+      io.starling.cli;
 }

@@ -188,7 +188,7 @@ class CommandLinesTest {
         wrong("--kwargs: '[1]' is not a JSON object", "publish", "com.t", "--kwargs", "[1]"),
         wrong("'3' is not a duration", "call", "com.example.add", "--timeout", "3"),
         wrong(
-            "'magic' is not one of anonymous, ticket, wampcra, wamp-scram, cryptosign",
+            "'magic' is not one of anonymous, ticket, password, wampcra, wamp-scram, cryptosign",
             "call",
             "com.example.add",
             "--authmethod",

@@ -8,6 +8,8 @@ public enum AuthMethod {
   ANONYMOUS,
   /** With a text that is sent as it is. */
   TICKET,
+  /** With a password that is sent as it is. */
+  PASSWORD,
   /** With a password that is not sent. */
   WAMPCRA,
   /** The same, and the router shows that it knows the password, too. */

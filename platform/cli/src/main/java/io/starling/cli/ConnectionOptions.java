@@ -3,6 +3,7 @@ package io.starling.cli;
 import io.starling.client.ClientConfig;
 import io.starling.client.TlsTrust;
 import io.starling.client.WampClient;
+import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.settings.FileTrouble;
 import io.starling.settings.binding.TextFile;
@@ -10,10 +11,12 @@ import io.starling.wamp.message.SerializerFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -66,8 +69,8 @@ final class ConnectionOptions {
       defaultValue = "${env:STARLING_AUTHMETHOD}",
       completionCandidates = Names.AuthMethods.class,
       description =
-          "One of ${COMPLETION-CANDIDATES}. Default: STARLING_AUTHMETHOD, or wampcra if"
-              + " --authid is set, or else anonymous.")
+          "One of ${COMPLETION-CANDIDATES}. Default: STARLING_AUTHMETHOD, or a password"
+              + " method that the realm allows if --authid is set, or else anonymous.")
   private @Nullable AuthMethod method;
 
   @Option(
@@ -79,7 +82,7 @@ final class ConnectionOptions {
   @Option(
       names = "--secret",
       description =
-          "The ticket, the password (wampcra, wamp-scram), or the hexadecimal private key"
+          "The ticket, the password, or the hexadecimal private key"
               + " (cryptosign). Other users of this machine can see command lines, so"
               + " prefer --secret-file.")
   private @Nullable String secret;
@@ -214,9 +217,24 @@ final class ConnectionOptions {
   /** Begins to connect and to join the realm. */
   CompletableFuture<WampClient> connecting(ClientConfig.Builder builder) {
     try {
-      return WampClient.connect(builder.build());
+      return WampClient.connect(builder.build()).whenComplete((_, failure) -> explain(failure));
     } catch (IllegalArgumentException e) {
       throw wrong(e.getMessage());
+    }
+  }
+
+  private void explain(@Nullable Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof WampException refusal
+        && refusal.uri().endsWith("_auth_method")
+        && isNegotiated()
+        && !isPrivate(!insecure)) {
+      spec.commandLine()
+          .getErr()
+          .println(
+              "starling: the methods password and ticket were not offered, because another"
+                  + " machine could read the password; use a wss:// or rss:// URL, without"
+                  + " --insecure");
     }
   }
 
@@ -282,16 +300,46 @@ final class ConnectionOptions {
             && method != AuthMethod.ANONYMOUS
             && !line.hasMatchedOption("--authid")
             && !line.hasMatchedOption("--authmethod");
-    return isSaved && realm.equals(DEVELOPMENT_REALM)
-        ? new Authentication[] {authentication(), Authentication.anonymous()}
-        : new Authentication[] {authentication()};
+    List<Authentication> offered =
+        new ArrayList<>(isNegotiated() ? negotiated() : List.of(authentication()));
+    if (isSaved && realm.equals(DEVELOPMENT_REALM)) {
+      offered.add(1, Authentication.anonymous());
+    }
+    return offered.toArray(Authentication[]::new);
+  }
+
+  private boolean isNegotiated() {
+    return method == null && authid != null;
+  }
+
+  private List<Authentication> negotiated() {
+    return channelBinding == null
+        ? PasswordLogins.offer(authid(), secret(), isPrivate(!insecure))
+        : List.of(scram());
+  }
+
+  private boolean isPrivate(boolean trustsTls) {
+    try {
+      return PasswordLogins.arePrivate(urls(), trustsTls);
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  private Authentication password() {
+    if (!isPrivate(true)) {
+      throw wrong(
+          "--authmethod password would send the password unencrypted to another machine; use a"
+              + " wss:// or rss:// URL");
+    }
+    return Authentication.password(authid(), secret());
   }
 
   private Authentication authentication() {
-    AuthMethod usual = authid == null ? AuthMethod.ANONYMOUS : AuthMethod.WAMPCRA;
-    return switch (method == null ? usual : method) {
+    return switch (method == null ? AuthMethod.ANONYMOUS : method) {
       case ANONYMOUS -> Authentication.anonymous();
       case TICKET -> Authentication.ticket(authid(), secret());
+      case PASSWORD -> password();
       case WAMPCRA -> Authentication.wampCra(authid(), secret());
       case WAMP_SCRAM -> scram();
       case CRYPTOSIGN ->

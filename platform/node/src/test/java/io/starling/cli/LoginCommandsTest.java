@@ -42,6 +42,10 @@ class LoginCommandsTest {
           users: [{username: ann, password: open sesame, groups: [staff]}]
           sources: [{usernames: all, authmethod: wamp-scram}]
           grants: [{permissions: [wamp.publish], roles: [staff], uri: com., match: prefix}]
+        - uri: com.starter
+          users: [{username: ann, password: open sesame}]
+          sources: [{usernames: all, authmethod: password}]
+          grants: [{permissions: [wamp.publish], roles: [ann], uri: com., match: prefix}]
       """;
 
   @TempDir private Path directory;
@@ -60,7 +64,11 @@ class LoginCommandsTest {
   }
 
   private CommandRun publish(String listener, String... who) {
-    List<String> all = new ArrayList<>(List.of("publish", "com.news", "--realm", "com.shop"));
+    return publishIn("com.shop", listener, who);
+  }
+
+  private CommandRun publishIn(String realm, String listener, String... who) {
+    List<String> all = new ArrayList<>(List.of("publish", "com.news", "--realm", realm));
     all.addAll(List.of("--url", listener, "--authid", "ann"));
     all.addAll(Arrays.asList(who));
     return Commands.run(all.toArray(String[]::new));
@@ -68,6 +76,20 @@ class LoginCommandsTest {
 
   private String webSocket() {
     return "ws://" + node.listeners().get("http").getFirst() + "/ws";
+  }
+
+  @Test
+  void byTheMethodThatTheRealmAllows() {
+    String[] secret = {"--secret", "open sesame"};
+
+    assertThat(
+            List.of(
+                publish(webSocket(), secret),
+                publishIn("com.starter", webSocket(), secret),
+                publishIn("com.starter", webSocket(), with(secret, "--authmethod=password"))))
+        .allMatch(run -> run.code() == ExitCode.DONE && run.err().isEmpty());
+    assertThat(publishIn("com.starter", webSocket(), "--secret", "sesame").err())
+        .contains("wamp.error.authentication_denied");
   }
 
   @Test

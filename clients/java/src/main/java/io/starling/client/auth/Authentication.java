@@ -38,7 +38,16 @@ public interface Authentication {
    * @param authid who the client claims to be
    */
   static Authentication ticket(String authid, String ticket) {
-    return Bearer.fixedTicket(authid, ticket);
+    return Bearer.fixed("ticket", authid, ticket);
+  }
+
+  /**
+   * Returns a password that is sent as it is, so use it over TLS.
+   *
+   * @param authid who the client claims to be
+   */
+  static Authentication password(String authid, String password) {
+    return Bearer.fixed("password", authid, password);
   }
 
   /**

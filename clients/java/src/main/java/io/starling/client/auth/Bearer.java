@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The methods that send their credential as it is: {@code ticket} and {@code oauth2}. */
+/**
+ * The methods that send their credential as it is: {@code password}, {@code ticket} and {@code
+ * oauth2}.
+ */
 final class Bearer implements Authentication {
 
   private final String method;
@@ -22,8 +25,8 @@ final class Bearer implements Authentication {
     this.isRenewable = isRenewable;
   }
 
-  static Bearer fixedTicket(String authid, String ticket) {
-    return new Bearer("ticket", Optional.of(authid), () -> ticket, false);
+  static Bearer fixed(String method, String authid, String secret) {
+    return new Bearer(method, Optional.of(authid), () -> secret, false);
   }
 
   static Bearer renewable(String method, Optional<String> authid, Supplier<String> source) {
