@@ -50,7 +50,7 @@ final class KafkaCommand extends DocumentCommand {
       @Mixin AdminOptions admin,
       @Mixin PayloadOptions payload,
       @Option(
-              names = "--from",
+              names = {"--realm", "--from"},
               paramLabel = "REALM",
               defaultValue = "realm1",
               description = "The event's realm.")

@@ -76,7 +76,7 @@ public final class RealmCommand {
   }
 
   @Command(name = "get", description = "Shows a realm.")
-  int get(@Mixin AdminOptions admin, @Parameters(paramLabel = "URI") String uri) {
+  int get(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String uri) {
     return admin.run("realm.get", List.of(uri));
   }
 
@@ -84,7 +84,7 @@ public final class RealmCommand {
       name = "create",
       description = "Creates a realm, including everything defined in the file.")
   int create(
-      @Mixin AdminOptions admin, @Mixin Said said, @Parameters(paramLabel = "URI") String uri) {
+      @Mixin AdminOptions admin, @Mixin Said said, @Parameters(paramLabel = "REALM") String uri) {
     return admin.run("realm.create", List.of(said.document(uri)));
   }
 
@@ -94,7 +94,7 @@ public final class RealmCommand {
           "Changes a realm's settings, and adds or replaces the users, groups, sources"
               + " and grants in the file.")
   int update(
-      @Mixin AdminOptions admin, @Mixin Said said, @Parameters(paramLabel = "URI") String uri) {
+      @Mixin AdminOptions admin, @Mixin Said said, @Parameters(paramLabel = "REALM") String uri) {
     return admin.run("realm.update", List.of(uri, said.document(null)));
   }
 
@@ -105,7 +105,7 @@ public final class RealmCommand {
       @Mixin AdminOptions admin,
       @Option(names = "--force", description = "Deletes the realm even if it has users.")
           boolean force,
-      @Parameters(paramLabel = "URI") String uri) {
+      @Parameters(paramLabel = "REALM") String uri) {
     try (AdminOptions.Session session = admin.session()) {
       session.call(
           "realm.delete",
@@ -119,12 +119,12 @@ public final class RealmCommand {
   @Command(
       name = "secure",
       description = "Enables security. Clients must log in, and can do only what they are granted.")
-  int secure(@Mixin AdminOptions admin, @Parameters(paramLabel = "URI") String uri) {
+  int secure(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String uri) {
     return admin.run("realm.security.enable", List.of(uri));
   }
 
   @Command(name = "open", description = "Disables security. Any client can join and do anything.")
-  int open(@Mixin AdminOptions admin, @Parameters(paramLabel = "URI") String uri) {
+  int open(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String uri) {
     return admin.run("realm.security.disable", List.of(uri));
   }
 }

@@ -48,6 +48,7 @@ record CommandTree(CommandSet commands, Terminal terminal, Contexts contexts) im
   private CommandLine root(Collection<Class<?>> types, String verb) {
     CommandLine starling = new CommandLine(StarlingCommand.class, this);
     types.forEach(type -> starling.addSubcommand(command(type, verb)));
+    RealmOption.install(starling);
     addAliases(starling);
     return starling;
   }
