@@ -3,6 +3,7 @@ package io.starling.openid;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.DocumentCommand;
 import io.starling.cli.Documents;
+import io.starling.cli.GeneratedId;
 import io.starling.cli.PageOptions;
 import io.starling.cli.Terminal;
 import io.starling.documents.DocumentText;
@@ -48,7 +49,7 @@ final class OpenIdCommand extends DocumentCommand {
               paramLabel = "LOGIN",
               description = "The id of one login, or an authid to end all of that user's logins.")
           String login) {
-    return admin.run("openid.login.revoke", List.of(realm, login));
+    return admin.run("openid.login.revoke", List.of(realm, GeneratedId.BROWSER_LOGIN.of(login)));
   }
 
   @Command(

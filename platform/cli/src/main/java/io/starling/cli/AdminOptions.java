@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -199,6 +200,7 @@ public final class AdminOptions {
     private final WampClient client;
     private final Progress progress = new Progress(terminal);
     private final Set<String> told = new HashSet<>();
+    private final Map<IdPrefix, Object> wholeIds = new HashMap<>();
     private @Nullable String task;
     private @Nullable Consumer<String> steps;
 
@@ -250,8 +252,7 @@ public final class AdminOptions {
     /** Returns the same, when more calls follow before anything is printed. */
     public @Nullable Object step(
         String procedure, List<?> args, Map<String, ?> kwargs, UnaryOperator<String> explanation) {
-      CallRequest request =
-          CallRequest.to("starling." + procedure).withArgs(args).withKwargs(kwargs);
+      CallRequest request = request(procedure, args, kwargs);
       Consumer<String> listener = steps;
       if (listener != null) {
         request =
@@ -274,6 +275,21 @@ public final class AdminOptions {
       }
     }
 
+    private CallRequest request(String procedure, List<?> args, Map<String, ?> kwargs) {
+      List<@Nullable Object> values = new ArrayList<>(args);
+      values.replaceAll(value -> resolved(value, args));
+      Map<String, @Nullable Object> keywords = new LinkedHashMap<>(kwargs);
+      keywords.replaceAll((_, value) -> resolved(value, args));
+      return CallRequest.to("starling." + procedure).withArgs(values).withKwargs(keywords);
+    }
+
+    /** A prefix is looked up once, so that all calls of a command are about the same object. */
+    private @Nullable Object resolved(@Nullable Object value, List<?> args) {
+      return value instanceof IdPrefix prefix
+          ? wholeIds.computeIfAbsent(prefix, _ -> prefix.resolve(this, args))
+          : value;
+    }
+
     private void warn(CallResult result, UnaryOperator<String> explanation) {
       if (result.kwargs().get("warnings") instanceof List<?> warnings) {
         progress.clear();
@@ -293,9 +309,7 @@ public final class AdminOptions {
       CompletableFuture<@Nullable Object> end =
           client
               .call(
-                  CallRequest.to("starling." + procedure)
-                      .withArgs(args)
-                      .withKwargs(kwargs)
+                  request(procedure, args, kwargs)
                       .withProgress(told -> told.args().forEach(listener)))
               .thenApply(
                   result -> {

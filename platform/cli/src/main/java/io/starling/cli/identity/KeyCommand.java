@@ -1,6 +1,7 @@
 package io.starling.cli.identity;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.GeneratedId;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +32,7 @@ public final class KeyCommand {
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "ID") String id) {
-    return admin.run("key.revoke", List.of(realm, id));
+    return admin.run("key.revoke", List.of(realm, GeneratedId.SIGNING_KEY.of(id)));
   }
 
   @Command(

@@ -1,7 +1,10 @@
 package io.starling.cli.identity;
 
+import static java.util.Objects.requireNonNull;
+
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
+import io.starling.cli.GeneratedId;
 import io.starling.cli.PageOptions;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -114,7 +117,8 @@ public final class TicketCommand {
       throw new CommandFailure(
           "starling: give either the ticket's id or --ticket-file, but not both");
     }
-    return admin.run("ticket.revoke", List.of(realm, file == null ? id : admin.secretIn(file)));
+    Object ticket = file == null ? GeneratedId.TICKET.of(requireNonNull(id)) : admin.secretIn(file);
+    return admin.run("ticket.revoke", List.of(realm, ticket));
   }
 
   @Command(

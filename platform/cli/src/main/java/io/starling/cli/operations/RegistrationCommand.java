@@ -1,6 +1,7 @@
 package io.starling.cli.operations;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.GeneratedId;
 import io.starling.cli.PageOptions;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -34,6 +35,7 @@ public final class RegistrationCommand {
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM") String realm,
       @Parameters(paramLabel = "REGISTRATION") long registration) {
-    return admin.run("registration.callee.list", List.of(realm, registration));
+    return admin.run(
+        "registration.callee.list", List.of(realm, GeneratedId.REGISTRATION.of(registration)));
   }
 }

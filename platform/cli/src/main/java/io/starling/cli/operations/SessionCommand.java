@@ -3,6 +3,7 @@ package io.starling.cli.operations;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.ExitCode;
+import io.starling.cli.GeneratedId;
 import io.starling.cli.PageOptions;
 import io.starling.cli.Rows;
 import io.starling.cli.Terminal;
@@ -93,7 +94,7 @@ public final class SessionCommand {
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "SESSION") long session) {
-    return admin.run("session.get", List.of(realm, session));
+    return admin.run("session.get", List.of(realm, GeneratedId.SESSION.of(session)));
   }
 
   @Command(
@@ -112,7 +113,7 @@ public final class SessionCommand {
       @Parameters(paramLabel = REALM) String realm,
       @Parameters(paramLabel = "SESSION") long id)
       throws InterruptedException {
-    List<Object> args = List.of(realm, id);
+    List<Object> args = List.of(realm, GeneratedId.SESSION.of(id));
     long begin = System.nanoTime();
     try (AdminOptions.Session session = admin.session()) {
       Map<?, ?> progress = drainProgress(session.call("session.drain", args, Map.of()));
@@ -165,7 +166,7 @@ public final class SessionCommand {
     }
     return admin.run(
         user == null ? "session.kill" : "session.kill_by_authid",
-        List.of(realm, user == null ? session : user),
+        List.of(realm, session == null ? user : GeneratedId.SESSION.of(session)),
         AdminOptions.given("reason", reason, "message", message));
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.cli.operations;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.GeneratedId;
 import io.starling.cli.PageOptions;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -33,6 +34,7 @@ public final class SubscriptionCommand {
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM") String realm,
       @Parameters(paramLabel = "SUBSCRIPTION") long subscription) {
-    return admin.run("subscription.subscriber.list", List.of(realm, subscription));
+    return admin.run(
+        "subscription.subscriber.list", List.of(realm, GeneratedId.SUBSCRIPTION.of(subscription)));
   }
 }

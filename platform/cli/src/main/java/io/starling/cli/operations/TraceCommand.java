@@ -2,6 +2,7 @@ package io.starling.cli.operations;
 
 import io.starling.cli.AdminOptions;
 import io.starling.cli.ExitCode;
+import io.starling.cli.GeneratedId;
 import io.starling.cli.Terminal;
 import io.starling.documents.json.Json;
 import java.time.Duration;
@@ -81,7 +82,7 @@ public final class TraceCommand implements Callable<Integer> {
             "user",
             user,
             "session",
-            session,
+            session == null ? null : GeneratedId.SESSION.of(session),
             "address",
             address,
             "payload",

@@ -1,5 +1,6 @@
 package io.starling.cli.tasks;
 
+import io.starling.cli.GeneratedId;
 import java.util.List;
 import picocli.CommandLine.Parameters;
 
@@ -14,7 +15,7 @@ public final class TaskId {
   TaskId() {}
 
   /** Returns the arguments of the administration procedures. */
-  public List<String> args() {
-    return List.of(realm, id);
+  public List<Object> args() {
+    return List.of(realm, GeneratedId.TASK.of(id));
   }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.ExitCode;
+import io.starling.cli.GeneratedId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +50,8 @@ final class TaskTargets {
   }
 
   /** Returns the arguments of the procedures for one task. */
-  List<String> args() {
-    return List.of(realm, requireNonNull(id));
+  List<Object> args() {
+    return List.of(realm, GeneratedId.TASK.of(requireNonNull(id)));
   }
 
   /**
