@@ -1,4 +1,4 @@
-import type { Dictionary, Value } from './types.js'
+import type { Dictionary, Duration, Value } from './types.js'
 
 /** Whether a failed request has had an effect. Only `no` is always safe to retry. */
 export type Dispatched = 'no' | 'yes' | 'unknown'
@@ -43,9 +43,15 @@ export function reject(message: string): WampError {
   return new WampError('starling.error.reject', message)
 }
 
-/** Returns the error that makes the router retry an event or a task after a delay. Throw it in a worker. */
-export function retryAfter(seconds: number, message = `retry after ${seconds} s`): WampError {
-  return new WampError('starling.error.retry', message, { kwargs: { after: seconds } })
+/**
+ * Returns the error that makes the router retry an event or a task after a delay. Throw it in a worker. A number
+ * means seconds.
+ */
+export function retryAfter(
+  after: Duration,
+  message = `retry after ${after}${typeof after === 'number' ? ' s' : ''}`,
+): WampError {
+  return new WampError('starling.error.retry', message, { kwargs: { after } })
 }
 
 export function asError(thrown: unknown): Error {

@@ -1,8 +1,9 @@
 import { Client } from './client.js'
+import { milliseconds } from './duration.js'
 import type { WampError } from './errors.js'
 import { Handle } from './protocol/handle.js'
 import { Replica } from './protocol/replica.js'
-import type { HandleOptions, Match, Value, WampEvent } from './types.js'
+import type { Duration, HandleOptions, Match, Value, WampEvent } from './types.js'
 
 /** `stale` while the client is offline or reloads, and `incomplete` if a value may be missing or wrong. */
 export type MapStatus = 'live' | 'stale' | 'incomplete' | 'ended'
@@ -23,7 +24,7 @@ export interface WriteOptions {
   /** A lower revision never replaces a higher one. */
   revision?: number | undefined
   /** Seconds after which the value expires. */
-  ttl?: number | undefined
+  ttl?: Duration | undefined
   /** Whether to wait until two nodes have the change on disk. True by default. */
   stored?: boolean | undefined
   signal?: AbortSignal | undefined
@@ -133,14 +134,15 @@ class MapHandle<T, Sent> extends Handle implements LiveMap<T, Sent> {
     if (!matches(this.#source, topic)) {
       throw new TypeError(`${topic} is not a topic of the map ${this.#source.uri}`)
     }
-    if (!Number.isInteger(revision ?? 0) || !Number.isInteger(ttl ?? 1) || (ttl ?? 1) < 1) {
+    const seconds = typeof ttl === 'string' ? Math.ceil(milliseconds('ttl', ttl) / 1000) : ttl
+    if (!Number.isInteger(revision ?? 0) || !Number.isInteger(seconds ?? 1) || (seconds ?? 1) < 1) {
       throw new TypeError('revision must be an integer, and ttl a positive integer')
     }
     const options = {
       x_retained_stored: stored || undefined,
       x_retained_remove: !args || undefined,
       x_retained_revision: revision,
-      _retained_ttl: ttl,
+      _retained_ttl: seconds,
     }
     await this.#client.publish(topic, args, { retain: true, excludeMe: false, signal, options })
     await this.#updating

@@ -1,6 +1,9 @@
 // The types that applications see.
 import type { WampError } from './errors.js'
 
+/** A whole number with a unit, such as `5s`. A bare number has the unit that its option states. */
+export type Duration = number | `${bigint}${'ms' | 's' | 'm' | 'h' | 'd'}`
+
 /** A value in a payload. WAMP payloads have no static type, so it is up to the application to narrow it. */
 // biome-ignore lint/suspicious/noExplicitAny: `unknown` would make every handler start with a cast
 export type Value = any
@@ -45,18 +48,18 @@ export interface ClientOptions {
   /** Whether to ask for a session that survives a lost connection. True by default. */
   resume?: boolean | undefined
   /** Limits of the calls and publications that wait for a connection. */
-  queue?: Partial<QueueLimits> | undefined
+  queue?: Partial<QueueLimits<Duration>> | undefined
   /**
    * Bytes of requests that can wait for their turn while the client is connected, free of the limits of `queue`.
    * 128 MiB by default, or 0 if `queue` is set.
    */
   backlog?: number | undefined
   /** The delay between connection attempts is random, up to a limit that doubles from `initial` to `max`. */
-  backoff?: Partial<Backoff> | undefined
+  backoff?: Partial<Backoff<Duration>> | undefined
   /** Milliseconds for opening a connection and logging in. 10,000 by default. */
-  connectTimeout?: number | undefined
+  connectTimeout?: Duration | undefined
   /** Milliseconds after which a silent connection is replaced. 18,000 by default. */
-  silenceTimeout?: number | undefined
+  silenceTimeout?: Duration | undefined
   /** Certificates, headers and a proxy. Only Node.js supports them. */
   socket?: SocketOptions | undefined
   /** Replaces the platform's WebSocket. */
@@ -83,20 +86,20 @@ export interface SocketOptions {
   agent?: object | undefined
 }
 
-export interface QueueLimits {
+export interface QueueLimits<Time = number> {
   /** 1,000 requests by default. */
   count: number
   /** 8 MiB by default. */
   bytes: number
   /** 30,000 milliseconds by default. */
-  age: number
+  age: Time
 }
 
-export interface Backoff {
+export interface Backoff<Time = number> {
   /** 250 milliseconds by default. */
-  initial: number
+  initial: Time
   /** 10,000 milliseconds by default. */
-  max: number
+  max: Time
 }
 
 /** `closed` and `failed` are final. `failed` means that the router has refused the login. */
@@ -124,7 +127,7 @@ export interface RequestOptions {
 
 export interface CallOptions extends RequestOptions {
   /** Milliseconds to wait for the result, or for each progressive result. */
-  timeout?: number | undefined
+  timeout?: Duration | undefined
   /** The call is safe to run twice, so it is repeated if its connection or its callee is lost. */
   idempotent?: boolean | undefined
 }

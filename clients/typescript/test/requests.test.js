@@ -319,3 +319,28 @@ test('an invocation of a lost session is aborted, and its result is not sent in 
   assert.equal(signal.reason.uri, 'wamp.error.network_failure')
   assert.deepEqual(router.received('YIELD'), [])
 })
+
+test('a duration can have a unit', async () => {
+  const { world, app } = await start(
+    {},
+    {
+      queue: { age: '2s' },
+      connectTimeout: '1m',
+      silenceTimeout: '1h',
+      backoff: { initial: '100ms', max: '1s' },
+    },
+  )
+  assert.match(
+    (await world.finish(failure(app.call('hang', [], { timeout: '5s' })))).message,
+    /after 5000 ms/,
+  )
+  for (const timeout of ['5', '-5s', '1.5s', '1h30m', '5M', '0s']) {
+    await assert.rejects(async () => app.call('echo', [], { timeout }), /timeout must be/)
+  }
+  assert.deepEqual([retryAfter(5).kwargs, retryAfter('2m').kwargs], [{ after: 5 }, { after: '2m' }])
+
+  await world.goOffline()
+  const queued = failure(app.call('echo'))
+  await world.run(2001)
+  assert.equal(summary(await queued), 'wamp.error.timeout no')
+})

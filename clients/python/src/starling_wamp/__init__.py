@@ -9,6 +9,7 @@ Start at `connect` and `Client`. `starling_wamp.blocking` has the same calls wit
 from . import blocking, logins
 from ._calls import ResultStream
 from ._client import Client, RegisterOptions, connect
+from ._durations import Duration
 from ._errors import ClientClosed, ConnectionLost, LoginRefused, Reject, RetryAfter, WampError
 from ._events import EventStream, Subscription
 from ._history import HistoryPage
@@ -35,6 +36,7 @@ __all__ = [
     'Client',
     'ClientClosed',
     'ConnectionLost',
+    'Duration',
     'Event',
     'EventStream',
     'Gap',

@@ -9,6 +9,7 @@ from . import _calls, _history, _presence, _sigterm, _tasks
 from ._calls import ResultStream
 from ._contracts import Contract
 from ._core.standing_calls import StandingCall
+from ._durations import Duration, to_seconds
 from ._errors import ClientClosed
 from ._events import EventStream, GapHandler, Inbox, Loader, Subscription
 from ._history import HistoryPage
@@ -54,7 +55,7 @@ def connect(
     tls: ssl.SSLContext | None = None,
     proxy: str | bool | None = None,
     resume: bool = True,
-    connect_timeout: float | None = None,
+    connect_timeout: Duration | None = None,
     limits: Limits | None = None,
     on_state: Callable[[State], object] | None = None,
     on_error: Callable[[Exception], object] | None = None,
@@ -93,7 +94,7 @@ def connect(
             serializer_named(serializer),
             tls,
             resume,
-            connect_timeout,
+            to_seconds(connect_timeout),
             limits or Limits(),
             on_state,
             on_error,

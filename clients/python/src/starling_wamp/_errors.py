@@ -1,7 +1,8 @@
 """The errors of requests and handlers."""
 
-import datetime
 from typing import Any, Literal
+
+from ._durations import Duration, to_seconds
 
 Dispatched = Literal['no', 'yes', 'unknown']
 
@@ -65,9 +66,9 @@ class Reject(WampError):
 class RetryAfter(WampError):
     """Raise it in a worker to have the event or task retried after a delay. A number means seconds."""
 
-    def __init__(self, delay: float | datetime.timedelta, message: str = 'the worker asked for a retry') -> None:
-        seconds = delay.total_seconds() if isinstance(delay, datetime.timedelta) else delay
-        super().__init__('starling.error.retry', message, after=seconds)
+    def __init__(self, delay: Duration, message: str = 'the worker asked for a retry') -> None:
+        after = delay if isinstance(delay, str) else to_seconds(delay)  # The router reads strings itself.
+        super().__init__('starling.error.retry', message, after=after)
 
 
 def request_error(uri: str, message: str, dispatched: Dispatched = 'no') -> WampError:

@@ -1,10 +1,13 @@
 """A map of retained values that follows the cluster."""
 
+import datetime
+import math
 from collections.abc import Callable, ItemsView, Iterator, Mapping, Set, ValuesView
 from typing import Any, Literal, Self, TypeVar
 
 from . import _calls
 from ._core.replica import Replica
+from ._durations import Duration, to_seconds
 from ._host import Signal
 from ._runtime import Runtime
 from ._values import Event, Match, Topic
@@ -63,9 +66,11 @@ class LiveMap(Mapping[str, T]):
         self._runtime.host.spawn(self._report(listener, len(self._unreported) - 1))
 
     async def set(
-        self, topic: str, value: T, *, revision: int | None = None, ttl: int | None = None, stored: bool = True
+        self, topic: str, value: T, *, revision: int | None = None, ttl: Duration | None = None, stored: bool = True
     ) -> None:
         """Writes a value, which expires after `ttl` seconds. With `stored`, waits until it is on two disks."""
+        if isinstance(ttl, str | datetime.timedelta):
+            ttl = math.ceil(to_seconds(ttl))
         if ttl is not None and (not isinstance(ttl, int) or ttl < 1):
             raise ValueError('ttl must be a positive integer')
         await self._write(topic, [value], revision, stored, _retained_ttl=ttl)

@@ -12,6 +12,7 @@ from typing import Any, Generic, Literal, Self, TypeVar
 from . import _calls
 from ._core.ports import backoff
 from ._core.session import encode
+from ._durations import Duration, to_seconds
 from ._errors import ClientClosed, WampError, request_error
 from ._runtime import Runtime
 from ._values import Procedure, Result
@@ -43,9 +44,9 @@ class TaskRequest:
     _: dataclasses.KW_ONLY
     key: str | None = None
     """Starts with the same user, procedure and key return the same task. The default is random."""
-    delay: float | None = None
+    delay: Duration | None = None
     """Seconds before the first attempt."""
-    start_timeout: float | None = None
+    start_timeout: Duration | None = None
     """Seconds after which the start raises TimeoutError. The task may then exist. By default it keeps trying."""
 
 
@@ -161,8 +162,8 @@ async def start(runtime: Runtime, request: TaskRequest, arguments: Result) -> st
     # A retry must send the same arguments, even if the application has changed its objects.
     call = runtime.serializer.decode(encode(runtime.serializer, [request.uri, arguments.args, arguments.kwargs]))
     key = secrets.token_hex(16) if request.key is None else request.key
-    delay = None if request.delay is None else math.ceil(request.delay * 1000)
-    async with asyncio.timeout(request.start_timeout):
+    delay = None if request.delay is None else math.ceil(to_seconds(request.delay) * 1000)
+    async with asyncio.timeout(to_seconds(request.start_timeout)):
         started: dict[str, str] = await _persist(runtime, _TEMPORARY, 'start', *call, key=key, delay=delay)
     return started['id']
 
@@ -184,7 +185,7 @@ async def _persist(runtime: Runtime, temporary: set[str], verb: str, *args: obje
                     error.dispatched = 'unknown'  # An earlier request may have had an effect.
                 raise
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(backoff(runtime.host, failures, runtime.limits.reconnect_delay)):
+            async with asyncio.timeout(backoff(runtime.host, failures, to_seconds(runtime.limits.reconnect_delay))):
                 await runtime.host.changed.until(lambda: runtime.has_stopped)
         failures += 1
 

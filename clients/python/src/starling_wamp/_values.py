@@ -5,6 +5,7 @@ import threading
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any, Generic, Literal, TypeVar
 
+from ._durations import Duration, to_seconds
 from ._errors import WampError
 
 T = TypeVar('T')
@@ -21,7 +22,7 @@ class Procedure(Generic[T]):
     _: dataclasses.KW_ONLY
     returns: type[T] | None = None
     """The type to which the result is converted."""
-    timeout: float | None = None
+    timeout: Duration | None = None
     """Seconds to wait for the result, or for the next progressive result."""
     idempotent: bool = False
     """Whether the call is safe to run twice. It is then repeated if its callee or session is lost."""
@@ -141,28 +142,29 @@ class State:
 
 @dataclasses.dataclass(frozen=True, slots=True)
 class Limits:
-    """The bounds on a client's memory, threads and waiting. Times are in seconds."""
+    """The bounds on a client's memory, threads and waiting. A time without a unit is in seconds."""
 
     queue_count: int = 1000
     """Requests that wait for a connection."""
     queue_bytes: int = 8 << 20
-    queue_age: float = 30
+    queue_age: Duration = 30
     backlog_count: int = 10_000
     """Events that wait for one handler, or progressive results that wait for one reader."""
     backlog_bytes: int = 16 << 20
     threads: int | None = None
     """Threads that all plain handlers share. By default, only each handler's own concurrency limits them."""
-    attempt_timeout: float = 10
+    attempt_timeout: Duration = 10
     """Time for one attempt to connect and log in."""
-    reconnect_delay: float = 10
+    reconnect_delay: Duration = 10
     """Longest delay between two attempts."""
-    silence: float = 20
+    silence: Duration = 20
     """Time within which a silent connection is given up."""
-    drain_timeout: float = 20
+    drain_timeout: Duration = 20
     """Time for which closing waits for handlers and open publications."""
 
     def __post_init__(self) -> None:
         for field in dataclasses.fields(self):
             value = getattr(self, field.name)
-            if value is not field.default and not value > 0:
+            amount = to_seconds(value) if field.type is Duration else value
+            if value is not field.default and not amount > 0:
                 raise ValueError(f'{field.name} must be positive, but is {value}')

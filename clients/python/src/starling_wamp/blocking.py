@@ -17,6 +17,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Itera
 from typing import Any, Concatenate, Generic, ParamSpec, Self, TypeVar, Unpack, overload
 
 from . import _client, _events, _greenlets, _history, _map, _presence, _procedures, _sigterm, _tasks
+from ._durations import Duration, to_seconds
 from ._errors import ClientClosed
 from ._values import Event, Match, Procedure, State
 
@@ -201,9 +202,10 @@ class Task(_Handle[_tasks.Task[Value, Progress]]):
     def typed(self, returns: type[T], progress: type[U]) -> 'Task[T, U]':
         return Task(self._background, self._inner.typed(returns, progress))
 
-    def result(self, timeout: float | None = None) -> Value:
+    def result(self, timeout: Duration | None = None) -> Value:
         """Raises TimeoutError after `timeout` seconds, and leaves the task running."""
-        return self._background.run(lambda: asyncio.wait_for(self._inner.result(), timeout))
+        seconds = to_seconds(timeout)
+        return self._background.run(lambda: asyncio.wait_for(self._inner.result(), seconds))
 
     def follow(self) -> Iterator[_tasks.TaskUpdate[Progress]]:
         updates = self._inner.follow()

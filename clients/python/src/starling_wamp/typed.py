@@ -11,6 +11,7 @@ from typing import Any, ClassVar, Generic, Self, TypeAlias, TypedDict, TypeVar, 
 
 from . import _calls, _tasks, _uris, blocking
 from ._client import Client, RegisterOptions
+from ._durations import Duration
 from ._errors import WampError
 from ._events import GapHandler, Subscription
 from ._map import LiveMap
@@ -51,7 +52,7 @@ class RawArguments(TypedDict, total=False):
 class CallOptions(TypedDict, total=False):
     """The options of `starling_wamp.Procedure`."""
 
-    timeout: float | None
+    timeout: Duration | None
     idempotent: bool
     disclose_me: bool
     options: Mapping[str, Any]
@@ -61,8 +62,8 @@ class TaskOptions(TypedDict, total=False):
     """The options of `starling_wamp.TaskRequest`."""
 
     key: str | None
-    delay: float | None
-    start_timeout: float | None
+    delay: Duration | None
+    start_timeout: Duration | None
 
 
 class PublishOptions(TypedDict, total=False):

@@ -1,14 +1,15 @@
 import { useEffect, useState } from 'react'
 import { toHex } from '../bytes.js'
 import { Client } from '../client.js'
+import { milliseconds } from '../duration.js'
 import { createClient } from '../index.js'
 import { ticket } from '../logins.js'
-import type { ClientOptions, Login } from '../types.js'
+import type { ClientOptions, Duration, Login } from '../types.js'
 import { useLatest } from './handle.js'
 
 export interface LoginHookOptions extends Omit<ClientOptions, 'login' | 'token' | 'authid' | 'signal'> {
   /** Milliseconds for which the login survives a reload. 12 hours by default. */
-  lifetime?: number | undefined
+  lifetime?: Duration | undefined
 }
 
 export interface LoginState {
@@ -74,7 +75,7 @@ export function useLogin(options: LoginHookOptions): LoginState {
     })
     const open = async () => {
       await client.ready()
-      issued ??= await issue(client, lifetime)
+      issued ??= await issue(client, milliseconds('lifetime', lifetime))
       if (isCurrent && !request.isLoggedOut) {
         store(request.key, issued)
         show({ account: { client, user: issued.authid } })

@@ -2,7 +2,7 @@ import type { CallOptions, Dictionary } from '../types.js'
 import { CALL, type Message, withPayload } from './messages.js'
 import type { Submission } from './outbox.js'
 import type { Peer } from './peer.js'
-import { atLeast } from './settings.js'
+import { timeOfAtLeast } from './settings.js'
 
 /** Submits a call, and returns a function that fails and cancels it. `resolve` receives each RESULT. */
 export function startCall(
@@ -16,7 +16,7 @@ export function startCall(
 ): (uri: string, problem: string) => void {
   const { signal } = options
   const timeout =
-    options.timeout === undefined ? undefined : Math.ceil(atLeast(1, 'timeout', options.timeout))
+    options.timeout === undefined ? undefined : Math.ceil(timeOfAtLeast(1, 'timeout', options.timeout))
   const wampOptions: Dictionary = wantsProgress ? { receive_progress: true } : {}
   set(wampOptions, 'timeout', timeout)
   set(wampOptions, 'x_idempotent', options.idempotent)

@@ -1,6 +1,7 @@
+import { milliseconds } from '../duration.js'
 import { asError } from '../errors.js'
 import { json } from '../serializers/json.js'
-import type { Backoff, ClientOptions, Gap, QueueLimits, Serializer } from '../types.js'
+import type { Backoff, ClientOptions, Duration, Gap, QueueLimits, Serializer } from '../types.js'
 import type { Environment } from './environment.js'
 
 /** A client's checked options with their defaults. It holds no credentials. */
@@ -27,14 +28,14 @@ export class Settings {
     this.queue = {
       count: atLeast(0, 'queue.count', options.queue?.count ?? 1000),
       bytes: atLeast(0, 'queue.bytes', options.queue?.bytes ?? 8 << 20),
-      age: atLeast(0, 'queue.age', options.queue?.age ?? 30_000),
+      age: timeOfAtLeast(0, 'queue.age', options.queue?.age ?? 30_000),
     }
     this.backlog = atLeast(0, 'backlog', options.backlog ?? (options.queue ? 0 : 128 << 20))
-    this.connectTimeout = atLeast(1, 'connectTimeout', options.connectTimeout ?? 10_000)
-    this.silenceTimeout = atLeast(1, 'silenceTimeout', options.silenceTimeout ?? 18_000)
+    this.connectTimeout = timeOfAtLeast(1, 'connectTimeout', options.connectTimeout ?? 10_000)
+    this.silenceTimeout = timeOfAtLeast(1, 'silenceTimeout', options.silenceTimeout ?? 18_000)
     this.#backoff = {
-      initial: atLeast(1, 'backoff.initial', options.backoff?.initial ?? 250),
-      max: atLeast(1, 'backoff.max', options.backoff?.max ?? 10_000),
+      initial: timeOfAtLeast(1, 'backoff.initial', options.backoff?.initial ?? 250),
+      max: timeOfAtLeast(1, 'backoff.max', options.backoff?.max ?? 10_000),
     }
     this.onGap = options.onGap ?? logGap
     this.#onError = options.onError ?? logError
@@ -63,6 +64,11 @@ export function atLeast(minimum: number, name: string, value: number): number {
     throw new TypeError(`${name} must be a number of at least ${minimum}`)
   }
   return value
+}
+
+/** Returns milliseconds. */
+export function timeOfAtLeast(minimum: number, name: string, value: Duration): number {
+  return atLeast(minimum, name, milliseconds(name, value))
 }
 
 function logGap({ topic, reason, missed }: Gap): void {

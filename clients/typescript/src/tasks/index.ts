@@ -2,9 +2,9 @@
 import { Client } from '../client.js'
 import { RequestError } from '../errors.js'
 import { encode } from '../protocol/session.js'
-import { atLeast } from '../protocol/settings.js'
+import { timeOfAtLeast } from '../protocol/settings.js'
 import { WithCheckpoint } from '../result.js'
-import type { Dictionary, Invocation, Value } from '../types.js'
+import type { Dictionary, Duration, Invocation, Value } from '../types.js'
 import { ask, backOff, isTemporary } from './requests.js'
 import { Task, type TaskOptions, type TaskState, type TaskStatus } from './task.js'
 
@@ -16,7 +16,7 @@ export interface StartTaskOptions extends TaskOptions {
   /** Starts with the same user, procedure and key return the same task. The default is random. */
   key?: string | undefined
   /** Milliseconds before the first attempt. */
-  delay?: number | undefined
+  delay?: Duration | undefined
 }
 
 export interface ListTasksOptions extends TaskOptions {
@@ -46,7 +46,7 @@ export async function startTask<Result = Value, Progress = Value>(
   const { serializer } = Client.peerOf(client).leases.settings
   // A retry must send the same arguments, even if the application has changed its objects.
   const call = serializer.decode(encode(serializer, [procedure, args, kwargs])) as unknown[]
-  const keywords = { key, delay: delay === undefined ? delay : Math.ceil(atLeast(0, 'delay', delay)) }
+  const keywords = { key, delay: delay === undefined ? delay : Math.ceil(timeOfAtLeast(0, 'delay', delay)) }
   const start = async () =>
     new Task(client, (await ask(client, 'start', call, { kwargs: keywords, signal })).id)
   let failures = 0

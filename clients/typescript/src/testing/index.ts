@@ -1,4 +1,5 @@
 // A throwaway Starling node for tests. It works with any test runner, and needs Node.js.
+
 import { execFile } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -6,6 +7,8 @@ import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 // The package's own name selects the sockets that the application gets, for example those of jsdom.
 import { type Client, type ClientOptions, createClient, type Dictionary } from '@starling-wamp/client'
+import { milliseconds } from '../duration.js'
+import type { Duration } from '../types.js'
 import { NodeProcess } from './process.js'
 import { FaultProxy } from './proxy.js'
 
@@ -19,7 +22,7 @@ export interface TestNodeOptions {
   /** A data directory that outlives the node. By default, the node has a temporary one. */
   dataDir?: string | undefined
   /** Milliseconds for starting the node. 120,000 by default. */
-  startTimeout?: number | undefined
+  startTimeout?: Duration | undefined
 }
 
 export interface TestNode {
@@ -50,7 +53,8 @@ export interface TestNode {
 
 /** Starts a node on free loopback ports. */
 export async function startNode(options: TestNodeOptions = {}): Promise<TestNode> {
-  const { home = process.env.STARLING_HOME, startTimeout = 120_000 } = options
+  const { home = process.env.STARLING_HOME } = options
+  const startTimeout = milliseconds('startTimeout', options.startTimeout ?? 120_000)
   const config = configOf(options)
   const command = home ? resolve(home, 'bin', 'starling') : 'starling'
   const directory = await mkdtemp(join(tmpdir(), 'starling-test-'))

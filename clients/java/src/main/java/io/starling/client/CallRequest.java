@@ -70,6 +70,11 @@ public record CallRequest(
     return with(options.withTimeoutMillis(timeout.toMillis()));
   }
 
+  /** Like {@link #withTimeout(Duration)}, in the form {@code 5s}. */
+  public CallRequest withTimeout(String timeout) {
+    return withTimeout(Durations.parse(timeout));
+  }
+
   /**
    * Progressive results are welcome.
    *

@@ -444,9 +444,19 @@ public record ClientConfig(
       return this;
     }
 
+    /** Like {@link #connectTimeout(Duration)}, in the form {@code 5s}. */
+    public Builder connectTimeout(String timeout) {
+      return connectTimeout(Durations.parse(timeout));
+    }
+
     /** Sets the silence after which the router is pinged; zero for never. */
     public Builder pingInterval(Duration interval) {
       return pingInterval(interval, interval);
+    }
+
+    /** Like {@link #pingInterval(Duration)}, in the form {@code 5s}. */
+    public Builder pingInterval(String interval) {
+      return pingInterval(Durations.parse(interval));
     }
 
     /**
@@ -460,6 +470,11 @@ public record ClientConfig(
       return this;
     }
 
+    /** Like {@link #pingInterval(Duration, Duration)}, in the form {@code 5s}. */
+    public Builder pingInterval(String interval, String timeout) {
+      return pingInterval(Durations.parse(interval), Durations.parse(timeout));
+    }
+
     /**
      * Makes closing unregister all procedures first, and then wait this long for running
      * invocations, received events and open publications. With zero, the client leaves at once.
@@ -467,6 +482,11 @@ public record ClientConfig(
     public Builder drainTimeout(Duration timeout) {
       timing = new Timing(timing.connect(), timing.ping(), timing.close(), timing.pong(), timeout);
       return this;
+    }
+
+    /** Like {@link #drainTimeout(Duration)}, in the form {@code 5s}. */
+    public Builder drainTimeout(String timeout) {
+      return drainTimeout(Durations.parse(timeout));
     }
 
     /** Sets the bounds. */

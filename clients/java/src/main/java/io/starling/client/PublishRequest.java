@@ -83,6 +83,11 @@ public record PublishRequest(
     return retaining(TTL, Math.max(1, ttl.toSeconds()));
   }
 
+  /** Like {@link #withTtl(Duration)}, in the form {@code 5s}. */
+  public PublishRequest withTtl(String ttl) {
+    return withTtl(Durations.parse(ttl));
+  }
+
   PublishRequest retaining(String option, Object value) {
     Map<String, Object> attributes = new HashMap<>(options.attributes());
     attributes.put(option, value);

@@ -42,4 +42,9 @@ public record TaskRequest(
   public TaskRequest withDelay(Duration value) {
     return new TaskRequest(procedure, args, kwargs, key, value);
   }
+
+  /** Like {@link #withDelay(Duration)}, in the form {@code 5s}. */
+  public TaskRequest withDelay(String value) {
+    return withDelay(Durations.parse(value));
+  }
 }

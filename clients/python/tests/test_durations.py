@@ -1,0 +1,43 @@
+"""Durations with a unit."""
+
+import asyncio
+import datetime
+
+import pytest
+
+from starling_wamp import Limits, Procedure, WampError
+from starling_wamp._durations import to_seconds
+
+
+def test_a_bare_number_is_seconds():
+    written = ['500ms', '5s', '2m', '1h', '1d', 1.5, datetime.timedelta(minutes=1), None]
+    assert [to_seconds(each) for each in written] == [0.5, 5, 120, 3600, 86_400, 1.5, 60, None]
+
+
+@pytest.mark.parametrize('text', ['', '5', '-5s', '1.5s', '1h30m', '5M', '0s'])
+def test_an_invalid_limit_is_refused_at_once(text):
+    with pytest.raises(ValueError, match=r'not a duration|must be positive'):
+        Limits(silence=text)
+
+
+async def test_a_call_times_out(app, name):
+    release = asyncio.Event()
+    await app.register(name, release.wait)
+    with pytest.raises(WampError) as raised:
+        await app.call(Procedure(name, timeout='20ms'))
+    release.set()
+    assert raised.value.uri == 'wamp.error.timeout'
+
+
+async def test_a_lifetime_is_rounded_up_to_whole_seconds(app, name):
+    values = await app.watch_map(name)
+    sizes = asyncio.Queue()
+    await values.set(name, 1, ttl='1ms')
+
+    async def listener(_):
+        sizes.put_nowait(len(values))
+
+    await values.on_change(listener)
+    while await sizes.get():
+        pass
+    assert values == {}
