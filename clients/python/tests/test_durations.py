@@ -31,13 +31,6 @@ async def test_a_call_times_out(app, name):
 
 async def test_a_lifetime_is_rounded_up_to_whole_seconds(app, name):
     values = await app.watch_map(name)
-    sizes = asyncio.Queue()
-    await values.set(name, 1, ttl='1ms')
-
-    async def listener(_):
-        sizes.put_nowait(len(values))
-
-    await values.on_change(listener)
-    while await sizes.get():
-        pass
-    assert values == {}
+    async with app.events(name) as events:
+        await values.set(name, 1, ttl='119001ms')
+        assert (await anext(events)).details['_retained_ttl'] == 120

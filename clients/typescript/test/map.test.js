@@ -36,6 +36,14 @@ function mount(t, Component) {
   return (text) => eventually(() => element.textContent === text)
 }
 
+test('a lifetime with a unit is rounded up to whole seconds', async () => {
+  const app = await node.connect()
+  const lifetimes = []
+  await app.subscribe('offer', (event) => lifetimes.push(event.details._retained_ttl))
+  await (await watchMap(app, prefix('offer'))).set('offer', 1, { ttl: '119001ms' })
+  await eventually(() => lifetimes.includes(120))
+})
+
 test('a typed map is incomplete while a value is invalid', async () => {
   const app = await node.connect({ serializer: msgpack })
   const prices = topic('prices.{article}', { payload: z.number() })
