@@ -3,16 +3,19 @@ package io.starling.gateway.api;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
+import io.starling.settings.Durations;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.ReceiverLists;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,10 +90,13 @@ final class Arguments {
 
   /** Reads a time limit. */
   static long millis(@Nullable Object timeout) {
-    if (timeout instanceof Number number && number.longValue() >= 0) {
-      return number.longValue();
-    }
-    throw new ExpressionException("timeout must be a number of milliseconds, without quotes");
+    return Durations.of(timeout, ChronoUnit.MILLIS)
+        .map(TimeUnit.MILLISECONDS::convert)
+        .orElseThrow(
+            () ->
+                new ExpressionException(
+                    "timeout must be a duration such as 5s, or a number of milliseconds without"
+                        + " quotes"));
   }
 
   /** Returns how often a call is made again; what is no number is none, as in Bondy. */

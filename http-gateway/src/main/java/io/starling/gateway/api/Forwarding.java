@@ -97,7 +97,7 @@ final class Forwarding {
         body,
         millis(forward.connectTimeout(), context),
         millis(forward.timeout(), context),
-        (int) Math.min(10, millis(forward.retries(), context).toMillis()));
+        (int) Math.min(10, retries(forward.retries(), context)));
   }
 
   /** Returns what a service gets in place of the body that came; null when it gets that. */
@@ -147,11 +147,14 @@ final class Forwarding {
   }
 
   static Duration millis(Expression said, Context context) {
+    return Duration.ofMillis(Arguments.millis(said.valueIn(context)));
+  }
+
+  static long retries(Expression said, Context context) {
     if (said.valueIn(context) instanceof Number number && number.longValue() >= 0) {
-      return Duration.ofMillis(number.longValue());
+      return number.longValue();
     }
-    throw new ExpressionException(
-        "timeouts, delays and retry counts must be numbers of at least 0");
+    throw new ExpressionException("retries must be a number of at least 0");
   }
 
   /** Returns a body that a specification says, and has the headers fit it. */

@@ -200,7 +200,7 @@ final class OperationReader {
         optional(keys.body()),
         checked(keys.timeouts().connectTimeout(), at.child("connect_timeout"), Forwarding::millis),
         checked(keys.timeouts().timeout(), at.child("timeout"), Forwarding::millis),
-        checked(keys.timeouts().retries(), at.child("retries"), Forwarding::millis),
+        checked(keys.timeouts().retries(), at.child("retries"), Forwarding::retries),
         keys.credentials().equals("drop") ? loginHeaders() : List.of(),
         keys.cookies().equals("drop"));
   }

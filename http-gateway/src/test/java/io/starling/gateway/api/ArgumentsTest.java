@@ -30,6 +30,12 @@ class ArgumentsTest {
   }
 
   @Test
+  void aTimeoutIsADurationOrMilliseconds() {
+    assertThat(Arguments.callOptions(Map.of("timeout", "5s")).timeoutMillis()).isEqualTo(5_000);
+    assertThat(Arguments.callOptions(Map.of("timeout", 5L)).timeoutMillis()).isEqualTo(5);
+  }
+
+  @Test
   void aNullOrBlankListNeverMeansEveryone() {
     for (String list : List.of("eligible", "eligible_authid", "exclude_authrole")) {
       for (Object value : Arrays.asList(null, "", " ", Arrays.asList("ann", null), List.of(""))) {
