@@ -15,9 +15,12 @@ import io.starling.router.port.Reservation;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Decision;
 import io.starling.router.realm.Rules;
+import io.starling.settings.Durations;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -272,12 +275,13 @@ final class AuthorizerCalls {
       logFailure(who, "its result has " + ignored);
       return Decision.INVALID_ANSWER;
     }
+    Object cache = answer.get("cache");
     long seconds =
-        switch (answer.get("cache")) {
-          case Boolean always -> always ? CACHE_SECONDS_MAX : 0;
-          case Number number -> Math.clamp(number.longValue(), 0, CACHE_SECONDS_MAX);
-          case null, default -> 0;
-        };
+        Boolean.TRUE.equals(cache)
+            ? CACHE_SECONDS_MAX
+            : Math.min(
+                Durations.of(cache, ChronoUnit.SECONDS).orElse(Duration.ZERO).toSeconds(),
+                CACHE_SECONDS_MAX);
     return new Decision(
         allow ? null : WampUris.NOT_AUTHORIZED,
         Boolean.TRUE.equals(answer.get("disclose")),
@@ -299,7 +303,10 @@ final class AuthorizerCalls {
       boolean isUnderstood =
           switch (String.valueOf(entry.getKey())) {
             case "allow", "disclose" -> value instanceof Boolean;
-            case "cache" -> value instanceof Boolean || value instanceof Number;
+            case "cache" ->
+                value instanceof Boolean
+                    || value instanceof Number
+                    || Durations.of(value, ChronoUnit.SECONDS).isPresent();
             default -> false;
           };
       if (value != null && !isUnderstood) {

@@ -120,7 +120,7 @@ class DynamicAuthorizationScenarioTest extends ScenarioTest {
         """
         B -> [16, 1, {'acknowledge': true}, 'com.t']
         Z <- [68, 1, $R, {}, [{...}, 'com.t', 'publish', {...}]]
-        Z -> [70, 1, {}, [{'allow': true, 'cache': 10}]]
+        Z -> [70, 1, {}, [{'allow': true, 'cache': '10s'}]]
         B <- [17, 1, *]
         B -> [16, 2, {'acknowledge': true}, 'com.t']
         B <- [17, 2, *]
