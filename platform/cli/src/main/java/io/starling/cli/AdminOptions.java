@@ -358,6 +358,22 @@ public final class AdminOptions {
           kwargs.get("after"));
     }
 
+    /** Reads all pages of a list whose results name the {@code next} one. */
+    void readPages(String procedure, List<?> args, Consumer<List<?>> pages) {
+      Object next = null;
+      try {
+        do {
+          CallRequest request =
+              request(procedure, args, given("paged", true, "limit", Listing.PART, "after", next));
+          CallResult page = progress.await(client.call(request), procedure);
+          pages.accept((List<?>) Objects.requireNonNull(page.args().getFirst()));
+          next = page.kwargs().get("next");
+        } while (next != null);
+      } catch (CompletionException e) {
+        throw failure(e, text -> text);
+      }
+    }
+
     /** Returns the names of all realms. */
     public List<String> realms() {
       List<String> all = new ArrayList<>();

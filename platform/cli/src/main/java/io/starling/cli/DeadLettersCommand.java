@@ -59,8 +59,8 @@ public class DeadLettersCommand {
     }
 
     Map<String, Object> and(String keyword, @Nullable Object value) {
-      return AdminOptions.given(
-          "publication", publication, "since", since, "until", until, keyword, value);
+      Object id = publication == null ? null : GeneratedId.DEAD_LETTER.of(publication);
+      return AdminOptions.given("publication", id, "since", since, "until", until, keyword, value);
     }
   }
 

@@ -15,6 +15,12 @@ public enum GeneratedId {
   SESSION("session.list", "session"),
   REGISTRATION("registration.list", "id"),
   SUBSCRIPTION("subscription.list", "id"),
+  DEAD_LETTER("consumer.dead_letter.list", "publication") {
+    @Override
+    void list(AdminOptions.Session session, List<?> args, Consumer<List<?>> pages) {
+      session.readPages(procedure, args, pages);
+    }
+  },
   SIGNING_KEY("key.list", "id", 43) {
     @Override
     void list(AdminOptions.Session session, List<?> args, Consumer<List<?>> pages) {
