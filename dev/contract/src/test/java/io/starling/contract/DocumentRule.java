@@ -13,6 +13,8 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status.State;
 import io.starling.security.token.SecretStore.Entry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -311,8 +313,22 @@ enum DocumentRule {
     if (example.hasUrl()) {
       assertThat(example.states()).as("while its partner is down").doesNotContain(State.FLOWING);
     }
+    jobStates(example);
     example.call("pause", example.name()).orFail();
     eventually(() -> assertThat(example.states()).as("after pause").containsOnly(State.PAUSED));
+    eventually(
+        () -> assertThat(jobStates(example)).as("the status after pause").contains("paused"));
+  }
+
+  /** Checks the fields of a {@code JobStatus} in each row of the status, and returns the states. */
+  private static List<String> jobStates(Example example) {
+    List<String> states = new ArrayList<>();
+    for (Object each : (List<?>) example.call("status").orFail()) {
+      Map<Object, Object> row = new HashMap<>((Map<?, ?>) each);
+      assertThat(row).containsKeys("state", "pending", "lost", "problem");
+      states.add((String) row.get("state"));
+    }
+    return states;
   }
 
   /** Numbers are left out, because counts and times change between the two calls. */

@@ -89,10 +89,11 @@ final class Shop implements AutoCloseable {
   /** Holds the registration and the subscription, and is the target of calls that end a session. */
   final WampClient other;
 
+  final long registration;
+  final long subscription;
+  final Object task;
+
   private final TestNode node;
-  private final long registration;
-  private final long subscription;
-  private final Object task;
 
   Shop(TestNode node) {
     this.node = node;
@@ -220,7 +221,7 @@ final class Shop implements AutoCloseable {
         List.of());
   }
 
-  private long session() {
+  long session() {
     return other.session().map(SessionInfo::id).orElse(1L);
   }
 
