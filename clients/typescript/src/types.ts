@@ -48,14 +48,14 @@ export interface ClientOptions {
   /** Whether to ask for a session that survives a lost connection. True by default. */
   resume?: boolean | undefined
   /** Limits of the calls and publications that wait for a connection. */
-  queue?: Partial<QueueLimits<Duration>> | undefined
+  queue?: Partial<QueueLimits> | undefined
   /**
    * Bytes of requests that can wait for their turn while the client is connected, free of the limits of `queue`.
    * 128 MiB by default, or 0 if `queue` is set.
    */
   backlog?: number | undefined
   /** The delay between connection attempts is random, up to a limit that doubles from `initial` to `max`. */
-  backoff?: Partial<Backoff<Duration>> | undefined
+  backoff?: Partial<Backoff> | undefined
   /** Milliseconds for opening a connection and logging in. 10,000 by default. */
   connectTimeout?: Duration | undefined
   /** Milliseconds after which a silent connection is replaced. 18,000 by default. */
@@ -86,20 +86,20 @@ export interface SocketOptions {
   agent?: object | undefined
 }
 
-export interface QueueLimits<Time = number> {
+export interface QueueLimits {
   /** 1,000 requests by default. */
   count: number
   /** 8 MiB by default. */
   bytes: number
   /** 30,000 milliseconds by default. */
-  age: Time
+  age: Duration
 }
 
-export interface Backoff<Time = number> {
+export interface Backoff {
   /** 250 milliseconds by default. */
-  initial: Time
+  initial: Duration
   /** 10,000 milliseconds by default. */
-  max: Time
+  max: Duration
 }
 
 /** `closed` and `failed` are final. `failed` means that the router has refused the login. */

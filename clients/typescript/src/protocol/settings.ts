@@ -11,12 +11,12 @@ export class Settings {
   readonly realm: string
   readonly serializer: Serializer
   readonly resume: boolean
-  readonly queue: QueueLimits
+  readonly queue: Record<keyof QueueLimits, number>
   readonly backlog: number
   readonly connectTimeout: number
   readonly silenceTimeout: number
   readonly onGap: (gap: Gap) => unknown
-  readonly #backoff: Backoff
+  readonly #backoff: Record<keyof Backoff, number>
   readonly #onError: (error: Error) => void
 
   constructor(options: ClientOptions, environment: Environment) {
