@@ -313,7 +313,7 @@ enum DocumentRule {
     if (example.hasUrl()) {
       assertThat(example.states()).as("while its partner is down").doesNotContain(State.FLOWING);
     }
-    jobStates(example);
+    assertThat(jobStates(example)).isNotEmpty().doesNotContainNull();
     example.call("pause", example.name()).orFail();
     eventually(() -> assertThat(example.states()).as("after pause").containsOnly(State.PAUSED));
     eventually(

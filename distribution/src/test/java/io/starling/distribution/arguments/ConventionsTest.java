@@ -175,6 +175,34 @@ class ConventionsTest {
             "user.list");
   }
 
+  @Test
+  void everyTimeIsDeclaredAndReadAsOne() {
+    TimeConventions.checkKeys();
+    procedures.forEach(TimeConventions::checkDeclarations);
+    try (Shop shop = new Shop(node)) {
+      procedures.forEach(procedure -> TimeConventions.checkReading(shop, procedure));
+      TimeConventions.checkUnits(shop);
+    }
+  }
+
+  /** {@code FeatureContractTest} checks the jobs that documents define. */
+  @Test
+  void tasksHaveTheStatusOfAJob() {
+    try (Shop shop = new Shop(node)) {
+      assertThat(TestNode.outcome(shop.root, "starling.realm.task.status", "shop"))
+          .contains("state=", "pending=1", "lost=0", "problem=");
+    }
+  }
+
+  @Test
+  void commandsTakeTheRealmAsAnOptionAndIdsByPrefix() {
+    CommandConventions commands = new CommandConventions();
+    commands.checkRealmOption();
+    try (Shop shop = new Shop(node)) {
+      new IdConventions(node, shop).check(commands.takingIds());
+    }
+  }
+
   private static boolean takesDocument(AdminProcedure procedure) {
     return procedure.arguments().stream()
         .anyMatch(it -> it.kind() == Argument.Kind.OBJECT || it.kind() == Argument.Kind.DOCUMENT);

@@ -44,11 +44,9 @@ final class TimeConventions {
         .allMatch(it -> TIMES.contains(it.kind()) || it.kind() == Kind.FLAG);
   }
 
-  /** Only the shared readers refuse with these words, and most calls would wait or delete. */
+  /** Recognizes the shared readers by their errors, because valid calls would wait or delete. */
   static void checkReading(Shop shop, AdminProcedure procedure) {
-    List<Object> args =
-        new ArrayList<>(procedure.scope().namesRealm() ? List.of("shop") : List.of());
-    procedure.arguments().forEach(it -> args.add(shop.valid(procedure, it)));
+    List<Object> args = shop.validArguments(procedure);
     WampClient caller = procedure.scope() == AdminProcedure.Scope.OWN ? shop.ann : shop.root;
     for (Argument keyword : procedure.keywords()) {
       if (TIMES.contains(keyword.kind())) {

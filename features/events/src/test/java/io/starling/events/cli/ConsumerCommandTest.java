@@ -118,7 +118,7 @@ class ConsumerCommandTest extends NodeCommands {
           "discard",
           "realm1",
           "billing",
-          first.get("publication").toString());
+          "%.10s".formatted(first.get("publication")));
       done("consumer", "dead-letters", "replay", "realm1", "billing", "--all");
       await()
           .atMost(PATIENCE)
