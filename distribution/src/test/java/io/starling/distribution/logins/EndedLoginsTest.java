@@ -158,6 +158,8 @@ class EndedLoginsTest {
           client no API client      | shop  | stays    | stays | stays  | ends         | ends          | ends
           access token revoked      | shop  | stays    | stays | stays  | ends         | stays         | stays
           refresh token revoked     | shop  | stays    | stays | stays  | ends         | ends          | stays
+          Bondy's token.revoke      | shop  | stays    | stays | stays  | ends         | ends          | stays
+          Bondy's token.revoke_all  | shop  | stays    | stays | stays  | ends         | ends          | stays
           tickets revoked           | shop  | stays    | stays | ends   | stays        | stays         | stays
           signing key revoked       | shop  | stays    | stays | ends   | ends         | stays         | ends
           methods taken away        | shop  | stays    | stays | stays  | stays        | stays         | stays
@@ -310,6 +312,10 @@ class EndedLoginsTest {
       case "client no API client" -> change("user.remove_group", realm, app, "api_clients");
       case "access token revoked" -> revoke(realm, access);
       case "refresh token revoked" -> revoke(realm, refresh);
+      case "Bondy's token.revoke" ->
+          master.call("bondy.oauth2.token.revoke", realm, "any", refresh).join();
+      case "Bondy's token.revoke_all" ->
+          master.call("bondy.oauth2.token.revoke_all", realm, "any", user).join();
       case "tickets revoked" -> change("ticket.revoke_all", realm, user);
       case "signing key revoked" -> {
         for (Object each : (List<?>) master.call("starling.key.list", realm).join().value()) {

@@ -43,17 +43,22 @@ public final class BridgeFeature implements Feature {
 
   @Override
   public List<AdminProcedure> procedures() {
-    return bridges
-        .documents()
-        .procedures(
-            ofMaster("bridge.status", this::status)
-                .returns(BridgeStatus.SHAPE + "[]")
-                .at("GET /services/bridge_status")
-                .formerly("router.bridge.status"),
-            ofMaster("bridge.skip", this::skip, text("name"))
-                .returns("{skipped: string[]}")
-                .tells("bridge.skipped")
-                .at("POST /bridges/{name}/skip"));
+    List<AdminProcedure> all =
+        bridges
+            .documents()
+            .procedures(
+                ofMaster("bridge.status", this::status)
+                    .returns(BridgeStatus.SHAPE + "[]")
+                    .at("GET /services/bridge_status")
+                    .formerly("router.bridge.status"),
+                ofMaster("bridge.skip", this::skip, text("name"))
+                    .returns("{skipped: string[]}")
+                    .tells("bridge.skipped")
+                    .at("POST /bridges/{name}/skip"));
+    all.stream()
+        .filter(it -> it.name().equals("bridge.load"))
+        .forEach(load -> load.ignoresFromBondy("autostart"));
+    return all;
   }
 
   private Object status(AdminCall call) {

@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The HTTP API gateway, and the files that are served beside its APIs. */
 public final class GatewayFeature implements Feature {
@@ -46,6 +47,7 @@ public final class GatewayFeature implements Feature {
   private final GatewaySettings settings;
   private final Door door;
   private final List<Path> privateFiles;
+  private final TokenIssuer tokens;
   private final HttpGateway gateway;
 
   /**
@@ -63,6 +65,7 @@ public final class GatewayFeature implements Feature {
     this.settings = settings;
     this.privateFiles = node.privateFiles();
     this.door = settings.door(node);
+    this.tokens = tokens(settings.oauth2(), node);
     this.gateway =
         new HttpGateway(
             new HttpGateway.Surroundings(
@@ -77,7 +80,7 @@ public final class GatewayFeature implements Feature {
                     realm.equals(node.masterRealm())
                         ? node.namedSecrets()
                         : node.namedSecrets().usableBy(realm),
-                tokens(settings.oauth2(), node),
+                tokens,
                 door,
                 settings.bodySize().toIntBytes(),
                 settings.answerSize().toIntBytes(),
@@ -98,7 +101,9 @@ public final class GatewayFeature implements Feature {
 
   @Override
   public List<AdminProcedure> procedures() {
-    return gateway.specifications().procedures();
+    return Stream.concat(
+            gateway.specifications().procedures().stream(), tokens.procedures().stream())
+        .toList();
   }
 
   @Override

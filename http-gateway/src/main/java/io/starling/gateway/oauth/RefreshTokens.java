@@ -269,6 +269,15 @@ final class RefreshTokens {
         : null;
   }
 
+  /** Ends the families of a realm that match, whichever client has them. */
+  void endAll(Uri realm, Predicate<Family> which) {
+    secrets.change(
+        writing -> {
+          end(writing, realm, which);
+          return true;
+        });
+  }
+
   /** Ends a family. */
   void end(Family family) {
     secrets.change(

@@ -1,5 +1,6 @@
 package io.starling.gateway.oauth;
 
+import io.starling.administration.AdminProcedure;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.User;
@@ -60,6 +61,11 @@ public final class TokenIssuer {
     this.settings = settings;
     this.clock = clock;
     this.refreshTokens = new RefreshTokens(directory, secrets, revoked, settings, clock);
+  }
+
+  /** Returns the procedures with which administrators revoke tokens. */
+  public List<AdminProcedure> procedures() {
+    return new BondyTokenProcedures(refreshTokens).all();
   }
 
   /** Returns whether a user may log in and is in a group. */

@@ -70,10 +70,12 @@ public final class AdminProcedure {
   private final List<Argument> keywords = new ArrayList<>();
   private final List<HttpPath> paths = new ArrayList<>();
   private final List<String> oldNames = new ArrayList<>();
+  private final List<String> ignoredFromBondy = new ArrayList<>();
   private String resultShape = UNDECLARED;
   private String objectShape = UNDECLARED;
   private @Nullable String topic;
   private boolean isReplicated;
+  private boolean isOnlyForBondy;
   private boolean showsPayloads;
   private boolean actsAsUsers;
   private boolean isHarmless;
@@ -257,6 +259,38 @@ public final class AdminProcedure {
   public AdminProcedure formerly(String... names) {
     oldNames.addAll(Arrays.asList(names));
     return this;
+  }
+
+  /**
+   * Says that it exists only under Bondy's prefixes, with Bondy's signature. There it replaces an
+   * earlier procedure of the same name, so it must still accept that procedure's calls.
+   */
+  public AdminProcedure onlyForBondy() {
+    isOnlyForBondy = true;
+    return this;
+  }
+
+  boolean isOnlyForBondy() {
+    return isOnlyForBondy;
+  }
+
+  /** Accepts a keyword under Bondy's prefixes, with a warning that it has no effect. */
+  public AdminProcedure ignoresFromBondy(String keyword) {
+    ignoredFromBondy.add(keyword);
+    return this;
+  }
+
+  /** Checks the keywords of a call under Bondy's prefixes, whose clients may send unread ones. */
+  void checkBondyKeywords(AdminCall call) {
+    List<String> given = new ArrayList<>(call.call().kwargs().keySet());
+    for (String keyword : ignoredFromBondy) {
+      if (given.remove(keyword)) {
+        call.warn("the keyword " + keyword + " has no effect");
+      }
+    }
+    if (refusesUnreadInput()) {
+      checkKeywords(given);
+    }
   }
 
   /** Returns its name without a prefix. */

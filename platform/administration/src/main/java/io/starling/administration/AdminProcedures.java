@@ -167,6 +167,9 @@ public final class AdminProcedures implements Services {
     return with(new MetaApiProcedures(
                 context, ofAllNodes(meta), masterRealm, () -> durableLosses.get(), () -> nodeName)
             .all())
+        .with(
+            new BondyRegistryProcedures(ofAllNodes(meta), () -> nodeName)
+                .all(named("registration.callee.list")))
         .with(new HistoryProcedures(context, ofAllNodes(meta), this::readersIn).all());
   }
 
@@ -230,15 +233,23 @@ public final class AdminProcedures implements Services {
   /** Adds procedures. */
   public AdminProcedures with(List<AdminProcedure> added) {
     for (AdminProcedure procedure : added) {
+      Named alias = new Named(procedure, true);
+      if (procedure.isOnlyForBondy()) {
+        ALIASES.forEach(prefix -> procedures.put(Uri.of(prefix + procedure.name()), alias));
+        continue;
+      }
       declared.add(procedure);
       put(OURS + procedure.name(), new Named(procedure, false));
-      Named alias = new Named(procedure, true);
       for (String prefix : ALIASES) {
         put(prefix + procedure.name(), alias);
         procedure.oldNames().forEach(old -> put(prefix + old, alias));
       }
     }
     return this;
+  }
+
+  private AdminProcedure named(String name) {
+    return Objects.requireNonNull(procedures.get(Uri.of(OURS + name)), name).procedure;
   }
 
   private void put(String uri, Named named) {
@@ -341,8 +352,9 @@ public final class AdminProcedures implements Services {
       AdminCall admitted = admitted(named.procedure, call);
       admitted.invokeWith(this);
       acting.begins(admitted);
-      // Clients of Bondy may give more, which is not read there either.
-      if (!named.isAlias || named.procedure.refusesUnreadInput()) {
+      if (named.isAlias) {
+        named.procedure.checkBondyKeywords(admitted);
+      } else {
         named.procedure.checkKeywords(call.kwargs().keySet());
       }
       if (named.procedure.changes() && context.witness().refuses()) {

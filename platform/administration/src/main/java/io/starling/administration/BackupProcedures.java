@@ -71,7 +71,8 @@ final class BackupProcedures {
             .harmless()
             .audited("backup.finished")
             .at("POST /backups", "filename")
-            .at("POST /services/create_backup"),
+            .at("POST /services/create_backup")
+            .formerly("export.create"),
         ofMaster("backup.list", this::list)
             .returns("Backup {filename: string, timestamp: instant, bytes: integer}[]")
             .inPagesBy("filename")
@@ -79,7 +80,8 @@ final class BackupProcedures {
         ofMaster("backup.status", this::status, text("filename"))
             .returns(STATUS_SHAPE)
             .at("GET /backups/{name}")
-            .at("GET /services/backup_status"),
+            .at("GET /services/backup_status")
+            .formerly("export.status"),
         ofMaster("backup.restore", this::restore, object("backup"))
             .accepts("{filename: string, realms?: string[]}")
             .returns("Difference[]")

@@ -6,7 +6,6 @@ import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.text;
 
 import io.starling.router.port.CallOutcome;
-import io.starling.router.port.Principal;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
@@ -30,13 +29,10 @@ final class MetaApiProcedures {
   private static final String AUTHID = "authid";
   private static final Uri TRAFFIC = Uri.of("starling.traffic");
   private static final String SUBSCRIBERS = "starling.nodes.subscribers";
-  private static final String SESSION_HOME = "starling.nodes.session_home";
+  static final String SESSION_HOME = "starling.nodes.session_home";
 
   /** Nodes tell all subscriptions of a session, whatever topic they are asked about. */
   private static final String ANY_TOPIC = "any";
-
-  /** The role of who is in no group. */
-  private static final String NO_GROUPS = "undefined";
 
   private static final String TOP_SHAPE =
       """
@@ -138,7 +134,8 @@ final class MetaApiProcedures {
             .at("GET /realms/{realm}/registrations/{id}"),
         ofMembers("registration.callee.list", "wamp.registration.list_callees")
             .returns("integer[]")
-            .at("GET /realms/{realm}/registrations/{id}/callees"),
+            .at("GET /realms/{realm}/registrations/{id}/callees")
+            .formerly("registration.list_callees"),
         ofRealm("subscription.list", call -> objects(call, "wamp.subscription.", "subscribers"))
             .returns("ListedSubscription {...Subscription, subscribers: integer | null}[]")
             .inPages(number("after"))
@@ -148,7 +145,8 @@ final class MetaApiProcedures {
             .at("GET /realms/{realm}/subscriptions/{id}"),
         ofMembers("subscription.subscriber.list", "wamp.subscription.list_subscribers")
             .returns("integer[]")
-            .at("GET /realms/{realm}/subscriptions/{id}/subscribers"));
+            .at("GET /realms/{realm}/subscriptions/{id}/subscribers")
+            .formerly("subscription.list_subscribers"));
   }
 
   /** Returns who had the most traffic lately: in the realm, or for the master realm in all. */
@@ -210,7 +208,7 @@ final class MetaApiProcedures {
     return part;
   }
 
-  private static long id(AdminCall call) {
+  static long id(AdminCall call) {
     return switch (call.call().args().getLast()) {
       case Long id -> id;
       case Double id when id == Math.rint(id) -> id.longValue(); // As JavaScript may write it.
@@ -223,7 +221,7 @@ final class MetaApiProcedures {
         meta.call(call.realm().uri(), Uri.of(procedure), List.of(args), call.call().kwargs()));
   }
 
-  private static @Nullable Object answer(CallOutcome outcome) {
+  static @Nullable Object answer(CallOutcome outcome) {
     return switch (outcome) {
       case CallOutcome.Result result -> result.args().isEmpty() ? null : result.args().getFirst();
       case CallOutcome.Failure failure -> throw AdminException.of(failure);
@@ -270,15 +268,9 @@ final class MetaApiProcedures {
       session.forEach((key, value) -> self.put(String.valueOf(key), value));
     }
     User user = context.userOf(call.call());
-    self.put("x_authroles", groupsOf(call.call().principal()));
+    self.put("x_authroles", call.call().principal().authroles());
     self.put("x_meta", user == null ? Map.of() : user.meta());
     return self;
-  }
-
-  private static List<String> groupsOf(Principal principal) {
-    return principal.authrole().equals(NO_GROUPS)
-        ? List.of()
-        : List.of(principal.authrole().split(","));
   }
 
   /** Nodes of an older version name the sessions of all users, whoever is asked for. */
@@ -357,7 +349,7 @@ final class MetaApiProcedures {
         });
   }
 
-  private static List<Long> asIds(@Nullable Object list) {
+  static List<Long> asIds(@Nullable Object list) {
     return list instanceof List<?> ids ? ids.stream().map(Long.class::cast).toList() : List.of();
   }
 }

@@ -11,6 +11,7 @@ import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.report.Losses;
 import io.starling.node.host.DepartureFile;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,12 @@ final class ClusterProcedures {
             .returns("Member")
             .keywords(flag("force"), text("node"))
             .tells("cluster.member_left")
-            .at("POST /cluster/leave"));
+            .at("POST /cluster/leave"),
+        ofMaster("cluster.leave", this::leave, text("node").optional())
+            .keywords(flag("force"), text("node"))
+            .tells("cluster.member_left")
+            .onlyForBondy(),
+        ofMaster("cluster.info", _ -> bondyInfo()).onlyForBondy());
   }
 
   private Map<String, @Nullable Object> status() {
@@ -74,6 +80,27 @@ final class ClusterProcedures {
     return cluster == null
         ? List.of()
         : cluster.members().stream().map(ClusterProcedures::view).toList();
+  }
+
+  private Object bondyInfo() {
+    List<Object> addresses = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (ClusterMember member : cluster == null ? List.<ClusterMember>of() : cluster.members()) {
+      String address = member.address();
+      int colon = address.lastIndexOf(':');
+      if (member.self() && colon > 0) {
+        addresses.add(
+            Map.of(
+                "ip",
+                address.substring(0, colon),
+                "port",
+                Long.valueOf(address.substring(colon + 1))));
+      } else if (!member.self() && member.up()) {
+        others.add(member.name());
+      }
+    }
+    return Map.of(
+        "node_spec", Map.of("name", node.name(), "listen_addrs", addresses), "nodes", others);
   }
 
   private List<ClusterMember> named(String name) {
@@ -105,7 +132,14 @@ final class ClusterProcedures {
   }
 
   private Object leave(AdminCall call) {
-    String name = Objects.requireNonNullElse(call.textKeyword("node"), node.name());
+    boolean isPositional = !call.call().args().isEmpty();
+    if (isPositional && call.textKeyword("node") != null) {
+      throw AdminException.invalid("name the node either as an argument or as a keyword");
+    }
+    String name =
+        isPositional
+            ? call.text(0)
+            : Objects.requireNonNullElse(call.textKeyword("node"), node.name());
     ClusterMember member =
         named(name).stream()
             .filter(ClusterMember::up)

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * cutting anybody off.
  */
 record ListenerProcedures(OpenListeners listeners) {
+
+  /** Bondy's names for groups of listeners that include all client listeners. */
+  private static final Set<String> BONDY_PHASES = Set.of("normal", "all");
 
   /** Returns the procedures. */
   List<AdminProcedure> all() {
@@ -85,6 +89,9 @@ record ListenerProcedures(OpenListeners listeners) {
     }
     String name = call.text(0);
     if (!all.contains(name)) {
+      if (BONDY_PHASES.contains(name)) {
+        return all;
+      }
       throw AdminException.invalid(
           "unknown client listener '" + name + "'; choose from " + String.join(", ", all));
     }

@@ -14,6 +14,7 @@ import io.starling.settings.ConfigException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The procedures {@code starling.node.*}, {@code starling.alarm.*} and {@code starling.log.*}.
@@ -38,6 +39,7 @@ record NodeProcedures(
             .inPagesBy("name")
             .at("GET /alarms"),
         ofMaster("node.reload", _ -> reloaded()).returns("{restart: string[]}").at("POST /reload"),
+        ofMaster("cert_manager.rotate_all", _ -> rotateCertificates()).onlyForBondy(),
         ofMaster("log.levels", _ -> Logging.levels()).returns("{*: string}").at("GET /log"),
         ofMaster("log.set_levels", this::setLevels, object("levels"))
             .accepts("{*: string | null}")
@@ -51,6 +53,11 @@ record NodeProcedures(
     } catch (ConfigException e) {
       throw AdminException.invalid("nothing was changed: " + e.getMessage());
     }
+  }
+
+  private @Nullable Object rotateCertificates() {
+    reload.certificatesOnly();
+    return null;
   }
 
   private Object setLevels(AdminCall call) {

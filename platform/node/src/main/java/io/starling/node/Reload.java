@@ -78,6 +78,11 @@ final class Reload {
     source = written;
   }
 
+  /** Reloads the listeners' certificates, without the configuration. */
+  synchronized void certificatesOnly() {
+    certificates.run();
+  }
+
   /**
    * Reloads.
    *

@@ -1,0 +1,36 @@
+package io.starling.gateway.oauth;
+
+import static io.starling.administration.AdminProcedure.ofRealm;
+import static io.starling.administration.Argument.text;
+
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminProcedure;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The procedures {@code bondy.oauth2.token.*}. As in Bondy, the client id selects nothing. */
+record BondyTokenProcedures(RefreshTokens tokens) {
+
+  List<AdminProcedure> all() {
+    return List.of(
+        ofRealm("oauth2.token.revoke", this::revoke, text("client_id"), text("refresh_token"))
+            .tells("oauth2.token.revoked")
+            .onlyForBondy(),
+        ofRealm("oauth2.token.revoke_all", this::revokeAll, text("client_id"), text("authid"))
+            .tells("oauth2.token.revoked")
+            .onlyForBondy());
+  }
+
+  private @Nullable Object revoke(AdminCall call) {
+    String token = call.text(1);
+    tokens.endAll(call.realm().uri(), family -> token.startsWith(family.id() + "."));
+    return null;
+  }
+
+  private @Nullable Object revokeAll(AdminCall call) {
+    String authid = call.text(1);
+    call.record("authid", authid);
+    tokens.endAll(call.realm().uri(), family -> family.username().equals(authid));
+    return null;
+  }
+}
