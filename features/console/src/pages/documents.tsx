@@ -41,6 +41,8 @@ const MOODS: Record<string, Mood> = {
 const COLUMNS_MAX = 6
 
 const PROBLEMS = ['problem', 'last_error']
+/** These repeat `pending` and `lost`. */
+const SYNONYMS = ['waiting', 'dropped']
 const PREFERRED = ['pending', 'rate']
 const LABELS: Record<string, string> = { pending: 'Backlog', rate: 'Per second' }
 
@@ -75,7 +77,9 @@ function shown(value: unknown): ComponentChildren {
 }
 
 const factsOf = (kind: DocumentKind, status: Fields) =>
-  Object.keys(status).filter((key) => ![kind.key, 'state', 'paused', 'labels', ...PROBLEMS].includes(key))
+  Object.keys(status).filter(
+    (key) => ![kind.key, 'state', 'paused', 'labels', ...SYNONYMS, ...PROBLEMS].includes(key),
+  )
 
 /** `name` is the kind's, and `below` names one of its documents. */
 export function KindPage({ realm, name, below }: { realm: string; name: string; below: string | undefined }) {
