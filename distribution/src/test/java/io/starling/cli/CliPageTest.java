@@ -116,7 +116,7 @@ class CliPageTest {
     wanted = with(wanted, "commands", rows(false));
     wanted = with(wanted, "administration", rows(true));
     wanted = with(wanted, "documents", documentRows());
-    Set<String> administrators = names(spec("grant list"));
+    Set<String> administrators = names(spec("user delete"));
     administrators.removeAll(connection);
     administrators.remove("--help");
     wanted = with(wanted, "administrators", options(spec("grant list"), administrators));

@@ -3,6 +3,7 @@ package io.starling.distribution.cli;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.ExitCode;
+import io.starling.cli.PageOptions;
 import io.starling.cli.Rows;
 import io.starling.cli.Terminal;
 import io.starling.distribution.backup.BackupLoader;
@@ -59,8 +60,8 @@ final class BackupCommand {
   }
 
   @Command(name = "list", description = "Lists the backups of a running node.")
-  int list(@Mixin AdminOptions admin) {
-    return admin.run("backup.list", List.of(), "filename", "timestamp", "bytes");
+  int list(@Mixin AdminOptions admin, @Mixin PageOptions page) {
+    return admin.run("backup.list", List.of(), page.onePage(), "filename", "timestamp", "bytes");
   }
 
   @Command(name = "status", description = "Verifies that a backup on a running node is complete.")

@@ -43,6 +43,15 @@ final class CommandConventions {
     return taking(ID_LABELS).stream().map(CommandConventions::nameOf).toList();
   }
 
+  /** Returns the commands named {@code list} that lack {@code --limit} or {@code --after}. */
+  List<String> listsWithoutPages() {
+    return below(root)
+        .filter(it -> it.name().equals("list"))
+        .filter(it -> it.findOption("--limit") == null || it.findOption("--after") == null)
+        .map(CommandConventions::nameOf)
+        .toList();
+  }
+
   void checkRealmOption() {
     assertThat(values("export --realm a --realm=b")).containsExactly("a", "b");
     assertThat(values("user get --realm a -- --realm")).containsExactly("a", "--realm");

@@ -66,7 +66,7 @@ class ConventionsTest {
         if (path.method().equals("GET") || HARMLESS.matcher(procedure.name()).matches()) {
           continue;
         }
-        String target = path.template().replaceAll("\\{\\w+}", "1");
+        String target = withOnes(path);
         Map<String, ?> misspelt = Map.of("procedure", "starling." + procedure.name(), "dry_run", 1);
         List<String> answers = new ArrayList<>();
         answers.add(http.tells(path.method(), target + "?dry_run=true", Map.of()));
@@ -140,6 +140,51 @@ class ConventionsTest {
   }
 
   @Test
+  void everyListThatCanGrowHasPages() {
+    assertThat(procedures)
+        .filteredOn(it -> it.resultShape().strip().endsWith("[]") || it.name().endsWith(".list"))
+        .filteredOn(it -> !it.isPaged() && !it.refusesUnreadInput())
+        .extracting(AdminProcedure::name)
+        .containsExactlyInAnyOrder(
+            // One entry for each node, listener or feature.
+            "cluster.configuration",
+            "cluster.listener.list",
+            "cluster.members",
+            "cluster.overview",
+            "document.kinds",
+            "listener.list",
+            // The node keeps or reports a fixed number of entries.
+            "alarm.history",
+            "contract.violation.list",
+            "session.subscription.list",
+            "trace",
+            "webhook.attempts",
+            "why.dropped",
+            "why.login",
+            // The answer to one question, or a part of one document.
+            "connector.reveal_keys",
+            "doctor",
+            "kafka.test",
+            "realm.diff",
+            "realm.differences",
+            "realm.issuer.list",
+            "source.match");
+    assertThat(new CommandConventions().listsWithoutPages())
+        .containsExactlyInAnyOrder("alarm list", "context list", "listener list", "webhook list");
+  }
+
+  @Test
+  void everyPathReportsAnErrorWithACodeAndAMessage() {
+    HttpAdmin stranger = httpAdministrator().with(null);
+    assertThat(procedures.stream().flatMap(it -> it.paths().stream()))
+        .allSatisfy(
+            path ->
+                assertThat(stranger.tells(path.method(), withOnes(path), null))
+                    .startsWith("401 ")
+                    .contains("\"code\":\"", "\"message\":\""));
+  }
+
+  @Test
   void everyListLeadsFromPageToPage() {
     List<String> walked = new ArrayList<>();
     try (Shop shop = new Shop(node)) {
@@ -201,6 +246,10 @@ class ConventionsTest {
     try (Shop shop = new Shop(node)) {
       new IdConventions(node, shop).check(commands.takingIds());
     }
+  }
+
+  private static String withOnes(HttpPath path) {
+    return path.template().replaceAll("\\{\\w+}", "1");
   }
 
   private static boolean takesDocument(AdminProcedure procedure) {

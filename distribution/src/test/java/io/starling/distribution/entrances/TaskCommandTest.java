@@ -95,7 +95,12 @@ class TaskCommandTest extends TaskCluster {
     assertThat((List<?>) Json.read(run(list + "ann").substring(2)))
         .hasSize(1100)
         .doesNotHaveDuplicates();
-    assertThat((List<?>) Json.read(run(list + "ann --limit 3").substring(2))).hasSize(3);
+    List<?> all = (List<?>) Json.read(run(list + "ann").substring(2));
+    String[] cut =
+        run(list + "ann --limit 3").split("starling: more entries follow; continue with ");
+    assertThat((List<?>) Json.read(cut[0].substring(2))).hasSize(3);
+    String rest = run(list + "ann " + cut[1].strip().replace("'", ""));
+    assertThat((List<?>) Json.read(rest.substring(2))).hasSize(all.size() - 3);
     assertThat(run(list + "bob")).isEqualTo("0 []\n");
   }
 

@@ -2,6 +2,7 @@ package io.starling.postgres;
 
 import io.starling.cli.AdminOptions;
 import io.starling.cli.DocumentCommand;
+import io.starling.cli.PageOptions;
 import io.starling.cli.Terminal;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +45,13 @@ final class PostgresCommand extends DocumentCommand {
     return 0;
   }
 
-  @Command(name = "failed", description = "Lists the first 100 rows that were set aside.")
-  int failed(@Mixin AdminOptions admin, @Parameters(paramLabel = "NAME") String name) {
-    return admin.run("postgres.failed", List.of(name), "id", "action", "topic", "error");
+  @Command(name = "failed", description = "Lists the rows that were set aside, 100 at a time.")
+  int failed(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = "NAME") String name) {
+    return admin.run(
+        "postgres.failed", List.of(name), page.onePageOfIds(), "id", "action", "topic", "error");
   }
 
   @Command(name = "retry", description = "Queues the rows that were set aside again.")

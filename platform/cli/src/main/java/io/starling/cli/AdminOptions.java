@@ -1,5 +1,6 @@
 package io.starling.cli;
 
+import io.starling.administration.Pages;
 import io.starling.client.AbortException;
 import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
@@ -202,6 +203,7 @@ public final class AdminOptions {
     private final Set<String> told = new HashSet<>();
     private final Map<IdPrefix, Object> wholeIds = new HashMap<>();
     private @Nullable String task;
+    private @Nullable Object next;
     private @Nullable Consumer<String> steps;
 
     private Session(WampClient client) {
@@ -268,9 +270,17 @@ public final class AdminOptions {
                   + " contacted, because too few other nodes are reachable");
         }
         warn(result, explanation);
+        next = result.kwargs().get(Pages.NEXT);
         List<?> values = result.args();
         return values.isEmpty() ? null : values.getFirst();
       } catch (CompletionException e) {
+        if (kwargs.containsKey(Pages.PAGED)
+            && e.getCause() instanceof WampException refusal
+            && refusal.args().toString().contains("unknown keyword " + Pages.PAGED)) {
+          Map<String, ?> forOlderNode = new LinkedHashMap<>(kwargs);
+          forOlderNode.remove(Pages.PAGED);
+          return step(procedure, args, forOlderNode, explanation);
+        }
         throw failure(e, explanation);
       }
     }
@@ -364,10 +374,11 @@ public final class AdminOptions {
       try {
         do {
           CallRequest request =
-              request(procedure, args, given("paged", true, "limit", Listing.PART, "after", next));
+              request(
+                  procedure, args, given(Pages.PAGED, true, "limit", Listing.PART, "after", next));
           CallResult page = progress.await(client.call(request), procedure);
           pages.accept((List<?>) Objects.requireNonNull(page.args().getFirst()));
-          next = page.kwargs().get("next");
+          next = page.kwargs().get(Pages.NEXT);
         } while (next != null);
       } catch (CompletionException e) {
         throw failure(e, text -> text);
@@ -387,6 +398,7 @@ public final class AdminOptions {
     @Override
     public void close() {
       progress.clear();
+      PageOptions.suggest(terminal, next);
       client.close();
     }
   }
@@ -424,8 +436,10 @@ public final class AdminOptions {
       String... columns) {
     try (Session session = session()) {
       Rows rows = rows(columns);
-      session.list(procedure, args, kwargs, name).printOn(terminal, rows::add);
+      Listing listing = session.list(procedure, args, kwargs, name);
+      listing.printOn(terminal, rows::add);
       rows.end();
+      PageOptions.suggest(terminal, listing.rest());
     }
     return ExitCode.DONE;
   }

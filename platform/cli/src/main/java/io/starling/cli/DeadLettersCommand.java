@@ -58,9 +58,15 @@ public class DeadLettersCommand {
       return List.of(realm, name);
     }
 
-    Map<String, Object> and(String keyword, @Nullable Object value) {
+    Map<String, Object> keywords() {
       Object id = publication == null ? null : GeneratedId.DEAD_LETTER.of(publication);
-      return AdminOptions.given("publication", id, "since", since, "until", until, keyword, value);
+      return AdminOptions.given("publication", id, "since", since, "until", until);
+    }
+
+    Map<String, Object> and(String keyword, Object value) {
+      Map<String, Object> keywords = keywords();
+      keywords.put(keyword, value);
+      return keywords;
     }
   }
 
@@ -68,19 +74,14 @@ public class DeadLettersCommand {
       name = "list",
       description =
           "Lists the dead letters that were neither replayed nor discarded, oldest first.")
-  int list(
-      @Mixin AdminOptions admin,
-      @Mixin Selection selection,
-      @Option(
-              names = "--limit",
-              paramLabel = "NUMBER",
-              description = "Maximum number of rows; default 100.")
-          @Nullable Long limit) {
+  int list(@Mixin AdminOptions admin, @Mixin Selection selection, @Mixin PageOptions page) {
+    Map<String, Object> kwargs = page.onePage();
+    kwargs.putAll(selection.keywords());
     return run(
         admin,
         "consumer.dead_letter.list",
         selection.consumer(),
-        selection.and("limit", limit),
+        kwargs,
         "publication",
         "failed_at",
         "attempt",

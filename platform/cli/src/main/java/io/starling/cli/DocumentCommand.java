@@ -86,6 +86,7 @@ public abstract class DocumentCommand {
   private final class Subcommand implements Callable<Integer> {
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
     private final AdminOptions admin = new AdminOptions(terminal);
+    private final PageOptions page = new PageOptions();
     private final DocumentCheck check = new DocumentCheck();
     private final List<Function<CommandSpec, Object>> arguments = new ArrayList<>();
     private final List<OptionSpec> flags = new ArrayList<>();
@@ -104,12 +105,18 @@ public abstract class DocumentCommand {
       if (verb.equals("load")) {
         argument("FILE", Path.class, DocumentCommand.this::read);
         flag("strict", "Treats warnings, such as unknown keys, as errors.");
-      } else if (!verb.equals("list") && !verb.equals("status")) {
+      } else if (isList()) {
+        spec.addMixin("page", CommandSpec.forAnnotatedObject(page, factory));
+      } else {
         argument(kind.key().toUpperCase(Locale.ROOT), String.class, id -> id);
       }
       if (verb.equals("load") || verb.equals("delete")) {
         flag("force", "Makes the change even if it discards waiting events or breaks dependents.");
       }
+    }
+
+    private boolean isList() {
+      return verb.equals("list") || verb.equals("status");
     }
 
     private <V> void argument(String label, Class<V> type, Function<V, Object> value) {
@@ -137,7 +144,7 @@ public abstract class DocumentCommand {
         return check.run(terminal, kind, DocumentCommand.this::read);
       }
       List<Object> args = arguments.stream().map(argument -> argument.apply(spec)).toList();
-      Map<String, Object> kwargs = new LinkedHashMap<>();
+      Map<String, Object> kwargs = isList() ? page.onePage() : new LinkedHashMap<>();
       for (OptionSpec flag : flags) {
         if (Boolean.TRUE.equals(flag.getValue())) { // Older nodes refuse unknown keywords.
           kwargs.put(flag.longestName().substring(2), true);

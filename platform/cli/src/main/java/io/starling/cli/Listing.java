@@ -21,6 +21,7 @@ public final class Listing implements Iterator<List<?>> {
   private long left;
   private @Nullable Object after;
   private boolean isEnded;
+  private boolean isCut;
 
   /**
    * Makes a list.
@@ -50,7 +51,10 @@ public final class Listing implements Iterator<List<?>> {
   @Override
   public List<?> next() {
     int wanted = (int) Math.min(PART, left);
-    List<?> part = source.apply(wanted, after);
+    // One more than the last part needs shows whether the limit cuts the list.
+    List<?> found = source.apply(wanted > 0 && wanted == left ? wanted + 1 : wanted, after);
+    isCut = wanted == left && found.size() > wanted;
+    List<?> part = isCut ? found.subList(0, wanted) : found;
     left -= part.size();
     isEnded = part.size() < wanted || left <= 0;
     if (!part.isEmpty()) {
@@ -58,6 +62,11 @@ public final class Listing implements Iterator<List<?>> {
       after = name == null ? last : ((Map<?, ?>) last).get(name);
     }
     return part;
+  }
+
+  /** Returns where the list continues beyond the limit; null if it does not. */
+  @Nullable Object rest() {
+    return isCut ? after : null;
   }
 
   /** Gives all parts to who prints them, until nobody reads that: the rest may take minutes. */

@@ -1,5 +1,7 @@
 package io.starling.cli;
 
+import io.starling.administration.Pages;
+import io.starling.documents.json.Json;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -7,12 +9,12 @@ import picocli.CommandLine.Option;
 /** Which part of a list is asked for. */
 public final class PageOptions {
   @Option(names = "--limit", paramLabel = "N", description = "Lists at most N entries.")
-  private @Nullable Integer limit;
+  private @Nullable Long limit;
 
   @Option(
       names = "--after",
       paramLabel = "NAME",
-      description = "Lists only names that follow this one alphabetically.")
+      description = "Continues a list after this name, or as the previous page suggested.")
   private @Nullable String after;
 
   /** Called by picocli. */
@@ -25,7 +27,42 @@ public final class PageOptions {
 
   /** Returns the keyword arguments for a list of objects with names. */
   public Map<String, Object> kwargs() {
-    return AdminOptions.given("limit", limit, "after", after);
+    return AdminOptions.given("limit", limit, "after", after == null ? null : cursor(after));
+  }
+
+  /** Returns the keywords of a single call, whose result then says whether more entries follow. */
+  public Map<String, Object> onePage() {
+    return paged(kwargs());
+  }
+
+  /** Like {@link #onePage}, for a list of objects with numbers. */
+  public Map<String, Object> onePageOfIds() {
+    return paged(idKwargs());
+  }
+
+  private static Map<String, Object> paged(Map<String, Object> kwargs) {
+    kwargs.put(Pages.PAGED, true);
+    return kwargs;
+  }
+
+  /** Prints how to get the next page, if there is one. */
+  public static void suggest(Terminal terminal, @Nullable Object next) {
+    if (next != null) {
+      String text = next instanceof Map ? Json.write(next) : next.toString();
+      terminal.complain(
+          "starling: more entries follow; continue with --after='"
+              + text.replace("'", "'\\''")
+              + "'");
+    }
+  }
+
+  /** Entries without a unique name have an object as their cursor. */
+  private static Object cursor(String text) {
+    try {
+      return Json.read(text) instanceof Map<?, ?> object ? object : text;
+    } catch (IllegalArgumentException _) {
+      return text;
+    }
   }
 
   /** For a list of objects with numbers. */

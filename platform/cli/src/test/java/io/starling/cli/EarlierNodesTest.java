@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,14 +43,7 @@ class EarlierNodesTest {
             - {uri: com.base, is_prototype: true}
             - {uri: com.shop, prototype_uri: com.base}
             """);
-    Ports ports =
-        new Ports(
-            RealmDirectory.of(List.of(RealmSettings.lenient(Uri.of("realm1")))),
-            new AnonymousAuthenticator(),
-            Authorizer.ALLOW_ALL,
-            (_, procedure) ->
-                procedure.text().equals("starling.realm.diff") ? EarlierNodesTest::diff : null);
-    try (EmbeddedRouter router = EmbeddedRouter.start(ports)) {
+    try (EmbeddedRouter router = routerWith("starling.realm.diff", EarlierNodesTest::diff)) {
       CommandRun run =
           CommandRun.of(
               "diff",
@@ -61,5 +55,39 @@ class EarlierNodesTest {
       assertThat(run.err()).isEmpty();
       assertThat(run.out()).contains("com.base  add", "com.shop  add");
     }
+  }
+
+  @Test
+  void aListIsPrintedWithoutAskingForTheNextPage() {
+    try (EmbeddedRouter router = routerWith("starling.key.list", EarlierNodesTest::keys)) {
+      CommandRun run =
+          CommandRun.of(
+              "key",
+              "list",
+              "realm1",
+              "--url=" + router.url(),
+              "--as-realm=realm1",
+              "--authmethod=anonymous");
+
+      assertThat(run.err()).isEmpty();
+      assertThat(run.out()).contains("first-key");
+    }
+  }
+
+  private static void keys(ServiceCall call) {
+    if (call.kwargs().containsKey("paged")) {
+      call.error(WampUris.INVALID_ARGUMENT, "unknown keyword paged; known here: after, limit");
+    } else {
+      call.result(List.of(List.of(Map.of("id", "first-key"))));
+    }
+  }
+
+  private static EmbeddedRouter routerWith(String name, Consumer<ServiceCall> service) {
+    return EmbeddedRouter.start(
+        new Ports(
+            RealmDirectory.of(List.of(RealmSettings.lenient(Uri.of("realm1")))),
+            new AnonymousAuthenticator(),
+            Authorizer.ALLOW_ALL,
+            (_, procedure) -> procedure.text().equals(name) ? service::accept : null));
   }
 }

@@ -251,9 +251,11 @@ class AdminCommandsTest extends NodeCommands {
     assertThat((List<?>) Json.read(done("user", "list", "com.many", "--json")))
         .extracting(user -> ((Map<?, ?>) user).get("username"))
         .isEqualTo(names);
-    String part = done("user", "list", "com.many", "--limit", "1001", "--after", "user1004");
+    CommandRun cut = run("user", "list", "com.many", "--limit", "1001", "--after", "user1004");
+    assertThat(cut.err()).contains("continue with --after='user2005'");
+    String part = cut.out();
     assertThat(part.lines()).hasSize(1002).element(1).asString().startsWith("user1005 ");
-    assertThat(done("session", "list", "starling.master", "--limit", "1").lines()).hasSize(2);
+    assertThat(run("session", "list", "starling.master", "--limit", "1").out().lines()).hasSize(2);
     failed("--after: expected a number", "session", "list", "starling.master", "--after", "ann");
   }
 

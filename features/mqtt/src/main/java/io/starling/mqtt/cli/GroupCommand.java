@@ -1,6 +1,7 @@
 package io.starling.mqtt.cli;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.PageOptions;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,10 +12,14 @@ import picocli.CommandLine.Parameters;
 final class GroupCommand {
 
   @Command(name = "list", description = "Lists a realm's groups with their members and queues.")
-  int list(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
+  int list(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = "REALM") String realm) {
     return admin.run(
         "mqtt.group.list",
         List.of(realm),
+        page.onePage(),
         "group",
         "filter",
         "members",

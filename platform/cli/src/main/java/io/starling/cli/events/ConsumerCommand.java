@@ -6,6 +6,7 @@ import io.starling.cli.DeadLettersCommand;
 import io.starling.cli.DocumentCheck;
 import io.starling.cli.Documents;
 import io.starling.cli.Named;
+import io.starling.cli.PageOptions;
 import io.starling.cli.Terminal;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.document.DocumentKind;
@@ -216,8 +217,11 @@ public final class ConsumerCommand {
   }
 
   @Command(name = "list", description = "Lists a realm's consumers and their status.")
-  int list(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
-    return admin.list("consumer.list", List.of(realm), Map.of(), "name", COLUMNS);
+  int list(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = "REALM") String realm) {
+    return admin.list("consumer.list", List.of(realm), page.kwargs(), "name", COLUMNS);
   }
 
   @Command(name = "get", description = "Shows a consumer's settings and status.")

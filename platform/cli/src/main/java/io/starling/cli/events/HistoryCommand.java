@@ -1,8 +1,8 @@
 package io.starling.cli.events;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.PageOptions;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -120,8 +120,11 @@ public final class HistoryCommand {
   @Command(
       name = "list",
       description = "Lists a realm's histories, with their cluster-wide totals.")
-  int list(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
-    return admin.list("history.list", List.of(realm), Map.of(), null, COLUMNS);
+  int list(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = "REALM") String realm) {
+    return admin.list("history.list", List.of(realm), page.kwargs(), null, COLUMNS);
   }
 
   @Command(name = "get", description = "Shows a history, with its cluster-wide totals.")

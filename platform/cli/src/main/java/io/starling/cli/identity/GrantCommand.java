@@ -1,6 +1,7 @@
 package io.starling.cli.identity;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.PageOptions;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +65,11 @@ public final class GrantCommand {
   }
 
   @Command(name = "list", description = "Lists the grants of a realm.")
-  int list(@Mixin AdminOptions admin, @Parameters(paramLabel = REALM) String realm) {
-    return admin.list("grant.list", List.of(realm), Map.of(), null, COLUMNS);
+  int list(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = REALM) String realm) {
+    return admin.list("grant.list", List.of(realm), page.kwargs(), null, COLUMNS);
   }
 
   @Command(name = "create", description = "Grants or denies permissions.")

@@ -69,7 +69,7 @@ public final class GroupCommand {
   }
 
   @Command(name = "grants", description = "Lists the grants that a group gives its members.")
-  int grants(@Mixin AdminOptions admin, @Mixin Named group) {
-    return admin.run("group.grants", group.args(), GrantCommand.COLUMNS);
+  int grants(@Mixin AdminOptions admin, @Mixin PageOptions page, @Mixin Named group) {
+    return admin.run("group.grants", group.args(), page.onePage(), GrantCommand.COLUMNS);
   }
 }

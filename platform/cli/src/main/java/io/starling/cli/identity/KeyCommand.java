@@ -2,6 +2,7 @@ package io.starling.cli.identity;
 
 import io.starling.cli.AdminOptions;
 import io.starling.cli.GeneratedId;
+import io.starling.cli.PageOptions;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,8 +17,11 @@ public final class KeyCommand {
   @Command(
       name = "list",
       description = "Lists a realm's signing keys. Use --json for full details.")
-  int list(@Mixin AdminOptions admin, @Parameters(paramLabel = REALM) String realm) {
-    return admin.run("key.list", List.of(realm), COLUMNS);
+  int list(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = REALM) String realm) {
+    return admin.run("key.list", List.of(realm), page.onePage(), COLUMNS);
   }
 
   @Command(

@@ -1,8 +1,8 @@
 package io.starling.cli.identity;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.PageOptions;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,8 +20,11 @@ public final class SourceCommand {
   private static final String[] COLUMNS = {"usernames", "authmethod", "cidr", "meta"};
 
   @Command(name = "list", description = "Lists the sources of a realm.")
-  int list(@Mixin AdminOptions admin, @Parameters(paramLabel = REALM) String realm) {
-    return admin.list("source.list", List.of(realm), Map.of(), null, COLUMNS);
+  int list(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = REALM) String realm) {
+    return admin.list("source.list", List.of(realm), page.kwargs(), null, COLUMNS);
   }
 
   @Command(name = "add", description = "Allows users to log in with a method.")

@@ -177,7 +177,7 @@ public final class UserCommand {
   }
 
   @Command(name = "grants", description = "Lists the grants of a user and their groups.")
-  int grants(@Mixin AdminOptions admin, @Mixin Named user) {
-    return admin.run("user.grants", user.args(), GrantCommand.COLUMNS);
+  int grants(@Mixin AdminOptions admin, @Mixin PageOptions page, @Mixin Named user) {
+    return admin.run("user.grants", user.args(), page.onePage(), GrantCommand.COLUMNS);
   }
 }

@@ -33,9 +33,12 @@ public final class RegistrationCommand {
   @Command(name = "callees", description = "Lists a registration's callees.")
   int callees(
       @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
       @Parameters(paramLabel = "REALM") String realm,
       @Parameters(paramLabel = "REGISTRATION") long registration) {
     return admin.run(
-        "registration.callee.list", List.of(realm, GeneratedId.REGISTRATION.of(registration)));
+        "registration.callee.list",
+        List.of(realm, GeneratedId.REGISTRATION.of(registration)),
+        page.onePageOfIds());
   }
 }

@@ -32,9 +32,12 @@ public final class SubscriptionCommand {
   @Command(name = "subscribers", description = "Lists a subscription's subscribers.")
   int subscribers(
       @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
       @Parameters(paramLabel = "REALM") String realm,
       @Parameters(paramLabel = "SUBSCRIPTION") long subscription) {
     return admin.run(
-        "subscription.subscriber.list", List.of(realm, GeneratedId.SUBSCRIPTION.of(subscription)));
+        "subscription.subscriber.list",
+        List.of(realm, GeneratedId.SUBSCRIPTION.of(subscription)),
+        page.onePageOfIds());
   }
 }

@@ -6,6 +6,7 @@ import io.starling.cli.AdminOptions;
 import io.starling.cli.ClientOptions;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.ExitCode;
+import io.starling.cli.PageOptions;
 import io.starling.cli.PayloadOptions;
 import io.starling.cli.Replies;
 import io.starling.cli.Rows;
@@ -66,10 +67,14 @@ public final class TaskCommand {
   @Command(
       name = "status",
       description = "Counts each procedure's tasks by state, and shows what blocks them.")
-  int status(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
+  int status(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = "REALM") String realm) {
     return admin.run(
         "realm.task.status",
         List.of(realm),
+        page.onePage(),
         "procedure",
         "state",
         "waiting",
@@ -86,13 +91,12 @@ public final class TaskCommand {
       @Mixin AdminOptions admin,
       @Parameters(paramLabel = "REALM") String realm,
       @Mixin TaskFilter filter,
-      @Option(names = "--limit", paramLabel = "N", description = "Lists at most N tasks.")
-          @Nullable Long limit) {
-    long wanted = limit == null ? Long.MAX_VALUE : limit;
+      @Mixin PageOptions options) {
+    long wanted = options.limit();
     try (AdminOptions.Session session = admin.session()) {
       Rows rows =
           admin.rows("id", "procedure", "owner", "state", "attempt", "created", "last_error");
-      Object next = null;
+      Object next = options.kwargs().get("after");
       do {
         Map<String, Object> keywords =
             filter.keywords("limit", Math.min(PAGE_SIZE, wanted - rows.count()), "after", next);
@@ -102,6 +106,7 @@ public final class TaskCommand {
         next = page.get("next");
       } while (next != null && rows.count() < wanted && !terminal.isUnread());
       rows.end();
+      PageOptions.suggest(terminal, rows.count() < wanted ? null : next);
     }
     return ExitCode.DONE;
   }
