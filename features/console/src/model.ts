@@ -1512,7 +1512,7 @@ export type Loss = {
   cause: string
   from: string | null
   match?: string
-  node: string
+  node: string | null
   number: number
   realm: string
   remedy: string
@@ -1785,7 +1785,7 @@ export type Passage = {
   from: string | null
   kwargs?: { [key: string]: unknown }
   match?: string
-  node: string
+  node: string | null
   number?: number
   omitted?: string
   outcome?: string
@@ -2506,7 +2506,7 @@ export type TraceLine = {
   kwargs?: { [key: string]: unknown }
   left_out?: number
   match?: string
-  node: string
+  node: string | null
   number?: number
   omitted?: string
   outcome?: string

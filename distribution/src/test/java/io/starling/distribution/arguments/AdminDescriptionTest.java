@@ -129,6 +129,7 @@ class AdminDescriptionTest {
     send("oauth2.client.add", "", Map.of("client_id", "app", "client_secret", "open sesame"));
     send("key.rotate", "", null);
     send("key.jwks", "", null);
+    send("cluster.diagnostics", (String) object(send("node.status", "", null)).get("node"), null);
     send("user.delete", "ada", null);
 
     String error = root.get("/realms/realm1/users/ada").body();

@@ -34,7 +34,7 @@ final class OutboxProcedures {
       """
       {
         node: string, published: integer, superseded: integer, failed: integer,
-        oldest_pending_seconds: number
+        oldest_pending_seconds: integer
       }
       """;
 

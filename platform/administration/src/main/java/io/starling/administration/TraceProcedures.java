@@ -62,17 +62,17 @@ final class TraceProcedures {
   private static final String PASSAGE_SHAPE =
       """
       TraceLine {
-        ...Passage {...Loss?, time: integer, node: string, realm: string, type: string,
+        ...Passage {...Loss?, time: integer, node: string | null, realm: string, type: string,
           uri: string | null, from: string | null, to: string, outcome?: string, error?: string,
           step?: string, publication?: integer, request?: integer, ...Payload}?,
-        time: integer, node: string, left_out?: integer
+        time: integer, node: string | null, left_out?: integer
       }
       """;
 
   private static final String LOSS_SHAPE =
       """
       Loss {
-        time: integer, node: string, realm: string, type: string, uri: string | null,
+        time: integer, node: string | null, realm: string, type: string, uri: string | null,
         match?: string, from: string | null, to: string, to_session?: integer, to_authid?: string,
         cause: string, text: string, remedy: string, number: integer
       }

@@ -29,7 +29,7 @@ public final class AttemptLog {
 
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\s]++");
 
-  /** The shape in which procedures return this. */
+  /** The shape of {@link Attempt#row}, to which a list adds the node. */
   public static final String ATTEMPT_SHAPE =
       """
       WebhookAttempt {

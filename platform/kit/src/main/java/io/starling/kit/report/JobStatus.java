@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record JobStatus(
     String state, @Nullable Long pending, @Nullable Long lost, @Nullable String problem) {
 
-  /** The shape in which procedures return this. */
+  /** The shape of these fields in a status row. */
   public static final String SHAPE =
       "JobStatus {state: string, pending: integer | null, lost: integer, problem: string | null}";
 

@@ -21,7 +21,7 @@ public final class ClusterAlarms {
   /** Each node counts the whole cluster's items for this alarm, but at a different moment. */
   private static final String SHARED_COUNT = "data_under_replicated";
 
-  /** The shape in which procedures return this. */
+  /** The shape of an item of {@link #list}. */
   public static final String SHAPE =
       """
       Alarm {

@@ -36,7 +36,7 @@ public final class LastHour implements AutoCloseable {
           "errors",
           "heap_used_bytes");
 
-  /** The shape in which procedures return this. */
+  /** The shape of the samples that {@link #behind} returns. */
   public static final String SHAPE =
       """
       Samples {

@@ -37,7 +37,7 @@ public record DeadLetter(
   private static final String TOO_LARGE = "(larger than 4 KiB; use starling history read)";
   private static final String HIDDEN = "(addressed to other receivers)";
 
-  /** The shape in which procedures return this. */
+  /** The shape of {@link #view}. */
   public static final String SHAPE =
       """
       DeadLetter {
