@@ -37,7 +37,7 @@ node:
 #     role_check: lenient
 #     uri_strictness: loose            # or strict
 #     disclosure: negotiated           # or always, never
-#     compatibility: none              # or crossbar: see docs/crossbar-compatibility.md
+#     compatibility: none              # or crossbar, bondy: see docs/migration.md
 #     relay_custom_attributes: []      # for example [_trace_id, x_tenant]
 #     call_timeout_maximum: 10m        # or off
 #     trust_levels_by_authid: {}       # for example {alice: 5}
