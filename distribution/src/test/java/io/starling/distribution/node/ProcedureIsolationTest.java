@@ -3,6 +3,8 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.starling.administration.AdminProcedures;
+import io.starling.administration.Argument;
 import io.starling.cli.Names;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
@@ -10,7 +12,9 @@ import io.starling.node.NodeInternals;
 import io.starling.testing.FullTier;
 import io.starling.testing.Sweep;
 import io.starling.testing.Tier;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -175,10 +179,11 @@ class ProcedureIsolationTest extends TwoTenants {
     return answer.startsWith("result ");
   }
 
-  private static CompletableFuture<String> ask(
+  private CompletableFuture<String> ask(
       WampClient client, String procedure, Function<Names, List<?>> form, Names names) {
     List<?> args = form.apply(names);
-    return answer(client, procedure, args, args.isEmpty() ? Map.of() : keywords(names));
+    return answer(
+        client, procedure, args, args.isEmpty() ? Map.of() : keywordsFor(procedure, names));
   }
 
   private String askAndCheck(
@@ -190,6 +195,9 @@ class ProcedureIsolationTest extends TwoTenants {
   private String checked(
       String answer, String procedure, Function<Names, List<?>> form, Names names) {
     List<?> args = form.apply(names);
+    if (isAlias(procedure) && answer.contains("unknown keyword")) {
+      fail("%s was refused before it ran: %s", procedure, answer);
+    }
     String ofRouter = answer;
     for (String part : names.ticket().split("\\.", -1)) { // As errors quote it.
       ofRouter = ofRouter.replace(part, "TICKET");
@@ -212,6 +220,28 @@ class ProcedureIsolationTest extends TwoTenants {
       }
     }
     return NUMBER.matcher(ofRouter).replaceAll("NUMBER");
+  }
+
+  /** An alias that would refuse unknown keywords gets only its own, so that the call reaches it. */
+  private Map<String, Object> keywordsFor(String uri, Names names) {
+    AdminProcedures all = NodeInternals.procedures(node);
+    Map<String, Object> keywords = new HashMap<>(keywords(names));
+    if (isAlias(uri) && all.refusesUnreadInput(Uri.of(uri))) {
+      String name = uri.substring(uri.indexOf("bondy.") + "bondy.".length());
+      keywords
+          .keySet()
+          .retainAll(
+              all.all().stream()
+                  .filter(it -> it.name().equals(name))
+                  .flatMap(it -> it.keywords().stream())
+                  .map(Argument::name)
+                  .toList());
+    }
+    return keywords;
+  }
+
+  private static boolean isAlias(String uri) {
+    return uri.contains("bondy.");
   }
 
   private static Map<String, Object> keywords(Names names) {
