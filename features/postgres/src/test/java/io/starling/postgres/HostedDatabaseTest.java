@@ -191,6 +191,7 @@ class HostedDatabaseTest {
     load("both");
     assertMovesARow(database);
     try (PostgresServer standby = database.startStandby()) {
+      assertThatThrownBy(() -> open(standby.url("relay")).close()).hasMessageContaining("standby");
       second.moveTo(standby.port());
       setReadOnly(true);
       awaitStatus("read-only");
@@ -206,6 +207,21 @@ class HostedDatabaseTest {
     } finally {
       setReadOnly(false);
     }
+  }
+
+  @Test
+  void aSingleHostIsWrittenToDespiteAReadOnlyDefault() throws IOException, SQLException {
+    database.run(
+        "CREATE USER wary IN ROLE relay; ALTER USER wary SET default_transaction_read_only = on");
+    database.run(INSERT);
+
+    try (Table table = open(database.url("wary"))) {
+      assertThat(table.mayHaveRows()).isTrue();
+      table.delete(List.of(1L));
+      table.commit();
+    }
+
+    assertThat(database.run("SELECT id FROM outbox")).isEmpty();
   }
 
   private static void setReadOnly(boolean isReadOnly) {
@@ -339,8 +355,7 @@ class HostedDatabaseTest {
   @CsvSource({
     "sslmode=require, sslmode=disable",
     "sslrootcert=missing.pem, tls.ca",
-    "require_auth=scram-sha-256, uthentication",
-    "options=-c%20default_transaction_read_only%3Don, read-only"
+    "require_auth=scram-sha-256, uthentication"
   })
   void failsIfTheServerDoesNotMeetAParameter(String parameter, String error) {
     assertThatThrownBy(() -> open(database.url("relay") + "?" + parameter).close())

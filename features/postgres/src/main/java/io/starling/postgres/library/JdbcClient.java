@@ -75,14 +75,15 @@ public final class JdbcClient implements TableClient {
     List<Server> servers = new ArrayList<>(url.servers());
     Server preferred = lastUsed;
     servers.sort(Comparator.comparing(it -> !it.equals(preferred)));
+    boolean isOnlyHost = servers.size() == 1;
     List<String> problems = new ArrayList<>();
     for (Server server : servers) {
       try {
-        Connection connection = prepared(connect(url, server));
+        Connection connection = prepared(connect(url, server), isOnlyHost);
         lastUsed = server;
-        return new JdbcTable(connection, table, realm, mask);
+        return new JdbcTable(connection, table, realm, mask, isOnlyHost);
       } catch (SQLException e) {
-        String prefix = servers.size() > 1 || server.isSocket() ? server + ": " : "";
+        String prefix = !isOnlyHost || server.isSocket() ? server + ": " : "";
         problems.add(prefix + SqlErrors.failure(e, mask).getMessage());
       }
     }
@@ -121,13 +122,14 @@ public final class JdbcClient implements TableClient {
   }
 
   /** Asks the server whether it accepts writes, because a pool's login does not show that. */
-  private static Connection prepared(Connection connection) throws SQLException {
+  private static Connection prepared(Connection connection, boolean isOnlyHost)
+      throws SQLException {
+    String isReadOnly =
+        isOnlyHost ? "pg_is_in_recovery()" : "current_setting('transaction_read_only')::bool";
     try (Statement statement = connection.createStatement()) {
       connection.setNetworkTimeout(
           Runnable::run, (int) Table.SILENCE_MAX.plusSeconds(10).toMillis());
-      if (statement
-          .executeQuery("SELECT WHERE current_setting('transaction_read_only')::bool")
-          .next()) {
+      if (statement.executeQuery("SELECT WHERE " + isReadOnly).next()) {
         throw SqlErrors.readOnly();
       }
       connection.setAutoCommit(false);

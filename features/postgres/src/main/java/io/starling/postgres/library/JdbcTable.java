@@ -45,9 +45,10 @@ final class JdbcTable implements Table {
   private final String table;
   private @Nullable String poll;
 
-  JdbcTable(Connection connection, TableName name, String realm, SecretMask mask) {
+  JdbcTable(
+      Connection connection, TableName name, String realm, SecretMask mask, boolean isOnlyHost) {
     this.session = new SqlSession(connection, name, mask);
-    this.transactions = new Transactions(session, name, realm);
+    this.transactions = new Transactions(session, name, realm, isOnlyHost);
     this.table = name.quoted();
   }
 

@@ -57,13 +57,20 @@ final class Transactions {
   private record Start(@Nullable String realm, Table.Owner owner, boolean hasRowSecurity) {}
 
   private final SqlSession session;
+  private final String beginScript;
   private final String ownerTable;
   private final String realm;
   private Table.@Nullable Owner current;
   private boolean isFirstReader;
   private boolean hasCheckedPolicies;
 
-  Transactions(SqlSession session, TableName name, String realm) {
+  /**
+   * Begins no transaction yet.
+   *
+   * @param isOnlyHost overrides a read-only default. Among several hosts, it signals a switchover
+   */
+  Transactions(SqlSession session, TableName name, String realm, boolean isOnlyHost) {
+    this.beginScript = isOnlyHost ? "SET TRANSACTION READ WRITE;" + BEGIN : BEGIN;
     this.session = session;
     this.ownerTable = name.owner().quoted();
     this.realm = realm;
@@ -121,11 +128,11 @@ final class Transactions {
   }
 
   private Start begin() throws IOException {
-    List<Start> rows = session.tryScript(BEGIN, Transactions::read);
+    List<Start> rows = session.tryScript(beginScript, Transactions::read);
     if (rows == null) {
       session.tryScript(SETTINGS + "LOCK {owner} IN ACCESS SHARE MODE", _ -> true);
       commit();
-      rows = session.tryScript(BEGIN, Transactions::read);
+      rows = session.tryScript(beginScript, Transactions::read);
     }
     if (rows == null) {
       throw new IOException("another transaction has locked the table, or " + ownerTable);
