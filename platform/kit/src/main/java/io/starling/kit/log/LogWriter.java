@@ -66,9 +66,7 @@ final class LogWriter<T> implements Replicator.Listener {
   private boolean hasOpened;
   private @Nullable Attempt attempt;
 
-  /**
-   * A log that has failed to append entries that were sent. A retry gives them the same numbers.
-   */
+  /** A log that has yet to append entries that were sent. A retry gives them the same numbers. */
   private @Nullable LocalLog behindReplica;
 
   /** How many more messages fit before the held entries reach a limit; written under the lock. */
@@ -192,13 +190,14 @@ final class LogWriter<T> implements Replicator.Listener {
   private boolean goesToReplicaFirst(LocalLog log, List<T> batch) {
     return failure == null
         && log.latest() > 0
-        && batch.stream().anyMatch(user::goesToReplicaFirst)
+        && batch.stream().allMatch(user::goesToReplicaFirst)
         && !context.network().reachable().isEmpty();
   }
 
   /** Continues the write task when the replicas have the entries. */
   private void sendAhead(LocalLog log, List<JournalEntry> entries) throws IOException {
     log.recordEarlySend();
+    behindReplica = log;
     LogScheduler scheduler = context.scheduler();
     var _ =
         scheduler
@@ -212,13 +211,14 @@ final class LogWriter<T> implements Replicator.Listener {
       log.append(entries);
       finish(log, entries.size());
     } catch (IOException | RuntimeException | Error cause) {
-      behindReplica = log;
       failed(cause);
     }
   }
 
   private void finish(LocalLog log, int count) {
-    behindReplica = null;
+    if (count > 0) { // A pending clearing makes the batch empty.
+      behindReplica = null;
+    }
     measureRoom(log, count);
     if (failure != null) {
       failure = null;
