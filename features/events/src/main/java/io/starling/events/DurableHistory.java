@@ -146,6 +146,11 @@ final class DurableHistory implements NumberedHistory {
   }
 
   @Override
+  public CompletableFuture<?> copyIfSole(long publication) {
+    return log.copyIfSole(publication);
+  }
+
+  @Override
   public int clear() {
     int cleared = size();
     log.clear();

@@ -1,6 +1,7 @@
 package io.starling.postgres;
 
 import static io.starling.simulator.VirtualWait.await;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
@@ -21,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +115,18 @@ class KilledNodeTest {
       }
     }
 
+    /** Searches the files, because a killed node cannot be asked. */
+    long countOnDisk(String topic) throws IOException {
+      Pattern name = Pattern.compile(topic, Pattern.LITERAL);
+      long count = 0;
+      try (Stream<Path> files = Files.walk(home)) {
+        for (Path file : files.filter(it -> it.toString().contains("/log-")).toList()) {
+          count += name.matcher(Files.readString(file, ISO_8859_1)).results().count();
+        }
+      }
+      return count;
+    }
+
     Object call(String procedure, Object... args) {
       return root.call("starling." + procedure, args).join().args().getFirst();
     }
@@ -162,10 +177,21 @@ class KilledNodeTest {
 
       isAfterCommit = isEmpty();
       await().until(this::isEmpty);
+      assertOnTwoDisks(topic);
       Member survivor = members.get((members.indexOf(owner) + 1) % members.size());
       assertStoredOnce(survivor, topic);
       owner.start();
       assertStoredOnce(owner, topic);
+    }
+  }
+
+  private void assertOnTwoDisks(String topic) throws IOException {
+    for (String prefix : HISTORIES) {
+      int disks = 0;
+      for (Member member : members) {
+        disks += member.countOnDisk(prefix + topic) >= ROWS.size() ? 1 : 0;
+      }
+      assertThat(disks).as("disks with the deleted rows of " + prefix + topic).isGreaterThan(1);
     }
   }
 

@@ -108,13 +108,22 @@ final class IdLookup {
 
   /** Returns a publication id or 0 for each name, or nothing if a history cannot confirm them. */
   private void report(List<Name> names, MetaCall call) {
-    Object[] publications = names.stream().map(named::publicationOf).toArray();
+    Object[] publications = new Object[names.size()];
+    CompletableFuture<Boolean> stored = recorder.whenAllStored(topicsOf(names));
+    for (int i = 0; i < publications.length; i++) {
+      long publication = named.publicationOf(names.get(i));
+      publications[i] = publication;
+      if (publication != 0) {
+        stored =
+            stored.thenCombine(
+                recorder.copyIfSole(names.get(i).topic(), publication),
+                (isStored, failure) -> isStored && failure == null);
+      }
+    }
     var _ =
-        recorder
-            .whenAllStored(topicsOf(names))
-            .thenAcceptAsync(
-                isStored -> call.result(isStored ? Payload.of(publications) : Payload.EMPTY),
-                this::onLoop);
+        stored.thenAcceptAsync(
+            isStored -> call.result(isStored ? Payload.of(publications) : Payload.EMPTY),
+            this::onLoop);
   }
 
   private static List<Uri> topicsOf(List<Name> names) {

@@ -270,6 +270,9 @@ final class Publications implements MetaEvents {
       confirmation.await(name.isOfBridge() ? first.elsewhereForBridge() : first.elsewhere());
       if (recorder.wants(repetition)) {
         awaitStored(repetition, confirmation);
+        if (name.isInWindow()) { // Such an event reaches its replica before its origin's disk.
+          confirmation.await(recorder.copyIfSole(repetition.topic(), first.id()));
+        }
       }
       confirmation.end();
     }

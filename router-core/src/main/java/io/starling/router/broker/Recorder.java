@@ -103,6 +103,19 @@ final class Recorder {
     return all;
   }
 
+  /** See {@link EventHistory#copyIfSole}. Completes with null, or with the failure. */
+  CompletableFuture<@Nullable Failure> copyIfSole(Uri topic, long publication) {
+    return CompletableFuture.allOf(
+            durableOf(List.of(topic)).stream()
+                .map(history -> history.copyIfSole(publication))
+                .toArray(CompletableFuture[]::new))
+        .<@Nullable Failure>handle(
+            (_, failure) ->
+                failure == null
+                    ? null
+                    : Failure.unstored("the event is on one disk, and no other node accepts it"));
+  }
+
   /** See {@link EventHistory#whenNamesAreKnown}. */
   CompletableFuture<?> whenNamesAreKnown(List<Uri> uris) {
     return CompletableFuture.allOf(

@@ -325,9 +325,16 @@ public final class Journal implements Closeable {
 
   /** Returns the number of an entry by its id; -1 when it is not here, or not any more. */
   public long find(long id) throws IOException {
+    return find(id, 0);
+  }
+
+  /** Like the other method, but skips the segments that end before a number. */
+  public long find(long id, long from) throws IOException {
     Parts present = parts;
     long found = present.open().find(id);
-    for (int i = present.full().size() - 1; i >= 0 && found < 0; i--) {
+    for (int i = present.full().size() - 1;
+        i >= 0 && found < 0 && present.full().get(i).end() > from;
+        i--) {
       found = ask(present.full().get(i), index -> index.find(id));
     }
     return found > present.last() ? -1 : found;

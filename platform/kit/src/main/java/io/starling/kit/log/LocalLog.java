@@ -180,7 +180,12 @@ public final class LocalLog {
 
   /** Returns the number of the entry with an id; 0 if there is none from {@link #first} on. */
   public long numberOf(long id) throws IOException {
-    long number = journal.find(id);
+    return numberOf(id, 0);
+  }
+
+  /** Like the other method, but may miss an entry before a number. */
+  long numberOf(long id, long from) throws IOException {
+    long number = journal.find(id, from);
     return number < first() ? 0 : number;
   }
 

@@ -445,10 +445,13 @@ public final class LocalLogs implements AutoCloseable {
     return missing == 0 ? batch.first() - 1 : storeApart(batch, (int) missing, ofGeneration);
   }
 
-  /** An origin in doubt vouches only for the entries that it has. */
+  /** An origin vouches for no entry that it has lost, or has sent but not yet written. */
   private static long answerAsOrigin(LocalLog mine, ReplicationBatch batch) throws IOException {
     if (mine.isInDoubt()) {
       return batch.first() <= mine.latest() ? mine.latest() : LogNetwork.REFUSED;
+    }
+    if (batch.entries().isEmpty() && batch.first() > mine.latest()) {
+      return LogNetwork.REFUSED;
     }
     return mine.differs(batch) ? ReplicationBatch.DIVERGED : ReplicationBatch.OWNED;
   }

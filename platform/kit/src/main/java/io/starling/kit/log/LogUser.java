@@ -25,7 +25,9 @@ public interface LogUser<T> extends LocalLogs.Retention {
 
   /**
    * Returns whether a replica should store a message before this node writes it. That takes longer,
-   * but after a crash the node does not return with a message that no other node could find.
+   * but after a crash the node does not return with a message that no other node could find. It
+   * applies only to a batch in which all messages ask for it. Call {@link ReplicatedLog#copyIfSole}
+   * before relying on such a replica.
    */
   default boolean goesToReplicaFirst(T message) {
     return false;

@@ -44,6 +44,7 @@ public final class ReplicatedLog<T> {
   private final LogWriter<T> writer;
   private final Replicator replicator;
   private final Repair repair;
+  private final SoleCopies soleCopies;
   private final Scrubber scrubber;
   private final ReplicaInbox inbox;
 
@@ -72,6 +73,7 @@ public final class ReplicatedLog<T> {
     this.writer = new LogWriter<>(context, user);
     this.replicator = writer.replicator();
     this.repair = new Repair(context, replicator, holders);
+    this.soleCopies = new SoleCopies(context, holders);
     this.scrubber = new Scrubber(context);
     this.inbox = new ReplicaInbox(context, user, scrubber, holders, writer::outdated);
   }
@@ -108,6 +110,16 @@ public final class ReplicatedLog<T> {
    */
   public boolean whenReplicated(Consumer<@Nullable String> then) {
     return writer.whenReplicated(then);
+  }
+
+  /**
+   * Copies an entry to another node if only a replica on this node has it. Does nothing if no node
+   * is reachable, or if the policy wants one copy.
+   *
+   * @return fails if all reachable nodes refuse the entry
+   */
+  public CompletableFuture<?> copyIfSole(long id) {
+    return soleCopies.copy(id);
   }
 
   /** Flushes, and completes when all messages are on this node's disk or the disk has failed. */

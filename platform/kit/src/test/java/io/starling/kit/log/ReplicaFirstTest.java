@@ -8,9 +8,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages that {@linkplain LogUser#goesToReplicaFirst go to their replica first}. */
 class ReplicaFirstTest {
@@ -74,12 +77,71 @@ class ReplicaFirstTest {
     assertThat(replica.hasOpen(2)).isTrue();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSoleCopyGoesToAThirdNode(boolean isOriginUp) {
+    writeToFullDisk();
+    if (!isOriginUp) {
+      origin.cutPower();
+    }
+    SimulatedNode third = addThirdNode();
+
+    third.host().setHasSpace(false);
+    assertThat(copyIfSole()).isCompletedExceptionally();
+
+    third.host().setHasSpace(true);
+    assertThat(copyIfSole()).isCompleted();
+    assertThat(third.hasOpen(AHEAD)).isTrue();
+  }
+
+  @Test
+  void anEntryThatItsOriginHasIsNotCopied() {
+    write(AHEAD, 900);
+    SimulatedNode third = addThirdNode();
+
+    assertThat(copyIfSole()).isCompleted();
+    assertThat(third.hasOpen(AHEAD)).isFalse();
+  }
+
+  @Test
+  void aSoleCopyIsEnoughUntilItsOriginReturns() {
+    addThirdNode().cutPower();
+    failWrite();
+    origin.cutPower();
+    assertThat(copyIfSole()).isCompleted();
+
+    origin.start();
+    origin.log().tidy();
+    origin.connect(replica);
+    time.advance(5_000);
+
+    assertThat(copyIfSole()).isCompleted();
+    assertThat(origin.hasOpen(AHEAD)).isTrue();
+  }
+
+  private SimulatedNode addThirdNode() {
+    SimulatedNode third = new SimulatedNode(2, "", nodes, time, POLICY, random);
+    third.connect(replica);
+    return third;
+  }
+
+  private CompletableFuture<?> copyIfSole() {
+    CompletableFuture<?> both =
+        CompletableFuture.allOf(replica.log().copyIfSole(1), replica.log().copyIfSole(AHEAD));
+    time.advance(900);
+    return both;
+  }
+
   private void failWrite() {
+    writeToFullDisk();
+    origin.folder().disks().forEach(disk -> disk.limit(Long.MAX_VALUE));
+  }
+
+  private void writeToFullDisk() {
     origin.folder().disks().forEach(disk -> disk.limit(disk.used()));
     write(AHEAD, 500);
     assertThat(origin.log().failure()).isNotNull();
     assertThat(replica.hasOpen(AHEAD)).isTrue();
-    origin.folder().disks().forEach(disk -> disk.limit(Long.MAX_VALUE));
   }
 
   private void write(long id, int millis) {

@@ -75,6 +75,15 @@ public interface EventHistory {
   }
 
   /**
+   * Copies an event to another node if only a replica on this node has it.
+   *
+   * @return fails if nodes are reachable, but none of them stores the event
+   */
+  default CompletableFuture<?> copyIfSole(long publication) {
+    return CompletableFuture.completedFuture(null);
+  }
+
+  /**
    * Tells the {@linkplain KeptEvent#name() names} of events that it has not got by {@link #add}:
    * soon those that it was opened with, and those of other nodes when they come. Never waits.
    */
