@@ -269,10 +269,7 @@ final class Publications implements MetaEvents {
     if (confirmation != null) {
       confirmation.await(name.isOfBridge() ? first.elsewhereForBridge() : first.elsewhere());
       if (recorder.wants(repetition)) {
-        awaitStored(repetition, confirmation);
-        if (name.isInWindow()) { // Such an event reaches its replica before its origin's disk.
-          confirmation.await(recorder.copyIfSole(repetition.topic(), first.id()));
-        }
+        awaitStored(repetition, first, confirmation);
       }
       confirmation.end();
     }
@@ -314,7 +311,7 @@ final class Publications implements MetaEvents {
       event.onDuplicate().run();
       outlet.await(first, ingressBatch);
       if (recorder.wants(publication)) {
-        awaitStored(publication, null);
+        awaitStored(publication, first, null);
       }
       return null;
     }
@@ -354,7 +351,7 @@ final class Publications implements MetaEvents {
               ? name
               : Name.label(event.topic(), options.attributes(), rules.settings().routing());
       recorder.record(stored == null ? event : event.named(stored));
-      awaitStored(publication, confirmation);
+      awaitStored(publication, null, confirmation);
     }
     if (how == null) {
       return 0;
@@ -391,13 +388,19 @@ final class Publications implements MetaEvents {
         && !RetainedWrites.isStored(options);
   }
 
-  /** Has those wait for a recorded event who rely on it: its publisher, or another system. */
-  private void awaitStored(Publication publication, @Nullable Confirmation confirmation) {
+  /**
+   * Makes a recorded event's publisher, or the system that it came from, wait for the disks.
+   *
+   * @param first the publication that it repeats, if any
+   */
+  private void awaitStored(
+      Publication publication, @Nullable Named first, @Nullable Confirmation confirmation) {
     IngressBatch batch = publication.intake();
+    long doubtful = first == null || first.isWitnessed() ? 0 : first.id();
     if (confirmation != null) {
-      confirmation.await(recorder.whenStored(publication.topic(), confirmation.later()));
+      confirmation.await(recorder.whenStored(publication.topic(), doubtful, confirmation.later()));
     } else if (batch != null) {
-      new StoredIngress(loop, recorder, publication.topic(), batch).await();
+      new StoredIngress(loop, recorder, publication.topic(), doubtful, batch).await();
     }
   }
 

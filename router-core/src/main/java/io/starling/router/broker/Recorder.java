@@ -78,11 +78,16 @@ final class Recorder {
   /**
    * Says when the latest event of a topic is as safe as it is meant to be.
    *
+   * @param doubtful a publication that may be only in a replica on this node, or 0
    * @param then takes null, or why it is not, from any thread
    * @return how often it will be called
    */
-  int whenStored(Uri topic, Consumer<@Nullable Failure> then) {
+  int whenStored(Uri topic, long doubtful, Consumer<@Nullable Failure> then) {
     int later = 0;
+    if (doubtful != 0) {
+      later++;
+      var _ = copyIfSole(topic, doubtful).thenAccept(then);
+    }
     for (History history : of(topic)) {
       if (history.events().whenStored(then) == Taken.LATER) {
         later++;

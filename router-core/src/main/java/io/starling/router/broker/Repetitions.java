@@ -46,13 +46,18 @@ final class Repetitions extends Timer {
 
   /** Remembers a publication that is safe on another node. */
   void recall(Name name, long publication) {
-    named.recall(name, publication, loop.now());
-    added();
+    Named first = first(name, publication);
+    if (first.id() == publication) {
+      first.elsewhere().complete(null);
+    }
   }
 
   /** Returns the first publication of a name, which may be this one. */
   Named first(Name name, long publication) {
     Named first = named.add(name, publication, loop.now());
+    if (first.id() == publication) {
+      first.witnessed();
+    }
     added();
     return first;
   }

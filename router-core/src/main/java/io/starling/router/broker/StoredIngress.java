@@ -20,21 +20,24 @@ final class StoredIngress extends Timer {
   private final Loop loop;
   private final Recorder recorder;
   private final Uri topic;
+  private final long doubtful;
   private final IngressBatch batch;
   private int missing;
   private boolean hasFailed;
 
-  StoredIngress(Loop loop, Recorder recorder, Uri topic, IngressBatch batch) {
+  StoredIngress(Loop loop, Recorder recorder, Uri topic, long doubtful, IngressBatch batch) {
     this.loop = loop;
     this.recorder = recorder;
     this.topic = topic;
+    this.doubtful = doubtful;
     this.batch = batch;
   }
 
   /** Has the batch wait for the event, which was recorded just now. */
   void await() {
     missing =
-        recorder.whenStored(topic, failure -> Loop.postFromOutside(loop, () -> told(failure), 0));
+        recorder.whenStored(
+            topic, doubtful, failure -> Loop.postFromOutside(loop, () -> told(failure), 0));
     if (missing > 0) {
       batch.begin();
     }

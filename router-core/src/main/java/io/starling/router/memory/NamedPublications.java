@@ -174,6 +174,7 @@ public final class NamedPublications {
 
     private final long id;
     private volatile CompletableFuture<@Nullable Failure> elsewhere = new CompletableFuture<>();
+    private volatile boolean isWitnessed;
 
     private Named(long id) {
       this.id = id;
@@ -182,6 +183,16 @@ public final class NamedPublications {
     /** Returns the id of the publication. */
     public long id() {
       return id;
+    }
+
+    /** Notes that this node has accepted the publication, or has heard of its acknowledgement. */
+    public void witnessed() {
+      isWitnessed = true;
+    }
+
+    /** Returns false if only a log shows the publication. That log can have the only copy. */
+    public boolean isWitnessed() {
+      return isWitnessed;
     }
 
     /** Completes with null when other systems have the event, or with the reason they do not. */
@@ -332,7 +343,7 @@ public final class NamedPublications {
     return tables.keySet().stream().anyMatch(owner -> !owner.isBridge);
   }
 
-  /** Remembers a publication that another node has taken, or this one before it was started. */
+  /** Remembers a publication that was found in a log. */
   public void recall(Name name, long publication, long now) {
     Named first = add(name, publication, now);
     if (first.id() == publication) {
