@@ -16,6 +16,7 @@ import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.serializer.PayloadReader;
 import io.starling.wamp.serializer.Serializer;
 import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.text.FailureText;
@@ -54,6 +55,7 @@ final class RowPublisher implements AutoCloseable {
   private final Document<OutboxKeys> document;
   private final UserSession session;
   private final Serializer json = new Serializers().of(SerializerFormat.JSON);
+  private final PayloadReader payloads = new PayloadReader(Serializers.NESTING_MAX);
   private long chain;
 
   /** How many more rows may repeat a batch of an earlier session, on this node or another. */
@@ -180,10 +182,11 @@ final class RowPublisher implements AutoCloseable {
       if (row.isTask() && document.content().runAs() == null) {
         throw new IllegalArgumentException("a task needs an owner; set the outbox's run_as");
       }
+      Payload payload = row.payload(json);
+      payloads.checkValues(payload);
       return row.isTask()
-          ? session.call(TaskUris.START, row.payload(json), row.taskOptions())
-          : session.publish(
-              Uri.of(row.topic()), row.payload(json), row.options(document.id(), chain));
+          ? session.call(TaskUris.START, payload, row.taskOptions())
+          : session.publish(Uri.of(row.topic()), payload, row.options(document.id(), chain));
     } catch (IllegalArgumentException | ProtocolViolation invalid) {
       return CompletableFuture.completedFuture(
           CallOutcome.Failure.of(WampUris.INVALID_ARGUMENT, FailureText.of(invalid)));

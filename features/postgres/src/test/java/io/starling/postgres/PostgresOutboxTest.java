@@ -206,6 +206,23 @@ class PostgresOutboxTest {
   }
 
   @Test
+  void setsUnreadableValuesAsideButNotLargeIntegers() {
+    insert(
+        """
+        (topic, args, kwargs) VALUES
+          ('a', '["\\u0000!!"]', NULL), ('a', '[1, 1e999]', NULL),
+          ('a', NULL, '{"a": [{"b": -1e999}]}'), ('a', '[]', '{"a": 1, "b": "\\u0000!!"}'),
+          ('a', '["\\u0000AAH/", "a\\u0000!!", "", -1.5, 1e-999]', '{"\\u0000!!": {}}'),
+          ('a', json_build_array(1e20, -1e2000), NULL)
+        """);
+    load("");
+
+    awaitStatus("published", 2L);
+    assertThat(database.run("SELECT id FROM starling_outbox WHERE error ~ 'base64|out of range'"))
+        .containsExactlyInAnyOrder("1", "2", "3", "4");
+  }
+
+  @Test
   void aRateLimitDelaysRowsWithoutReorderingThem() {
     admin("realm.update", "shop", Map.of("limits", Map.of("message_rate_per_session", 100)));
     insert("(topic, args) SELECT 'com.a', json_build_array(n) FROM generate_series(1, 250) n");

@@ -156,6 +156,17 @@ final class JsonReader extends TokenReader {
     return largeInteger(from, behind);
   }
 
+  /** Skips the next value if it is an integer of any length, and returns whether it was. */
+  boolean skipInteger() {
+    int from = space(at);
+    if (byteAt(from) != '-' && !isDigit(bytes[from])) {
+      return false;
+    }
+    int behind = passNumber(from);
+    at = fractional ? from : behind;
+    return !fractional;
+  }
+
   private long smallInteger(int from, int behind) {
     boolean negative = bytes[from] == '-';
     long value = 0;

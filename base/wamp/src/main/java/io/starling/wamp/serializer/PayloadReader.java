@@ -114,6 +114,31 @@ public final class PayloadReader {
   }
 
   /**
+   * Checks the values of a payload without keeping them. JSON integers can have any length, because
+   * JSON receivers get them unchanged.
+   *
+   * @throws ProtocolViolation for a float that is out of range, or a binary value that is not
+   *     base64
+   */
+  public void checkValues(Payload payload) {
+    if (payload instanceof EncodedPayload encoded) {
+      checkPart(encoded, ValueKind.LIST, encoded.argsIndex(), encoded.argsLength());
+      checkPart(encoded, ValueKind.DICT, encoded.kwargsIndex(), encoded.kwargsLength());
+    }
+  }
+
+  private void checkPart(EncodedPayload payload, ValueKind container, int index, int length) {
+    if (length > 0) {
+      TokenReader in = begin(payload, index, length);
+      try {
+        ValueReader.checkContents(container, in);
+      } finally {
+        in.end();
+      }
+    }
+  }
+
+  /**
    * Returns whether a payload is exactly one positional argument; what that is, is not looked at.
    *
    * <p>This is the form of payloads in passthru mode (WAMP, "Payload Passthru Mode").

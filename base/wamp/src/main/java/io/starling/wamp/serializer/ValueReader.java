@@ -87,6 +87,24 @@ final class ValueReader {
     return size;
   }
 
+  /** Checks the container just entered, as {@link PayloadReader#checkValues} describes. */
+  static void checkContents(ValueKind container, TokenReader in) {
+    while (in.more()) {
+      if (container == ValueKind.DICT) {
+        key(in);
+      }
+      if (in instanceof JsonReader json && json.skipInteger()) {
+        continue;
+      }
+      ValueKind kind = in.next();
+      if (kind == ValueKind.LIST || kind == ValueKind.DICT) {
+        checkContents(kind, in);
+      } else if (kind == ValueKind.STRING && in.isBinaryText()) {
+        base64(in);
+      }
+    }
+  }
+
   /** Reads the elements of the list just entered. */
   List<@Nullable Object> elements(TokenReader in, LongConsumer memory) {
     List<@Nullable Object> list = new ArrayList<>();
