@@ -36,6 +36,10 @@ public final class Table {
       Set.of("error", "last_error", "message", "problem", "reason", "refused");
 
   private static final int ERROR_MAX = 160;
+
+  /** A status's problem ends with its remedy. */
+  private static final int PROBLEM_MAX = 1000;
+
   private static final String SHORTENED = "... (see --json)";
 
   private final int width;
@@ -177,8 +181,9 @@ public final class Table {
   /** Returns a cell of a list. A long error is shortened, so that it does not hide other rows. */
   private static String cell(String key, @Nullable Object value) {
     String text = text(key, value);
-    return ERRORS.contains(key) && text.codePointCount(0, text.length()) > ERROR_MAX
-        ? text.substring(0, text.offsetByCodePoints(0, ERROR_MAX - SHORTENED.length())) + SHORTENED
+    int max = key.equals("problem") ? PROBLEM_MAX : ERROR_MAX;
+    return ERRORS.contains(key) && text.codePointCount(0, text.length()) > max
+        ? text.substring(0, text.offsetByCodePoints(0, max - SHORTENED.length())) + SHORTENED
         : text;
   }
 

@@ -19,6 +19,13 @@ class TableTest {
   }
 
   @Test
+  void aProblemKeepsItsRemedy() {
+    String problem = "x".repeat(400) + "; set tls.ca";
+
+    assertThat(Table.of(Integer.MAX_VALUE, List.of(Map.of("problem", problem)))).endsWith(problem);
+  }
+
+  @Test
   void whatIsTooLongForItsColumnGoesOnBelow() {
     List<String> lines =
         Table.of(
