@@ -59,6 +59,7 @@ def nodes(database):
         'misnamed__url': database.url, 'misnamed__tls__ca': certificate,
         'untrusted__url': f'{named}?sslmode=verify-full',
         'pasted__url': f'host=localhost port={database.port} user=localhost dbname=postgres sslrootcert={certificate} sslcert={certificate} sslkey={key}',
+        'certified__url': f'postgresql://localhost@127.0.0.1:{database.port}/postgres?sslmode=require&sslcert={certificate}&sslkey={key}',
         'unverified__url': f'{named}?sslmode=require',
         'bound__url': f'{named}?sslmode=require&channel_binding=require',
         'unbound__url': f'postgresql://trusted@localhost:{database.port}/postgres?sslmode=require&channel_binding=require',
@@ -73,7 +74,7 @@ def nodes(database):
 
 @pytest.mark.parametrize(('name', 'status'), [
     ('mutual', 'idle'), ('pasted', 'idle'), ('unverified', 'idle'), ('bound', 'idle'), ('unbound', 'Channel binding is required'),
-    ('misnamed', 'sslmode=verify-ca'), ('untrusted', 'set tls.ca to'), ('plain', 'does not support SSL')])
+    ('certified', 'idle'), ('misnamed', 'sslmode=verify-ca'), ('untrusted', 'set tls.ca to'), ('plain', 'does not support SSL')])
 def test_tls(database, nodes, name, status):
     database.create_outbox(name)
     nodes[0].call('postgres.load', {'name': name, 'realm': 'shop', 'connection': name, 'table': name})

@@ -45,7 +45,9 @@ final class TlsChoice {
     String demand = demand();
     String mode =
         strengthened(demand != null || !servers.stream().allMatch(DatabaseUrl.Server::isLocal));
-    if (!mode.startsWith("verify") && (section != null || parameters.containsKey("sslcert"))) {
+    boolean usesFiles =
+        mode.startsWith("verify") || (mode.equals("require") && files().certificate() != null);
+    if (!usesFiles && (section != null || parameters.containsKey("sslcert"))) {
       String problem = "has no effect with sslmode=" + mode + "; use sslmode=verify-full";
       throw section != null
           ? ConfigException.of("tls", problem)

@@ -102,16 +102,18 @@ public final class JdbcClient implements TableClient {
             + (server.isSocket() ? "localhost" : server.toString())
             + "/"
             + URLEncoder.encode(url.database(), UTF_8);
-    if (!url.sslMode().startsWith("verify")) {
+    boolean verifies = url.sslMode().startsWith("verify");
+    if (!verifies && url.tls().certificate() == null) {
       return driver.connect(address, all);
     }
     all.setProperty("sslfactory", TlsSockets.class.getName());
-    return ScopedValue.where(TLS, context(url.tls())).call(() -> driver.connect(address, all));
+    return ScopedValue.where(TLS, context(url.tls(), verifies))
+        .call(() -> driver.connect(address, all));
   }
 
-  private static SSLContext context(ClientTls tls) throws IOException {
+  private static SSLContext context(ClientTls tls, boolean verifies) throws IOException {
     try {
-      return tls.context();
+      return verifies ? tls.context() : tls.unverifiedContext();
     } catch (SSLException | IllegalArgumentException e) {
       throw new IOException(
           "cannot use tls.ca, tls.certificate or tls.key (in a URL: sslrootcert, sslcert or"

@@ -3,6 +3,7 @@ package io.starling.kit.http;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import java.nio.file.Path;
@@ -33,13 +34,22 @@ public record ClientTls(
 
   /** Reads the files. Call it for each connection, so that renewed certificates need no restart. */
   public SSLContext context() throws SSLException {
-    SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
+    SslContextBuilder builder = SslContextBuilder.forClient();
     if (ca != null) {
       builder.trustManager(ca.toFile());
     }
+    return build(builder);
+  }
+
+  /** Like {@link #context}, but accepts any server. Use it only if the operator asks for that. */
+  public SSLContext unverifiedContext() throws SSLException {
+    return build(SslContextBuilder.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE));
+  }
+
+  private SSLContext build(SslContextBuilder builder) throws SSLException {
     if (certificate != null && key != null) {
       builder.keyManager(certificate.toFile(), key.toFile());
     }
-    return ((JdkSslContext) builder.build()).context();
+    return ((JdkSslContext) builder.sslProvider(SslProvider.JDK).build()).context();
   }
 }
