@@ -101,14 +101,23 @@ final class Relay implements Job {
     thread.start();
   }
 
-  /** Returns null until the first attempt has ended. */
+  /** Returns null until the first attempt has ended, or is overdue. */
   @Nullable Status status() {
-    return status;
+    Status last = status;
+    boolean isBlocked = last != null && last.state() == Status.State.BLOCKED;
+    return isBlocked || !connection.isOverdue()
+        ? last
+        : new Status(
+            Outboxes.subject(document),
+            Status.State.BLOCKED,
+            "the database has not answered for "
+                + AnswerTimer.PATIENCE.toSeconds()
+                + " s; check the server, the network and locks on the table");
   }
 
   /** Returns null while the table cannot be counted. */
   Table.@Nullable Counts counts() {
-    return counts;
+    return connection.isOverdue() ? null : counts;
   }
 
   /** A relay can outlive its realm by a moment, and must not publish into its successor. */

@@ -18,7 +18,9 @@ final class RelayConnection implements AutoCloseable {
 
   private final Databases databases;
   private final OutboxKeys outbox;
-  private @Nullable Table table;
+  private final AnswerTimer login = new AnswerTimer();
+  private volatile @Nullable Table table;
+  private DatabaseUrl.@Nullable Server server;
   private long endNanos;
   private List<String> wideRoles = List.of();
 
@@ -33,8 +35,9 @@ final class RelayConnection implements AutoCloseable {
       return table;
     }
     close();
-    Table opened = databases.open(outbox);
+    Table opened = open();
     table = opened;
+    logIfNew(opened.server());
     endNanos = System.nanoTime() + databases.maxAge(outbox).toNanos();
     List<String> before = wideRoles;
     wideRoles = opened.wideRoles();
@@ -46,6 +49,38 @@ final class RelayConnection implements AutoCloseable {
           .log("an outbox table has wide grants");
     }
     return opened;
+  }
+
+  private Table open() throws IOException {
+    login.start();
+    try {
+      return databases.open(outbox);
+    } finally {
+      login.stop();
+    }
+  }
+
+  private void logIfNew(DatabaseUrl.Server current) {
+    if (server == null) {
+      LOG.atInfo()
+          .addKeyValue("outbox", outbox.name())
+          .addKeyValue("host", current)
+          .log("an outbox has connected to its database");
+    } else if (!server.equals(current)) {
+      LOG.atWarn()
+          .addKeyValue("outbox", outbox.name())
+          .addKeyValue("host", current)
+          .addKeyValue("previous", server)
+          .log("an outbox has switched to another host; keep the previous host read-only");
+    }
+    server = current;
+  }
+
+  /** Returns whether a login or a request has waited too long. Any thread can call this. */
+  boolean isOverdue() {
+    long now = System.nanoTime();
+    Table current = table;
+    return current == null ? login.isOverdue(now) : current.isOverdue(now);
   }
 
   /** Returns a warning about wide grants, or an empty string. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The database records the first realm that uses a table. Every request for another realm fails,
  * whichever address or pool it comes through.
  *
- * <p>Threads: confined to one thread. All methods block.
+ * <p>Threads: confined to one thread. Requests block.
  */
 public interface Table extends AutoCloseable {
 
@@ -44,6 +44,12 @@ public interface Table extends AutoCloseable {
       return "infinity".equals(lease);
     }
   }
+
+  /** Returns the host that this connection uses. */
+  DatabaseUrl.Server server();
+
+  /** Returns whether a request has waited too long for its answer. Any thread can call this. */
+  boolean isOverdue(long nowNanos);
 
   /** Returns whether any realm has used the table. It does not claim the table. */
   boolean isClaimed() throws IOException;

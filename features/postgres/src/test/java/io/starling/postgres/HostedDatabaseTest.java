@@ -301,6 +301,35 @@ class HostedDatabaseTest {
   }
 
   @Test
+  void onlyAnUnansweredRequestBecomesOverdue() throws Exception {
+    long patience = AnswerTimer.PATIENCE.toNanos();
+    try (Table table = open(database.url("relay"));
+        Connection operator = database.connect();
+        Statement statement = operator.createStatement()) {
+      operator.setAutoCommit(false);
+      statement.execute("LOCK outbox");
+      long start = System.nanoTime();
+      FutureTask<Table.Counts> request = new FutureTask<>(table::count);
+      Thread.startVirtualThread(request);
+
+      await().until(() -> table.isOverdue(System.nanoTime() + patience));
+      assertThat(table.isOverdue(start + patience - 1)).isFalse();
+
+      operator.commit();
+      assertThat(request.get().pending()).isZero();
+      assertThat(table.isOverdue(System.nanoTime() + patience)).isFalse();
+    }
+  }
+
+  @Test
+  void aConnectionNamesTheHostThatAnswered() throws IOException, SQLException {
+    try (PostgresServer stopped = new PostgresServer();
+        Table table = open(database.url("relay").replace("@", "@" + stopped.address() + ","))) {
+      assertThat(table.server()).hasToString(database.address());
+    }
+  }
+
+  @Test
   void readsARotatedPasswordFileAndOutlivesItsRemoval() throws IOException {
     database.run("ALTER USER guarded PASSWORD 'second-secret'");
     load("guarded");

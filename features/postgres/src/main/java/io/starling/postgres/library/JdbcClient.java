@@ -81,7 +81,7 @@ public final class JdbcClient implements TableClient {
       try {
         Connection connection = prepared(connect(url, server), isOnlyHost);
         lastUsed = server;
-        return new JdbcTable(connection, table, realm, mask, isOnlyHost);
+        return new JdbcTable(connection, server, table, realm, mask, isOnlyHost);
       } catch (SQLException e) {
         String prefix = !isOnlyHost || server.isSocket() ? server + ": " : "";
         problems.add(prefix + SqlErrors.failure(e, mask).getMessage());

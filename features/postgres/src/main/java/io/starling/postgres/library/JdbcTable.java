@@ -1,6 +1,7 @@
 package io.starling.postgres.library;
 
 import io.starling.kit.secret.SecretMask;
+import io.starling.postgres.DatabaseUrl.Server;
 import io.starling.postgres.Row;
 import io.starling.postgres.Table;
 import io.starling.postgres.TableName;
@@ -40,16 +41,33 @@ final class JdbcTable implements Table {
   /** A reader polls about 30 times in a window, and a blocked outbox much less often. */
   private static final int POLLS_MIN = 6;
 
+  private final Server server;
   private final SqlSession session;
   private final Transactions transactions;
   private final String table;
   private @Nullable String poll;
 
   JdbcTable(
-      Connection connection, TableName name, String realm, SecretMask mask, boolean isOnlyHost) {
+      Connection connection,
+      Server server,
+      TableName name,
+      String realm,
+      SecretMask mask,
+      boolean isOnlyHost) {
+    this.server = server;
     this.session = new SqlSession(connection, name, mask);
     this.transactions = new Transactions(session, name, realm, isOnlyHost);
     this.table = name.quoted();
+  }
+
+  @Override
+  public Server server() {
+    return server;
+  }
+
+  @Override
+  public boolean isOverdue(long nowNanos) {
+    return session.isOverdue(nowNanos);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.starling.postgres.library;
 
 import io.starling.kit.secret.SecretMask;
+import io.starling.postgres.AnswerTimer;
 import io.starling.postgres.TableName;
 import java.io.IOException;
 import java.sql.Connection;
@@ -30,11 +31,17 @@ final class SqlSession {
   private final Connection connection;
   private final TableName name;
   private final SecretMask mask;
+  private final AnswerTimer timer = new AnswerTimer();
 
   SqlSession(Connection connection, TableName name, SecretMask mask) {
     this.connection = connection;
     this.name = name;
     this.mask = mask;
+  }
+
+  /** Any thread can call this. */
+  boolean isOverdue(long nowNanos) {
+    return timer.isOverdue(nowNanos);
   }
 
   <T> List<T> query(String sql, Step<ResultSet, T> reader, @Nullable Object... parameters)
@@ -72,10 +79,13 @@ final class SqlSession {
   }
 
   void commit() throws IOException {
+    timer.start();
     try {
       connection.commit();
     } catch (SQLException e) {
       throw SqlErrors.failure(e, mask);
+    } finally {
+      timer.stop();
     }
   }
 
@@ -88,6 +98,7 @@ final class SqlSession {
   }
 
   private <T> @Nullable List<T> script(String sql, Step<ResultSet, T> reader) throws SQLException {
+    timer.start();
     try (Statement statement = connection.createStatement()) {
       ResultSet last = null;
       boolean isQuery = statement.execute(withNames(sql));
@@ -104,11 +115,14 @@ final class SqlSession {
         connection.rollback();
       }
       return null;
+    } finally {
+      timer.stop();
     }
   }
 
   private <T> T execute(String sql, Step<PreparedStatement, T> step, @Nullable Object... parameters)
       throws IOException {
+    timer.start();
     try (PreparedStatement statement = connection.prepareStatement(withNames(sql))) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setObject(i + 1, parameters[i]);
@@ -116,6 +130,8 @@ final class SqlSession {
       return step.apply(statement);
     } catch (SQLException e) {
       throw SqlErrors.failure(e, mask);
+    } finally {
+      timer.stop();
     }
   }
 
