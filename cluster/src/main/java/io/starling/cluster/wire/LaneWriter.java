@@ -62,7 +62,8 @@ public final class LaneWriter {
               Rejection.DECLINED,
               Rejection.UNSUPPORTED,
               Rejection.UNREACHABLE,
-              Rejection.CIRCUIT_OPEN));
+              Rejection.CIRCUIT_OPEN,
+              Rejection.SESSION_INFO_TOO_LARGE));
 
   static final Codes<RelayStep> STEPS =
       new Codes<>(

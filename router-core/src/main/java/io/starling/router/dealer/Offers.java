@@ -68,9 +68,11 @@ final class Offers {
   /** Offers a call to one callee. Returns why it has refused at once, or null. */
   @Nullable Rejection offerTo(
       PendingCall call, Registration registration, Callee callee, Payload payload) {
-    if (call.bondy() != null
-        && !CallerSessionInfo.prepare(call, callee, !rules.forbidsDisclosure())) {
-      return Rejection.OVER_BUDGET;
+    if (call.bondy() != null) {
+      Rejection refusal = CallerSessionInfo.prepare(call, callee, !rules.forbidsDisclosure());
+      if (refusal != null) {
+        return refusal;
+      }
     }
     if (!breakers.admit(call, callee)) {
       return Rejection.CIRCUIT_OPEN;

@@ -150,7 +150,8 @@ final class PolicyOffers extends Timer {
     state.obstacle = rejection;
     if (!state.mayWait()
         || rejection == Rejection.UNSUPPORTED
-        || rejection == Rejection.CIRCUIT_OPEN) {
+        || rejection == Rejection.CIRCUIT_OPEN
+        || rejection == Rejection.SESSION_INFO_TOO_LARGE) {
       state.call.extras().reject(callee, rejection);
       return;
     }

@@ -128,6 +128,16 @@ public final class HeapSize {
     return new HeapSize(Collections.newSetFromMap(new IdentityHashMap<>()), limit).measure(root);
   }
 
+  /**
+   * Returns whether a decoded value is larger than a limit, in a time that depends only on that
+   * limit. It counts as {@link #of} does.
+   */
+  public static boolean exceeds(Object value, long limit) {
+    HeapSize tree = new HeapSize(null, limit);
+    tree.add(value, 0);
+    return (tree.mayHaveCycle() ? ofGraph(value, limit) : tree.size) > limit;
+  }
+
   private boolean mayHaveCycle() {
     return seen == null && deferred != null;
   }
@@ -165,7 +175,7 @@ public final class HeapSize {
 
   private void addObject(Object value, int depth) {
     switch (value) {
-      case String text -> size += STRING + bytesOf(text);
+      case String text -> size += STRING + (text.length() > limit ? text.length() : bytesOf(text));
       case BigInteger number -> size += STRING + number.bitLength() / Byte.SIZE;
       case Number _ -> size += NUMBER;
       case byte[] bytes -> size += (long) ARRAY + bytes.length;
@@ -177,18 +187,22 @@ public final class HeapSize {
       case AtomicReference<?> reference -> add(reference.get(), depth);
       case Map<?, ?> map -> {
         size += EMPTY_MAP + tableOf(map.size(), ENTRY);
-        map.forEach(
-            (key, member) -> {
-              add(key, depth);
-              add(member, depth);
-            });
+        if (size <= limit) {
+          map.forEach(
+              (key, member) -> {
+                add(key, depth);
+                add(member, depth);
+              });
+        }
       }
       case Collection<?> items -> {
         size +=
             items instanceof Set
                 ? EMPTY_MAP + tableOf(items.size(), ENTRY)
                 : EMPTY_LIST + tableOf(items.size(), ELEMENT);
-        items.forEach(item -> add(item, depth));
+        if (size <= limit) {
+          items.forEach(item -> add(item, depth));
+        }
       }
       case Object[] items -> {
         size += ARRAY + (long) REFERENCE * items.length;

@@ -26,7 +26,11 @@ public enum Rejection {
   /** Its calls keep timing out. Decided on the caller's node, so it is never sent to a node. */
   CIRCUIT_OPEN(
       WampUris.UNAVAILABLE,
-      "the callee's circuit breaker is open, because its recent calls timed out");
+      "the callee's circuit breaker is open, because its recent calls timed out"),
+  /** It asks for session information that exceeds the limit. Never sent to a node either. */
+  SESSION_INFO_TOO_LARGE(
+      WampUris.PAYLOAD_SIZE_EXCEEDED,
+      "the callee asks for session information, but the caller's meta or roles are too large");
 
   private final Uri error;
   private final String text;

@@ -37,6 +37,15 @@ class HeapSizeTest {
   }
 
   @Test
+  void aLimitEndsTheMeasurementOfAWideValue() {
+    List<Object> huge = Collections.nCopies(Integer.MAX_VALUE, TEXT);
+
+    assertThat(HeapSize.exceeds(Collections.nCopies(Integer.MAX_VALUE, huge), 20_000)).isTrue();
+    assertThat(HeapSize.exceeds(List.of(TEXT, TEXT), 20_000)).isTrue();
+    assertThat(HeapSize.exceeds(List.of(TEXT), 20_000)).isFalse();
+  }
+
+  @Test
   void oneWideCharacterDoublesAString() {
     assertThat(HeapSize.of(TEXT + "é")).isBetween(10_000L, 10_100L);
     assertThat(HeapSize.of(TEXT + "€")).isBetween(20_000L, 20_100L);
