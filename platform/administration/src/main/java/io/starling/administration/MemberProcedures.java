@@ -204,7 +204,7 @@ abstract class MemberProcedures<T> {
                 }));
   }
 
-  final @Nullable Object delete(AdminCall call) {
+  @Nullable Object delete(AdminCall call) {
     context
         .changes()
         .run(

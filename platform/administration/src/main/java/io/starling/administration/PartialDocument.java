@@ -160,6 +160,19 @@ final class PartialDocument {
             + ". To reset one, set it to null; to reset all of them, use the prune option");
   }
 
+  /** Returns a warning about the routing settings that stay, even with pruning; null for none. */
+  @Nullable DocumentProblem keptRouting() {
+    Set<String> keys = new TreeSet<>(RoutingKeys.write(present.definition().routing()).keySet());
+    keys.removeAll(document.keySet());
+    return keys.isEmpty()
+        ? null
+        : new DocumentProblem(
+            present.uri().text(),
+            "these routing settings are not in the document, and stay unchanged: "
+                + String.join(", ", keys)
+                + ". To reset one, set it to null");
+  }
+
   private static String some(Set<String> names) {
     String first = String.join(", ", names.stream().limit(NAMES_MAX).toList());
     int more = names.size() - NAMES_MAX;

@@ -394,6 +394,10 @@ final class RealmProcedures {
     if (kept != null) {
       call.remark(kept);
     }
+    DocumentProblem routing = document.keptRouting();
+    if (routing != null) {
+      call.remark(routing);
+    }
     return whole;
   }
 

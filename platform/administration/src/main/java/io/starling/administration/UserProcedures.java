@@ -150,6 +150,18 @@ final class UserProcedures extends MemberProcedures<User> {
     draft.removeUser(realm, name);
   }
 
+  @Override
+  @Nullable Object delete(AdminCall call) {
+    String name = named(call).username();
+    if (call.realm().effectiveRouting().routing().trustLevels().authids().containsKey(name)) {
+      call.warn(
+          "trust_levels_by_authid still lists "
+              + name
+              + ", so a new user with this name gets that trust level");
+    }
+    return super.delete(call);
+  }
+
   private @Nullable Object enable(AdminCall call, boolean enabled) {
     change(call, (in, user) -> user.withEnabled(enabled));
     return null;

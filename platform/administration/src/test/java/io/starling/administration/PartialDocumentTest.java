@@ -284,6 +284,39 @@ class PartialDocumentTest {
   }
 
   @Test
+  void keptRoutingSettingsAreReported() {
+    call(
+        "realm.apply",
+        Map.of(),
+        Map.of("uri", "com.new", "disclosure", "never", "conformance", "strict"));
+    Map<String, Object> document = Map.of("uri", "com.new", "conformance", "strict");
+
+    for (String procedure : List.of("realm.diff", "realm.apply")) {
+      for (boolean prune : List.of(true, false)) {
+        assertThat(call(procedure, Map.of("prune", prune), document).remarks().toString())
+            .contains("stay unchanged: disclosure. To reset");
+      }
+    }
+  }
+
+  @Test
+  void aTrustLevelThatOutlivesItsUserIsReported() {
+    call(
+        "realm.apply",
+        Map.of(),
+        Map.of(
+            "uri",
+            "com.new",
+            "trust_levels_by_authid",
+            Map.of("ann", 9),
+            "users",
+            List.of(Map.of("username", "ann"))));
+
+    assertThat(call("user.delete", Map.of(), "com.new", "ann").remarks().toString())
+        .contains("trust_levels_by_authid still lists ann");
+  }
+
+  @Test
   void anEmptyItemOfAListIsToldWithItsPlace() {
     make(
         List.of(

@@ -26,7 +26,8 @@ public record TrustLevels(
             fallback = "{}",
             doc =
                 "Trust level (0 or higher) by authid. Callees and subscribers receive the"
-                    + " sender's level as `trustlevel`.")
+                    + " sender's level as `trustlevel`. An entry outlives its user, and applies"
+                    + " to a new user with the same name.")
         Map<String, Integer> authids,
     @Key(
             name = "trust-levels-by-authrole",
