@@ -12,6 +12,7 @@ import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ class ConventionsTest {
   /** The procedures that remove and replace nothing, although their method is not GET. */
   private static final Pattern HARMLESS =
       Pattern.compile(
-          "(user|group|source|oauth2\\.\\w+)\\.add\\w*|(realm|grant|backup)\\.create"
+          "(user|group|oauth2\\.\\w+)\\.add\\w*|(realm|grant|backup)\\.create"
               + "|\\w+\\.(check|diff|test|reveal_keys)");
 
   private static TestNode node;
@@ -118,6 +119,36 @@ class ConventionsTest {
       assertThat(http.tells("DELETE", "/realms/shop", null)).startsWith("409 ");
       assertThat(http.tells("DELETE", "/realms/shop", Map.of("force", true))).isEqualTo("204");
     }
+  }
+
+  @Test
+  void nullDoesNotWidenARemoval() {
+    HttpAdmin http = httpAdministrator();
+    Map<String, ?> noNode = Collections.singletonMap("node", null);
+    String sources = "/realms/idle/users/all/sources?cidr=0.0.0.0/0";
+
+    assertThat(
+            List.of(
+                http.tells("POST", "/cluster/leave", noNode),
+                http.tells(
+                    "POST",
+                    "/services/call",
+                    Map.of("procedure", "starling.cluster.leave", "kwargs", noNode)),
+                http.tells("DELETE", sources, Collections.singletonMap("authmethod", null)),
+                http.tells("DELETE", sources, Collections.singletonMap("listener", null))))
+        .allMatch(it -> it.matches("400 .*' is null.*"));
+    assertThat(http.tells("DELETE", "/realms/missing", Collections.singletonMap("force", null)))
+        .startsWith("404 ");
+  }
+
+  @Test
+  void aBodyMayRepeatTheUserOfItsPath() {
+    HttpAdmin http = httpAdministrator();
+    Map<String, ?> eve = Map.of("username", "eve");
+
+    assertThat(http.tells("POST", "/realms/idle/users", eve)).startsWith("201 ");
+    assertThat(http.tells("DELETE", "/realms/idle/users/bob", eve)).startsWith("400 ");
+    assertThat(http.tells("DELETE", "/realms/idle/users/eve", eve)).isEqualTo("204");
   }
 
   @Test

@@ -13,6 +13,8 @@ import io.starling.wamp.uri.MatchPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -96,14 +98,83 @@ class BondyProceduresTest {
     assertThat(call("cluster.leave", Map.of("dry_run", true), List.of("a")))
         .contains("unknown keyword dry_run");
     assertThat(call("cluster.leave", Map.of("node", "b"), List.of("a"))).contains("either");
+    assertThat(call("cluster.leave", Collections.singletonMap("node", null), List.of()))
+        .contains("'node' is null");
     assertThat(call("listener.resume", "normal")).contains("state=open");
     assertThat(call("listener.suspend", "early")).contains("invalid_argument");
     assertThat(call("cert_manager.rotate_all")).isEqualTo("[]");
     assertThat(call("export.create", Map.of("filename", "monday"))).contains("filename=monday");
     assertThat(call("export.status", Map.of("filename", "monday"))).contains("status=whole");
+    Map<String, Object> unset = new HashMap<>(Collections.singletonMap("realms", null));
+    unset.put("filename", "monday");
+    assertThat(call("backup.restore", unset)).contains("omit it to restore all realms");
     assertThat(call("router.bridge.add", Map.of("autostart", true), List.of(Map.of("name", "e"))))
         .contains("urls")
         .doesNotContain("autostart");
+  }
+
+  @Test
+  void theSecurityKeywordOfApiSpecificationsIsIgnored() {
+    call("user.add", "shop", Map.of("username", "ann"));
+
+    assertThat(call("user.update", Map.of("security", Map.of()), List.of("shop", "ann", Map.of())))
+        .contains("username=ann");
+  }
+
+  @Test
+  void theMasterRealmMustNameTheRealmOfTokens() {
+    assertThat(call("oauth2.token.revoke_all", "shop", "bob")).contains("realm, client_id, authid");
+    assertThat(call("oauth2.token.revoke_all", "shop", "web", "bob")).isEqualTo("[]");
+    assertThat(call("audit.read", Map.of("search", "revoke_all"), List.of()))
+        .contains("object=bob");
+  }
+
+  @Test
+  void oversizedSessionInformationFailsOnlyTheCallsThatNeedIt() {
+    Map<String, ?> user =
+        Map.of(
+            "username",
+            "ann",
+            "password",
+            "correct-horse-1",
+            "meta",
+            Map.of("a", "x".repeat(20_000)));
+    master
+        .call(
+            "starling.realm.create",
+            Map.of(
+                "uri",
+                "large",
+                "compatibility",
+                "bondy",
+                "authmethods",
+                List.of("wampcra"),
+                "users",
+                List.of(user),
+                "sources",
+                List.of(Map.of("usernames", "all", "authmethod", "wampcra")),
+                "grants",
+                List.of(
+                    Map.of(
+                        "permissions",
+                        List.of("wamp.call", "wamp.register"),
+                        "roles",
+                        "all",
+                        "uri",
+                        "com.",
+                        "match",
+                        "prefix"))))
+        .join();
+    WampClient ann = node.join("large", Authentication.wampCra("ann", "correct-horse-1"));
+    ann.register("com.plain", _ -> "served").join();
+    ann.register(
+            RegisterRequest.of("com.curious")
+                .withAttributes(Map.of("_disclose_session_info", true)),
+            _ -> "served")
+        .join();
+
+    assertThat(TestNode.outcome(ann, "com.curious")).contains("payload_size_exceeded");
+    assertThat(TestNode.outcome(ann, "com.plain")).contains("served");
   }
 
   @Test

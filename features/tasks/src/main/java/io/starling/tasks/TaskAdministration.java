@@ -140,7 +140,7 @@ final class TaskAdministration {
   }
 
   private static AdminProcedure selecting(AdminProcedure procedure) {
-    return procedure.keywords(
+    return procedure.selectsBy(
         text("procedure"),
         text("state"),
         text("owner"),

@@ -74,9 +74,17 @@ final class RequestInput {
     return agreed(argument, QueryValues.read(argument, segment), takeAll(argument));
   }
 
-  /** Takes a member that asks for nothing if it is an empty object. */
-  void takeIfEmpty(String name) {
-    members.remove(name, Map.of());
+  /** Takes a member if it has a value with which it asks for nothing. */
+  void takeIfEqual(String name, Object value) {
+    members.remove(name, value);
+  }
+
+  /** Takes a value that chooses what a request acts on. Null counts as unread input. */
+  @Nullable Object takeSelector(Argument argument) {
+    if (members.remove(argument.name(), null)) {
+      problems.add("'" + argument.name() + "' is null");
+    }
+    return take(argument);
   }
 
   private List<Object> takeAll(Argument argument) {

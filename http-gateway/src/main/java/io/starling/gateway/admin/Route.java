@@ -75,6 +75,10 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
       boolean isRealm = procedure.scope().namesRealm() && segment.getKey().equals(REALM.name());
       args.add(input.takeSegment(isRealm ? REALM : arguments.next(), segment.getValue()));
     }
+    String name = named.get("name");
+    if (name != null && path.template().contains("/users/{name}")) {
+      input.takeIfEqual("username", name); // A user's document has its name under this key.
+    }
     args.addAll(outside);
     Uri uri = Uri.of("starling." + procedure.name());
     Map<String, Object> kwargs = keywords(procedure, input);
@@ -87,7 +91,7 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
     List<@Nullable Object> values = new ArrayList<>();
     if (arguments.isEmpty() || !path.hasBody()) {
       input.addOptionalBody();
-      arguments.forEach(argument -> values.add(input.take(argument)));
+      arguments.forEach(argument -> values.add(input.takeSelector(argument)));
     } else if (arguments.getFirst().kind() == Argument.Kind.DOCUMENT) {
       values.add(request.text());
     } else if (arguments.getFirst().kind() == Argument.Kind.OBJECT) {
@@ -102,7 +106,8 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
   private static Map<String, Object> keywords(AdminProcedure procedure, RequestInput input) {
     Map<String, Object> kwargs = new LinkedHashMap<>();
     for (Argument keyword : procedure.keywords()) {
-      Object value = input.take(keyword);
+      Object value =
+          procedure.refusesNull(keyword) ? input.takeSelector(keyword) : input.take(keyword);
       if (value != null) {
         kwargs.put(keyword.name(), value);
       }
@@ -115,7 +120,7 @@ record Route(HttpPath path, @Nullable AdminProcedure procedure) {
 
   private static Asked named(RequestInput input, Predicate<Uri> refusesUnread) {
     input.addBody();
-    input.takeIfEmpty("options"); // Clients of Bondy send it.
+    input.takeIfEqual("options", Map.of()); // Clients of Bondy send it.
 
     if (!(input.takeMember("procedure") instanceof String name)) {
       throw ApiError.invalid("procedure: expected a string");

@@ -14,9 +14,11 @@ record BondyTokenProcedures(RefreshTokens tokens) {
   List<AdminProcedure> all() {
     return List.of(
         ofRealm("oauth2.token.revoke", this::revoke, text("client_id"), text("refresh_token"))
+            .withNamedRealm()
             .tells("oauth2.token.revoked")
             .onlyForBondy(),
         ofRealm("oauth2.token.revoke_all", this::revokeAll, text("client_id"), text("authid"))
+            .withNamedRealm()
             .tells("oauth2.token.revoked")
             .onlyForBondy());
   }
@@ -29,7 +31,7 @@ record BondyTokenProcedures(RefreshTokens tokens) {
 
   private @Nullable Object revokeAll(AdminCall call) {
     String authid = call.text(1);
-    call.record("authid", authid);
+    call.about(authid);
     tokens.endAll(call.realm().uri(), family -> family.username().equals(authid));
     return null;
   }

@@ -93,7 +93,7 @@ final class Acting {
   private @Nullable Map<String, ? extends @Nullable Object> view(boolean isDone) {
     String kind = procedure.name().substring(0, procedure.name().indexOf('.'));
     Realm in = context.directory().realm(kind.equals("realm") ? Uri.of(object) : realm);
-    if (in == null) {
+    if (in == null || procedure.name().startsWith("oauth2.token.")) {
       return null;
     }
     return switch (kind) {

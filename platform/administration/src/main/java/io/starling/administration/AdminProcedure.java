@@ -3,6 +3,7 @@ package io.starling.administration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,7 @@ public final class AdminProcedure {
   private final Work work;
   private final List<Argument> arguments;
   private final List<Argument> keywords = new ArrayList<>();
+  private final List<Argument> selectors = new ArrayList<>();
   private final List<HttpPath> paths = new ArrayList<>();
   private final List<String> oldNames = new ArrayList<>();
   private final List<String> ignoredFromBondy = new ArrayList<>();
@@ -79,6 +81,7 @@ public final class AdminProcedure {
   private boolean showsPayloads;
   private boolean actsAsUsers;
   private boolean isHarmless;
+  private boolean needsNamedRealm;
   private List<String> pageKeys = List.of();
 
   private AdminProcedure(String name, Scope scope, Work work, Argument... arguments) {
@@ -150,6 +153,40 @@ public final class AdminProcedure {
   public AdminProcedure keywords(Argument... added) {
     keywords.addAll(Arrays.asList(added));
     return this;
+  }
+
+  /**
+   * Adds keywords that choose what it acts on. A procedure that removes or replaces something
+   * refuses null for them, because a caller's unset variable must not select something else.
+   */
+  public AdminProcedure selectsBy(Argument... added) {
+    selectors.addAll(Arrays.asList(added));
+    return keywords(added);
+  }
+
+  /** Returns whether null differs from a missing keyword; see {@link #selectsBy}. */
+  public boolean refusesNull(Argument keyword) {
+    return selectors.contains(keyword) && refusesUnreadInput();
+  }
+
+  void checkSelectors(Map<String, ? extends @Nullable Object> given) {
+    for (Argument selector : selectors) {
+      String key = selector.name();
+      if (given.containsKey(key) && given.get(key) == null && refusesNull(selector)) {
+        throw AdminException.invalid(
+            "nothing was changed: '" + key + "' is null; set it or omit it");
+      }
+    }
+  }
+
+  /** Says that the master realm must name a realm, which could be mistaken for an argument. */
+  public AdminProcedure withNamedRealm() {
+    needsNamedRealm = true;
+    return this;
+  }
+
+  boolean needsNamedRealm() {
+    return needsNamedRealm;
   }
 
   /** Adds the keyword arguments of a list that is read in parts, from one name to the next. */
@@ -283,6 +320,7 @@ public final class AdminProcedure {
   /** Checks the keywords of a call under Bondy's prefixes, whose clients may send unread ones. */
   void checkBondyKeywords(AdminCall call) {
     List<String> given = new ArrayList<>(call.call().kwargs().keySet());
+    given.remove("security"); // Bondy's API specifications pass the HTTP caller's identity in it.
     for (String keyword : ignoredFromBondy) {
       if (given.remove(keyword)) {
         call.warn("the keyword " + keyword + " has no effect");

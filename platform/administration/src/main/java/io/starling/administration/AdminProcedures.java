@@ -357,6 +357,7 @@ public final class AdminProcedures implements Services {
       } else {
         named.procedure.checkKeywords(call.kwargs().keySet());
       }
+      named.procedure.checkSelectors(call.kwargs());
       if (named.procedure.changes() && context.witness().refuses()) {
         throw new AdminException(
             AdminException.AUDIT_FAILED, "nothing was changed: the audit log cannot be written");
@@ -502,6 +503,13 @@ public final class AdminProcedures implements Services {
                 AdminException.NOT_AUTHORIZED,
                 "only sessions of the realm " + masterRealm + " may name another realm");
       }
+    }
+    if (isMaster && procedure.needsNamedRealm()) {
+      throw AdminException.invalid(
+          "expected the arguments realm, "
+              + procedure.arguments().stream()
+                  .map(Argument::name)
+                  .collect(Collectors.joining(", ")));
     }
     checkNumber(procedure, args);
     return new AdminCall(call, own, args);

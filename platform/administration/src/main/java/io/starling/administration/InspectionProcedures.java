@@ -57,7 +57,8 @@ public record InspectionProcedures(MetaApi meta, String node) {
             .at("GET /realms/{realm}/retained"),
         ofRealm("retained.delete", this::deleteRetained)
             .returns("{deleted: integer}")
-            .keywords(text("topic"), text("match"), flag("reset_revisions"))
+            .selectsBy(text("topic"))
+            .keywords(text("match"), flag("reset_revisions"))
             .tells("retained.deleted")
             .at("DELETE /realms/{realm}/retained"));
   }

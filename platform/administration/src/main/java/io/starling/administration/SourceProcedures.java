@@ -35,7 +35,6 @@ final class SourceProcedures {
         ofRealm("source.add", this::add, object("source"))
             .accepts("SourceDocument")
             .returns(Views.SOURCE_SHAPE)
-            .harmless()
             .tells("source.added")
             .at("POST /realms/{realm}/sources")
             .formerly("security.add_source"),
@@ -46,7 +45,7 @@ final class SourceProcedures {
                 text("cidr"),
                 text("authmethod").optional())
             .returnsNothing()
-            .keywords(text("listener"), text("path"))
+            .selectsBy(text("listener"), text("path"))
             .tells("source.deleted")
             .at("DELETE /realms/{realm}/users/{name}/sources")
             .formerly("security.delete_source"),

@@ -60,11 +60,13 @@ final class ClusterProcedures {
             .at("DELETE /cluster/members/{name}"),
         ofMaster("cluster.leave", this::leave)
             .returns("Member")
-            .keywords(flag("force"), text("node"))
+            .keywords(flag("force"))
+            .selectsBy(text("node"))
             .tells("cluster.member_left")
             .at("POST /cluster/leave"),
         ofMaster("cluster.leave", this::leave, text("node").optional())
-            .keywords(flag("force"), text("node"))
+            .keywords(flag("force"))
+            .selectsBy(text("node"))
             .tells("cluster.member_left")
             .onlyForBondy(),
         ofMaster("cluster.info", _ -> bondyInfo()).onlyForBondy());

@@ -60,7 +60,7 @@ public final class EraseProcedure {
   public AdminProcedure declaration() {
     return AdminProcedure.ofRealm("history.erase", this::erase)
         .returns("Erasure {node: string, status: string, events: integer | null}[]")
-        .keywords(number("publication"), text("topic"))
+        .selectsBy(number("publication"), text("topic"))
         .tells("history.erased")
         .at("DELETE /realms/{realm}/events");
   }
