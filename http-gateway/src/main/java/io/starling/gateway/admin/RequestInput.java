@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -118,8 +119,8 @@ final class RequestInput {
   List<String> finish(boolean refusesUnread) {
     Stream<String> unknown =
         Stream.concat(
-            query.keySet().stream().map("unknown query parameter '%.60s'"::formatted),
-            members.keySet().stream().map("unknown key '%.60s' in the body"::formatted));
+            query.keySet().stream().map(name -> "unknown query parameter " + quoted(name)),
+            members.keySet().stream().map(name -> "unknown key " + quoted(name) + " in the body"));
     List<String> unread = Stream.concat(problems.stream(), unknown).limit(REPORTED_MAX).toList();
     if (unread.isEmpty()) {
       return List.of();
@@ -131,5 +132,9 @@ final class RequestInput {
       throw ApiError.invalid("nothing was changed: " + text);
     }
     return List.of("some input was ignored: " + text);
+  }
+
+  private static String quoted(String name) {
+    return String.format(Locale.ROOT, "'%.60s'", name);
   }
 }
