@@ -1,6 +1,5 @@
 package io.starling.distribution;
 
-
 import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
