@@ -134,8 +134,7 @@ class ConventionsTest {
                     "POST",
                     "/services/call",
                     Map.of("procedure", "starling.cluster.leave", "kwargs", noNode)),
-                http.tells("DELETE", sources, Collections.singletonMap("authmethod", null)),
-                http.tells("DELETE", sources, Collections.singletonMap("listener", null))))
+                http.tells("DELETE", sources, Collections.singletonMap("authmethod", null))))
         .allMatch(it -> it.matches("400 .*' is null.*"));
     assertThat(http.tells("DELETE", "/realms/missing", Collections.singletonMap("force", null)))
         .startsWith("404 ");

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -105,9 +104,6 @@ class BondyProceduresTest {
     assertThat(call("cert_manager.rotate_all")).isEqualTo("[]");
     assertThat(call("export.create", Map.of("filename", "monday"))).contains("filename=monday");
     assertThat(call("export.status", Map.of("filename", "monday"))).contains("status=whole");
-    Map<String, Object> unset = new HashMap<>(Collections.singletonMap("realms", null));
-    unset.put("filename", "monday");
-    assertThat(call("backup.restore", unset)).contains("omit it to restore all realms");
     assertThat(call("router.bridge.add", Map.of("autostart", true), List.of(Map.of("name", "e"))))
         .contains("urls")
         .doesNotContain("autostart");

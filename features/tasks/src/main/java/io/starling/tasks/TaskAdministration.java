@@ -140,7 +140,7 @@ final class TaskAdministration {
   }
 
   private static AdminProcedure selecting(AdminProcedure procedure) {
-    return procedure.selectsBy(
+    return procedure.keywords(
         text("procedure"),
         text("state"),
         text("owner"),

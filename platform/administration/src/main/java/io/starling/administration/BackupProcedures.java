@@ -182,7 +182,7 @@ final class BackupProcedures {
     Map<String, @Nullable Object> asked = dictOrName(call);
     Backup backup = read(asked);
     List<String> wanted = realms(asked);
-    if (wanted.isEmpty() && asked.containsKey("realms")) {
+    if (wanted.isEmpty() && asked.get("realms") != null) {
       throw AdminException.invalid("realms: the list is empty; omit it to restore all realms");
     }
     Set<String> missing = new HashSet<>(wanted);

@@ -57,8 +57,7 @@ public record InspectionProcedures(MetaApi meta, String node) {
             .at("GET /realms/{realm}/retained"),
         ofRealm("retained.delete", this::deleteRetained)
             .returns("{deleted: integer}")
-            .selectsBy(text("topic"))
-            .keywords(text("match"), flag("reset_revisions"))
+            .keywords(text("topic"), text("match"), flag("reset_revisions"))
             .tells("retained.deleted")
             .at("DELETE /realms/{realm}/retained"));
   }

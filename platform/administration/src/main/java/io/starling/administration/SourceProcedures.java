@@ -45,7 +45,7 @@ final class SourceProcedures {
                 text("cidr"),
                 text("authmethod").optional())
             .returnsNothing()
-            .selectsBy(text("listener"), text("path"))
+            .keywords(text("listener"), text("path"))
             .tells("source.deleted")
             .at("DELETE /realms/{realm}/users/{name}/sources")
             .formerly("security.delete_source"),

@@ -79,13 +79,13 @@ final class RepairProcedures {
             .at("POST " + one + "/retries"),
         ofRealm("consumer.skip", this::skip, text("name"))
             .returns("{skipped: integer}")
-            .selectsBy(number("publication"))
+            .keywords(number("publication"))
             .tells("consumer.skipped")
             .at("POST " + one + "/skips"));
   }
 
   private static AdminProcedure selecting(AdminProcedure procedure) {
-    return procedure.selectsBy(number("publication"), instant("since"), instant("until"));
+    return procedure.keywords(number("publication"), instant("since"), instant("until"));
   }
 
   // ---------------------------------------------------------------------------- dead letters

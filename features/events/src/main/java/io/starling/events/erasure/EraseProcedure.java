@@ -60,7 +60,7 @@ public final class EraseProcedure {
   public AdminProcedure declaration() {
     return AdminProcedure.ofRealm("history.erase", this::erase)
         .returns("Erasure {node: string, status: string, events: integer | null}[]")
-        .selectsBy(number("publication"), text("topic"))
+        .keywords(number("publication"), text("topic"))
         .tells("history.erased")
         .at("DELETE /realms/{realm}/events");
   }
