@@ -1,7 +1,5 @@
 package io.starling.testing;
 
-import static java.util.stream.Collectors.toMap;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -41,10 +40,12 @@ public record PackagedNode(Process process, Path readyFile, Path log) {
               "the node is not ready: " + process + "\n" + Files.readString(log));
         }
       }
-      return LISTENER
+      Map<String, String> listeners = new LinkedHashMap<>();
+      LISTENER
           .matcher(Files.readString(readyFile))
           .results()
-          .collect(toMap(match -> match.group(1), match -> match.group(2)));
+          .forEach(match -> listeners.put(match.group(1), match.group(2)));
+      return listeners;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
