@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -365,7 +366,11 @@ class LiveSessionsTest {
         "com.limits",
         Map.of("limits", Map.of("subscriptions_per_session", 1, "sessions_per_user", 1)));
 
-    awaitThat(() -> ann.subscribe("com.shop.last"), "starling.error.limit_exceeded");
+    // Each attempt needs a new topic, because repeating a subscription always succeeds.
+    AtomicInteger attempts = new AtomicInteger();
+    awaitThat(
+        () -> ann.subscribe("com.shop.topic" + attempts.incrementAndGet()),
+        "starling.error.limit_exceeded");
     awaitThat(() -> error(login("com.limits", "ann")), "starling.error.limit_exceeded");
     assertThat(ann.hasNews()).as("the session loses what it has").isFalse();
   }
