@@ -3,7 +3,6 @@ package io.starling.agents;
 import io.starling.administration.AdminProcedure;
 import io.starling.contracts.ContractProvider;
 import io.starling.contracts.ContractSettings;
-import io.starling.gateway.api.GatewaySettings;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.Condition;
 import io.starling.kit.Extensions;
@@ -31,7 +30,7 @@ public final class AgentNode {
               new AgentFeature(
                   written.section("agents").as(AgentSettings.class),
                   node,
-                  written.section("gateway").as(GatewaySettings.class).door(node),
+                  node.newDoor(),
                   Tracer.NONE,
                   contracts.extensions().get(Descriptions.class, Descriptions.NONE)),
               contracts);

@@ -64,7 +64,7 @@ public final class GatewayFeature implements Feature {
     settings.files().stream().filter(it -> !it.isRoot()).forEach(it -> served.add(it.path()));
     this.settings = settings;
     this.privateFiles = node.privateFiles();
-    this.door = settings.door(node);
+    this.door = node.newDoor();
     this.tokens = tokens(settings.oauth2(), node);
     this.gateway =
         new HttpGateway(

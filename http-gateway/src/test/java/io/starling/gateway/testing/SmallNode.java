@@ -26,6 +26,7 @@ import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.secret.SecretSettings;
 import io.starling.kit.session.Door;
+import io.starling.kit.session.DoorSettings;
 import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Counter;
@@ -65,7 +66,6 @@ import io.starling.security.ticket.Tickets;
 import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.TokenVerifier;
-import io.starling.settings.Schema;
 import io.starling.store.Store;
 import io.starling.store.StoreSettings;
 import io.starling.store.disk.SimulatedDisk;
@@ -584,7 +584,10 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
 
   @Override
   public Door newDoor() {
-    return Schema.defaults(GatewaySettings.class).door(this);
+    return Section.of(configuration)
+        .section("gateway")
+        .as(DoorSettings.class)
+        .newDoor(this::connect, values);
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.starling.node;
 import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
 import io.starling.cluster.port.OwnGeneration;
-import io.starling.gateway.api.GatewaySettings;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
@@ -153,10 +152,9 @@ record NodeContext(
     features.historyReadersChanged(realm);
   }
 
-  /** The gateway's limits on users and logins apply to every HTTP endpoint. */
   @Override
   public Door newDoor() {
-    return configuration.features().of(GatewaySettings.class).door(this);
+    return configuration.features().doors().newDoor(connector, values);
   }
 
   @Override

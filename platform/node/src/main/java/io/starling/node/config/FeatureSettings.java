@@ -4,7 +4,9 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.document.DocumentKind;
+import io.starling.kit.session.DoorSettings;
 import io.starling.settings.Key;
+import io.starling.settings.Schema;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,16 @@ public record FeatureSettings(
         .map(type::cast)
         .findAny()
         .orElseThrow();
+  }
+
+  /** Returns the limits of the features' HTTP endpoints. */
+  public DoorSettings doors() {
+    for (Record section : sections.values()) {
+      if (section instanceof DoorSettings.Owner owner) {
+        return owner.doors();
+      }
+    }
+    return Schema.defaults(DoorSettings.class);
   }
 
   /** Opens a feature with its section. */
