@@ -8,11 +8,13 @@ module io.starling.gateway {
   requires transitive io.starling.transport;
   requires transitive io.starling.wamp;
   requires com.github.benmanes.caffeine;
+  requires info.picocli;
   requires io.netty.buffer;
   requires io.netty.codec;
   requires io.netty.codec.http;
   requires io.netty.common;
   requires io.netty.transport;
+  requires io.starling.cli;
   requires io.starling.documents;
   requires transitive io.starling.administration;
   requires transitive io.starling.kit;

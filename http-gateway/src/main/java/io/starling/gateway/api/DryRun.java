@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: none of its own.
  */
-public final class DryRun {
+final class DryRun {
 
   private static final String ID = "trial";
 
@@ -35,12 +35,12 @@ public final class DryRun {
    * @param text as in a file
    * @throws IllegalArgumentException with all faults
    */
-  public DryRun(String text) {
+  DryRun(String text) {
     this.specifications = ParsedDocuments.offline(new ApiKind(), text).contents();
   }
 
   /** Returns what would have APIs do what they do where they seem to come from. */
-  public List<String> hints() {
+  List<String> hints() {
     return specifications.stream()
         .filter(api -> Compatibility.isUndecided(api.document().get()))
         .map(
@@ -57,7 +57,7 @@ public final class DryRun {
    * @param target path and query
    * @param body as text; empty for none
    */
-  public record Request(String method, String target, HttpHeaders headers, String body) {}
+  record Request(String method, String target, HttpHeaders headers, String body) {}
 
   /**
    * Tells what would be done.
@@ -65,7 +65,7 @@ public final class DryRun {
    * @param result what a procedure would return; null when only the call is of interest
    * @throws IllegalArgumentException when the request is not served; the text says why
    */
-  public Map<String, @Nullable Object> of(Request request, @Nullable Map<String, ?> result) {
+  Map<String, @Nullable Object> of(Request request, @Nullable Map<String, ?> result) {
     try {
       return told(request, result);
     } catch (ApiError refusal) {

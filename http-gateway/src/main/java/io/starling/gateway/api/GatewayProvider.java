@@ -39,4 +39,9 @@ public final class GatewayProvider implements FeatureProvider<GatewaySettings> {
   public Metrics metrics() {
     return GatewayFeature.METRICS;
   }
+
+  @Override
+  public List<Class<?>> commands() {
+    return List.of(ApiCommand.class);
+  }
 }

@@ -23,7 +23,7 @@ public final class InstalledCommands {
   private InstalledCommands() {}
 
   private static Class<?>[] ofFeatures() {
-    List<Class<?>> commands = new ArrayList<>(List.of(ApiCommand.class));
+    List<Class<?>> commands = new ArrayList<>();
     for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
       commands.addAll(provider.commands());
     }

@@ -1,4 +1,4 @@
-package io.starling.node.cli;
+package io.starling.gateway.api;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -10,8 +10,6 @@ import io.starling.cli.Documents;
 import io.starling.cli.ExitCode;
 import io.starling.cli.Terminal;
 import io.starling.documents.json.Json;
-import io.starling.gateway.api.DryRun;
-import io.starling.gateway.api.GatewayProvider;
 import io.starling.kit.document.DocumentKind;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -27,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** {@code starling api}. */
 @Command(name = "api", description = "Loads and checks HTTP gateway APIs.")
 final class ApiCommand extends DocumentCommand {
-  private static final DocumentKind<?> KIND = new GatewayProvider().kinds().getFirst();
+  private static final DocumentKind<?> KIND = new ApiKind();
 
   ApiCommand(Terminal terminal) {
     super(terminal, KIND);
