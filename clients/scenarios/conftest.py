@@ -1,5 +1,6 @@
 """Turns each pair of a scenario and a driver into a test. All selected pairs are played before the first test reports its outcome."""
 
+import os
 import signal
 
 import pytest
@@ -11,7 +12,9 @@ signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
 def pytest_addoption(parser):
-    parser.addoption('--drivers', default=','.join(runner.DRIVERS), help='comma-separated names from drivers.yaml')
+    # CI's full tier runs the TypeScript client only in Node.js.
+    drivers = [name for name in runner.DRIVERS if name != 'chromium' or not os.environ.get('STARLING_E2E_SMALL')]
+    parser.addoption('--drivers', default=','.join(drivers), help='comma-separated names from drivers.yaml')
 
 
 def pytest_generate_tests(metafunc):

@@ -109,6 +109,7 @@ def test_the_wheel_equals_the_one_that_flit_builds(wheel, tmp_path):
     assert contents(wheel) == contents(tmp_path / wheel.name)
 
 
+@pytest.mark.long
 def test_first_steps_with_a_git_url(tmp_path, starling_node):
     clone = tmp_path / 'clone'
     shutil.copytree(PACKAGE, clone / 'clients/python', ignore=shutil.ignore_patterns('target', 'tests', '__pycache__'))
@@ -165,6 +166,7 @@ else:
         assert service.wait() == -signal.SIGTERM
 
 
+@pytest.mark.long
 def test_reader_and_worker(user, app, starling_node):
     starling_node.run('consumer', 'create', 'realm1', 'billing', 'com.shop.orders', 'com.billing.on_order')
     position, previous = user.folder / 'position', ''
@@ -192,6 +194,7 @@ def recipe(user, node, page):
     return examples(f'docs/recipes/{page}.md')
 
 
+@pytest.mark.long
 def test_the_nightly_job_runs_once_for_each_day(user, app, starling_node):
     timer, worker = recipe(user, starling_node, 'nightly-job')
     user.save(timer, 'nightly.py')
@@ -204,6 +207,7 @@ def test_the_nightly_job_runs_once_for_each_day(user, app, starling_node):
         assert [running.stdout.readline() for _ in range(2)] == [f'closing {day}\n', 'closing 2001-02-03\n']
 
 
+@pytest.mark.long
 def test_the_export_survives_an_error_and_leaves_one_complete_file(user, app, starling_node):
     worker, caller = recipe(user, starling_node, 'export-file')
     failing_once = """

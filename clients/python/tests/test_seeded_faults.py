@@ -171,7 +171,7 @@ class Trial:
 @pytest.mark.parametrize('starling', [True, False], ids=['starling', 'another router'])
 def test_nothing_is_lost_repeated_or_left_behind(starling, caplog):
     caplog.set_level(logging.ERROR, 'starling_wamp')
-    for seed in range(int(os.environ.get('SEEDS', '150'))):
+    for seed in range(int(os.environ.get('SEEDS', '30' if os.environ.get('STARLING_E2E_SMALL') else '150'))):
         trial = Trial(seed, starling)
         try:
             trial.play()

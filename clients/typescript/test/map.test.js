@@ -12,6 +12,7 @@ import { startNode } from '../dist/testing/index.js'
 import { topic } from '../dist/typed/index.js'
 import { eventually, failure, range, summary } from './support/helpers.js'
 import { HOME } from './support/home.js'
+import { longTest } from './support/tiers.js'
 import { World } from './support/world.js'
 
 globalThis.window = new Window()
@@ -117,7 +118,7 @@ test('one change renders one row', async (t) => {
   await shows('x23')
 })
 
-test('stored writes survive a kill, and the reload reports no unchanged topic', async () => {
+longTest('stored writes survive a kill, and the reload reports no unchanged topic', async () => {
   const map = await watchMap(await node.connect(), prefix('kept.'))
   await map.set('kept.a', null)
   await map.delete('kept.b', { revision: 2 })

@@ -10,6 +10,7 @@ import { msgpack } from '../dist/serializers/msgpack.js'
 import { startNode } from '../dist/testing/index.js'
 import { collect, eventually, failure, range, recorder, summary } from './support/helpers.js'
 import { HOME } from './support/home.js'
+import { longTest } from './support/tiers.js'
 
 const USER = 'ann@example.com'
 const OWN = { excludeMe: false }
@@ -187,7 +188,7 @@ test("a worker's message reaches the dead letter", async (t) => {
   ])
 })
 
-test('the test node can silence and cut connections, and restart', async (t) => {
+longTest('the test node can silence and cut connections, and restart', async (t) => {
   const app = await connect(t, { silenceTimeout: 4000 })
   const { seen, handler, onGap } = recorder()
   await app.subscribe('durable.faults', handler, { onGap })
@@ -207,7 +208,7 @@ test('a node that cannot start says why', async () => {
   await assert.rejects(startNode({ home: HOME, config: { limitz: {} } }), /limitz/)
 })
 
-test('20,000 concurrent publications all succeed', async () => {
+longTest('20,000 concurrent publications all succeed', async () => {
   const app = await node.connect()
   const payload = ['x'.repeat(1000)]
   await Promise.all(range(0, 20_000).map(() => app.publish('burst', payload)))

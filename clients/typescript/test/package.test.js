@@ -12,6 +12,7 @@ import { build } from 'vite'
 import { launch, serve, which } from '../scenarios/browser.mjs'
 import { eventually } from './support/helpers.js'
 import { HOME } from './support/home.js'
+import { longTest } from './support/tiers.js'
 
 const SIZE_LIMIT = 14_000
 const here = (path) => fileURLToPath(new URL(path, import.meta.url))
@@ -77,38 +78,41 @@ test('a Vite project compiles with strict TypeScript, and runs in a page and in 
   await page.getByText('5 tea, 5 tea').waitFor({ timeout: 120_000 })
 })
 
-test('a page leaves after its last event when it is reloaded, cached or closed, and returns from the cache', async (t) => {
-  const seen = []
-  const observer = await node.connect()
-  await observer.subscribe('tab', ({ args }) => seen.push(args[0]))
-  const next = async (...expected) => {
-    await eventually(() => seen.length >= expected.length)
-    assert.deepEqual(seen.splice(0, expected.length), expected)
-  }
-  // The headless shell has no back-forward cache.
-  const browser = await launch({
-    executablePath: process.env.CHROMIUM ?? which('chromium'),
-    ignoreDefaultArgs: ['--disable-back-forward-cache'],
-  })
-  t.after(() => browser.close())
-  const folder = pathToFileURL(`${project}/`)
-  const url = `${await serve(folder, await readFile(new URL('tab.html', folder)))}#${node.url}`
-  const page = await browser.newPage()
-  await page.goto(url)
-  await next('loaded')
-  await page.reload()
-  await next('last event', 'left', 'loaded')
-  await page.close({ runBeforeUnload: true })
-  await next('last event', 'left')
+longTest(
+  'a page leaves after its last event when it is reloaded, cached or closed, and returns from the cache',
+  async (t) => {
+    const seen = []
+    const observer = await node.connect()
+    await observer.subscribe('tab', ({ args }) => seen.push(args[0]))
+    const next = async (...expected) => {
+      await eventually(() => seen.length >= expected.length)
+      assert.deepEqual(seen.splice(0, expected.length), expected)
+    }
+    // The headless shell has no back-forward cache.
+    const browser = await launch({
+      executablePath: process.env.CHROMIUM ?? which('chromium'),
+      ignoreDefaultArgs: ['--disable-back-forward-cache'],
+    })
+    t.after(() => browser.close())
+    const folder = pathToFileURL(`${project}/`)
+    const url = `${await serve(folder, await readFile(new URL('tab.html', folder)))}#${node.url}`
+    const page = await browser.newPage()
+    await page.goto(url)
+    await next('loaded')
+    await page.reload()
+    await next('last event', 'left', 'loaded')
+    await page.close({ runBeforeUnload: true })
+    await next('last event', 'left')
 
-  const cached = await browser.newPage()
-  await cached.goto(url)
-  await next('loaded')
-  await cached.goto(await serve(folder, '<title>Elsewhere</title>'))
-  await next('last event', 'left')
-  await cached.evaluate('void setTimeout(() => history.back())')
-  await next('restored')
-})
+    const cached = await browser.newPage()
+    await cached.goto(url)
+    await next('loaded')
+    await cached.goto(await serve(folder, '<title>Elsewhere</title>'))
+    await next('last event', 'left')
+    await cached.evaluate('void setTimeout(() => history.back())')
+    await next('restored')
+  },
+)
 
 test('the examples of the manual compile, and its program and its Vitest test run', async () => {
   await mkdir(join(project, 'node_modules/@types'))

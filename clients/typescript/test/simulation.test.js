@@ -5,7 +5,8 @@ import { test } from 'node:test'
 import { range } from './support/helpers.js'
 import { World } from './support/world.js'
 
-const seeds = process.env.SEED ? [Number(process.env.SEED)] : range(1, 1 + Number(process.env.SEEDS ?? 60))
+const count = Number(process.env.SEEDS ?? (process.env.STARLING_E2E_SMALL ? 15 : 60))
+const seeds = process.env.SEED ? [Number(process.env.SEED)] : range(1, 1 + count)
 const URLS = ['ws://a', 'ws://b']
 
 test('under seeded faults, events arrive once and in order, and every request ends truthfully', async () => {

@@ -19,6 +19,7 @@ import { launch, serve } from '../scenarios/browser.mjs'
 import { eventually, range } from './support/helpers.js'
 import { HOME } from './support/home.js'
 import { mount } from './support/mount.js'
+import { longTest } from './support/tiers.js'
 
 const realm = {
   uri: 'chat',
@@ -186,55 +187,58 @@ async function openPage(t, urls) {
   return { page, texts }
 }
 
-test('useTask shows exactly 600 words in Chromium after reloads, a killed worker and a killed node', async (t) => {
-  await makeDurable('app.answer')
-  const urls = [...nodes.values()].map(({ url }) => url)
-  const { page, texts } = await openPage(t, urls)
-  const words = (count) =>
-    range(1, count + 1)
-      .map((number) => `word${number}`)
-      .join(' ')
-  const shows = (count) =>
-    page.waitForFunction((text) => document.querySelector('p')?.textContent === text, words(count), {
-      polling: 50,
-    })
-  const startWorker = (stall) => {
-    const worker = fork(new URL('answer/worker.js', import.meta.url), [stall, ...urls])
-    t.after(() => worker.kill('SIGKILL'))
-    return worker
-  }
+longTest(
+  'useTask shows exactly 600 words in Chromium after reloads, a killed worker and a killed node',
+  async (t) => {
+    await makeDurable('app.answer')
+    const urls = [...nodes.values()].map(({ url }) => url)
+    const { page, texts } = await openPage(t, urls)
+    const words = (count) =>
+      range(1, count + 1)
+        .map((number) => `word${number}`)
+        .join(' ')
+    const shows = (count) =>
+      page.waitForFunction((text) => document.querySelector('p')?.textContent === text, words(count), {
+        polling: 50,
+      })
+    const startWorker = (stall) => {
+      const worker = fork(new URL('answer/worker.js', import.meta.url), [stall, ...urls])
+      t.after(() => worker.kill('SIGKILL'))
+      return worker
+    }
 
-  await page.getByText('Ask').click()
-  await page.getByText('waiting').waitFor()
-  // The page and the workers use the node that runs the task, until that node is killed.
-  const rows = await root.call('starling.realm.task.status')
-  const owner = rows.find((row) => row.procedure === 'app.answer').node
-  const survivor = owner === 'a' ? 'b' : 'a'
-  nodes.get(survivor).goOffline()
-  await page.reload()
-  const first = startWorker(230)
-  await shows(230)
-  await page.reload()
-  await shows(230)
+    await page.getByText('Ask').click()
+    await page.getByText('waiting').waitFor()
+    // The page and the workers use the node that runs the task, until that node is killed.
+    const rows = await root.call('starling.realm.task.status')
+    const owner = rows.find((row) => row.procedure === 'app.answer').node
+    const survivor = owner === 'a' ? 'b' : 'a'
+    nodes.get(survivor).goOffline()
+    await page.reload()
+    const first = startWorker(230)
+    await shows(230)
+    await page.reload()
+    await shows(230)
 
-  first.kill('SIGKILL')
-  startWorker(470)
-  await shows(470)
+    first.kill('SIGKILL')
+    startWorker(470)
+    await shows(470)
 
-  nodes.get(survivor).goOnline()
-  const killed = nodes.get(owner)
-  nodes.delete(owner)
-  await killed.stop()
-  await page.getByText('completed').waitFor()
-  assert.equal(await page.textContent('p'), words(600))
-  await page.reload()
-  await shows(600)
+    nodes.get(survivor).goOnline()
+    const killed = nodes.get(owner)
+    nodes.delete(owner)
+    await killed.stop()
+    await page.getByText('completed').waitFor()
+    assert.equal(await page.textContent('p'), words(600))
+    await page.reload()
+    await shows(600)
 
-  assert.ok(texts.includes(words(230)))
-  assert.deepEqual(
-    texts.filter((text) => !words(600).startsWith(text)),
-    [],
-  )
-  const task = attachTask(await connect(survivor, 'ann'), new URL(page.url()).hash.slice(1))
-  assert.equal(await task.result(), 450, 'the last attempt starts at the last checkpoint')
-})
+    assert.ok(texts.includes(words(230)))
+    assert.deepEqual(
+      texts.filter((text) => !words(600).startsWith(text)),
+      [],
+    )
+    const task = attachTask(await connect(survivor, 'ann'), new URL(page.url()).hash.slice(1))
+    assert.equal(await task.result(), 450, 'the last attempt starts at the last checkpoint')
+  },
+)

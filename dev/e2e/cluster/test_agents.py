@@ -40,6 +40,7 @@ def test_typescript_lists_and_calls_tools_of_another_node(url, version):
     assert found['result']['structuredContent'] == {'said': 'HELLO'}
 
 
+@pytest.mark.long
 def test_java_lists_and_calls_tools_of_another_node(url):
     jars = SUITES / 'target/java-agent'
     lines = output(*java('-cp', jars / '*', SUITES / 'java-agent/Agent.java', url, TOOL, 'hello')).splitlines()

@@ -37,6 +37,7 @@ def cluster():
 
 
 @pytest.mark.skipif(not shutil.which(os.environ.get('CHROMIUM', 'chromium')), reason='no chromium')
+@pytest.mark.long
 def test_browser_logins():
     with cluster() as environment:
         done = subprocess.run(

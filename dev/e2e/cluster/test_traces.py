@@ -28,6 +28,7 @@ def way(spans, last):
 
 
 @pytest.mark.skipif(not shutil.which(os.environ.get('CHROMIUM', 'chromium')), reason='no chromium')
+@pytest.mark.long
 def test_a_request_is_followed_from_the_browser_to_the_service(tmp_path):
     specification = tmp_path / 'api.json'
     specification.write_text(json.dumps(API), encoding='utf-8')

@@ -275,6 +275,7 @@ def is_among(messages, uri, cause):
 
 
 @pytest.mark.parametrize('plant, cause, remembered', KINDS)
+@pytest.mark.long
 def test_the_cause_is_named(three, trace, plant, cause, remembered):
     for attempt in ('first', 'second'):  # a trace goes on without a node that stands still for two seconds
         with Scene(three, f'{plant.__name__}.{attempt}') as scene:
@@ -334,6 +335,7 @@ def scene(three, request):
         yield scene
 
 
+@pytest.mark.long
 def test_agree_that_the_subscriber_lacks_permission(scene, tools):
     scene.uri = 'net.forbidden'
     scene.send(scene.bob(), SUBSCRIBE)
@@ -345,6 +347,7 @@ def test_agree_that_the_subscriber_lacks_permission(scene, tools):
     assert 'grant create' in find(why['rules'], holds=False)['remedy']
 
 
+@pytest.mark.long
 def test_agree_that_no_source_admits_the_subscriber(scene, tools):
     assert tools.why_event(scene.uri, GUARDED, to='keeper')['verdict'].endswith('no source of com.guarded admits keeper')
 
@@ -356,6 +359,7 @@ def test_agree_that_no_source_admits_the_subscriber(scene, tools):
     assert tools.why_event(scene.uri, GUARDED)['verdict'].endswith(refusal['text'])
 
 
+@pytest.mark.long
 def test_agree_that_the_subscriber_is_in_another_realm(three, scene, tools):
     scene.bob(SITE).subscribe(scene.uri)
     scene.send(scene.ann(QUIET), PUBLISH)
@@ -366,6 +370,7 @@ def test_agree_that_the_subscriber_is_in_another_realm(three, scene, tools):
         assert SITE not in str(ask(tenant, 'starling.why.event', scene.uri, 'ann', 'bob'))
 
 
+@pytest.mark.long
 def test_agree_that_the_bridge_is_down(three, scene, tools):
     refusing = three['b'].url.replace('/ws', '/nothing')
     with tools.bridge('down', refusing, SHOP, procedures=[{'uri': scene.uri, 'direction': 'in'}]):
@@ -377,6 +382,7 @@ def test_agree_that_the_bridge_is_down(three, scene, tools):
         assert 'bridge status' in find(ask(tools.olga, 'starling.why.dropped'), uri=scene.uri)['remedy']
 
 
+@pytest.mark.long
 def test_agree_that_a_site_has_disconnected(three, scene, tools):
     with tools.bridge('gone', three['b'].url, SHOP, procedures=[{'uri': scene.uri}]):
         until(lambda: tools.why_call(scene.uri)['arrives'])
@@ -385,6 +391,7 @@ def test_agree_that_a_site_has_disconnected(three, scene, tools):
     until(lambda: tools.why_call(scene.uri)['cause'] == 'bridge_disconnected')
 
 
+@pytest.mark.long
 def test_agree_that_no_callee_is_behind_the_bridge(three, scene, tools):
     with tools.bridge('empty', three['b'].url, SHOP, procedures=[{'uri': scene.uri}]):
         until(lambda: tools.why_call(scene.uri)['arrives'])
@@ -405,6 +412,7 @@ def test_agree_that_no_callee_is_behind_the_bridge(three, scene, tools):
         assert tools.why_call(scene.uri)['arrives']
 
 
+@pytest.mark.long
 def test_agree_that_the_callee_hangs(scene, tools):
     callee = scene.callee()
     scene.send(scene.ann(), CALL)
@@ -416,6 +424,7 @@ def test_agree_that_the_callee_hangs(scene, tools):
     assert find(tools.trace, uri=scene.uri, type='INVOCATION') and not find(tools.trace, uri=scene.uri, type='RESULT')
 
 
+@pytest.mark.long
 def test_agree_that_the_callee_returned_an_error(scene, tools):
     callee = scene.callee()
     scene.send(scene.ann(), CALL)
@@ -436,6 +445,7 @@ def await_closed(scene, tools, bob, cause):
     until(lambda: f'session="{bob.id}"' in scene.nodes['b'].log())
 
 
+@pytest.mark.long
 def test_agree_that_a_message_was_oversized(scene, tools):
     bob = scene.bob()
     scene.send(bob, PUBLISH, ['x' * 270_000])
@@ -443,6 +453,7 @@ def test_agree_that_a_message_was_oversized(scene, tools):
     await_closed(scene, tools, bob, 'oversized')
 
 
+@pytest.mark.long
 def test_agree_that_the_outbound_queue_was_full(three, scene, tools):
     bob, callee = scene.bob(), scene.enter_context(three['b'].join(SHOP, 'ann'))
     callee.register(scene.uri)
@@ -454,6 +465,7 @@ def test_agree_that_the_outbound_queue_was_full(three, scene, tools):
 
 
 @pytest.mark.parametrize('action', ['subscribe', 'register'])
+@pytest.mark.long
 def test_agree_that_a_grant_was_revoked(scene, tools, action):
     scene.uri = f'net.revoked.{action}'
     grant = {'roles': ['bob'], 'permissions': [f'wamp.{action}'], 'uri': scene.uri, 'match': 'exact'}
@@ -467,6 +479,7 @@ def test_agree_that_a_grant_was_revoked(scene, tools, action):
     until(lambda: f'uri="{scene.uri}"' in scene.nodes['a'].log())
 
 
+@pytest.mark.long
 def test_agree_that_a_bridge_overflows(three, scene, tools):
     with tools.bridge('narrow', three['b'].url, TIGHT, topics=[{'uri': scene.uri}]):
         until(lambda: find(ask(tools.root, 'starling.bridge.status'), state='open'))
@@ -478,6 +491,7 @@ def test_agree_that_a_bridge_overflows(three, scene, tools):
         assert any('cause="backlog_full"' in node.log() for node in three.values())
 
 
+@pytest.mark.long
 def test_payloads_are_values_over_http(three, scene):
     host, port = three['a'].address('admin-http')
     credentials = base64.b64encode(f'root:{PASSWORD}'.encode()).decode()
@@ -490,6 +504,7 @@ def test_payloads_are_values_over_http(three, scene):
     assert (line['args'], line['kwargs']) == ([1, 'two'], {'three': 3})
 
 
+@pytest.mark.long
 def test_top_names_who_floods_and_who_is_slow(three):
     with Scene(three, 'slow') as scene:
         callee = scene.callee(QUIET)
@@ -510,6 +525,7 @@ def test_top_names_who_floods_and_who_is_slow(three):
 
 
 @pytest.mark.parametrize('user, realm, error', [('ann', SHOP, 'may not call'), ('keeper', QUIET, 'may name another realm')])
+@pytest.mark.long
 def test_others_see_nothing_of_a_realm(three, user, realm, error):
     with three['c'].join(realm, user) as other:
         for procedure, *more in (['top'], ['trace'], ['why.dropped'], ['why.call', 'com.x', 'ann'], ['why.event', 'com.x', 'ann', 'bob']):

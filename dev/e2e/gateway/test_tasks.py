@@ -2,6 +2,8 @@
 
 import subprocess
 
+import pytest
+
 from conftest import HERE, Market
 
 API = {
@@ -11,6 +13,7 @@ API = {
 }
 
 
+@pytest.mark.long
 def test_browsers_and_agents_follow_tasks(market: Market) -> None:
     market.administer('/realms', {'uri': 'jobs', 'security_enabled': False})
     market.administer('/realms/jobs/policies', {'name': 'jobs', 'uri': 'jobs.answer', 'durable': True})

@@ -41,11 +41,13 @@ def test_an_http_api_keeps_the_paths_that_have_no_schema(nodes):
     assert 'Query' in body('shop?query=%7B__typename%7D')
 
 
+@pytest.mark.long
 def test_huge_requests_fail_alone(nodes):
     run('huge.mjs', nodes)
     assert all(node.is_running() and 'OutOfMemory' not in node.log() for node in nodes)
 
 
+@pytest.mark.long
 def test_subscribers_resume_without_a_gap_when_their_node_is_killed(nodes):
     run('resume.mjs', nodes, nodes[0].pid)
     assert not nodes[0].is_running()

@@ -4,12 +4,15 @@ import contextlib
 import datetime
 import pathlib
 
+import pytest
+
 from harness.snippets import all_snippets
 from harness.terminal import READY, Terminal, free_range
 
 PACKAGES = pathlib.Path(__file__).resolve().parents[1] / 'js/node_modules'
 
 
+@pytest.mark.long
 def test_a_query_a_mutation_and_a_subscription():
     port = next(free_range())
     schema, setup, program, sell = (each.text.replace('18080', str(port)) for each in all_snippets() if each.page == 'docs/graphql.md')

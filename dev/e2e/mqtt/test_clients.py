@@ -171,6 +171,7 @@ def test_mosquitto_bridge_dials_in(node, stack, tmp_path):
     assert centre.next().payload == b'0'
 
 
+@pytest.mark.long
 def test_bytes_properties_and_wills_cross_nodes(node, second_node, stack):
     remote = Paho(stack, second_node.address('mqtt'), will=('far/will', b'{ "at": 1.50 }', 1)).subscribe('far/+/#')
     local = Paho(stack, node.address('mqtt')).subscribe('far/will')
@@ -199,6 +200,7 @@ def test_bench_measures_a_broker(node):
     assert json.loads(measured.stdout)['delivered'] % 3 == 0 < json.loads(measured.stdout)['delivered']
 
 
+@pytest.mark.long
 def test_the_page_works_as_written(stack):
     """Only the ports are replaced, with free ones."""
     terminal = Terminal()

@@ -1,5 +1,7 @@
 """Persistent sessions and groups in a backup."""
 
+import pytest
+
 import test_sessions
 from harness.node import Node, run_command
 from test_sessions import client, http
@@ -7,6 +9,7 @@ from test_sessions import client, http
 sleeping_pump = test_sessions.sleeping_pump  # the same fixture
 
 
+@pytest.mark.long
 def test_sessions_and_queues_are_restored_on_a_new_node(node, tmp_path):
     client(node, 'pub', 'plant', '-t', 'site/jobs', '-m', 'for the crew')
     made = http(node, 'POST', '/backups', {'filename': 'mqtt', 'realms': ['sessions'], 'events': True})

@@ -4,6 +4,8 @@ import base64
 import json
 import urllib.request
 
+import pytest
+
 from harness.snippets import all_snippets, find
 from harness.terminal import PASSWORD, READY, is_free
 
@@ -18,6 +20,7 @@ def create_administrator_in_the_console(terminal):
     urllib.request.urlopen(request, timeout=60).close()
 
 
+@pytest.mark.long
 def test_commands_keep_working_after_the_first_administrator_and_a_context(terminal):
     assert is_free(18080), 'a router runs here already: the pages need its port'
     register, call = [each.text.strip().removeprefix('distribution/target/starling/bin/')

@@ -74,6 +74,7 @@ def test_quick_start(terminal):
 # --- docs/clients.md
 
 
+@pytest.mark.long
 def test_a_chat_tells_who_speaks(terminal):
     start_configured(terminal, find('docs/clients.md', 'yaml').text)
     assert json.loads(open_page(terminal, find('docs/clients.md', 'html').text, 'chat')) == ['ann: Hello?', 'eve: Hi!']
@@ -89,6 +90,7 @@ def test_commands_of_the_client(terminal):
     assert 'subscribe' in terminal.run(find('docs/cli.md', 'sh', 'source').text.strip() + ' && complete -p starling && declare -f')
 
 
+@pytest.mark.long
 def test_commands_of_administration(terminal):
     start(terminal)
     printed = terminal.type(find('docs/cli.md', 'sh', 'starling realm').text)
@@ -107,6 +109,7 @@ def test_administration_over_http(terminal):
 # --- docs/passwords.md
 
 
+@pytest.mark.long
 def test_a_device_gets_a_secret(terminal):
     start(terminal)
     *_, added = terminal.type(find('docs/passwords.md', 'sh', 'starling user secret').text)
@@ -116,6 +119,7 @@ def test_a_device_gets_a_secret(terminal):
 # --- docs/mqtt-sessions.md
 
 
+@pytest.mark.long
 def test_an_offline_device_gets_its_message(terminal):
     assert is_free(1883), 'an MQTT broker runs here already: the page needs its port'
     first, offline, returned, manage = [each.text for each in all_snippets() if each.page == 'docs/mqtt-sessions.md' and each.language == 'sh']
@@ -131,6 +135,7 @@ def test_an_offline_device_gets_its_message(terminal):
 # --- docs/features.md
 
 
+@pytest.mark.long
 def test_a_history_is_set(terminal):
     start(terminal)
     *_, listed = terminal.type(find('docs/features.md', 'sh').text)
@@ -154,6 +159,7 @@ def test_logins(terminal):
 
 
 @pytest.mark.parametrize('number,method', enumerate(['ticket', 'wampcra']))
+@pytest.mark.long
 def test_logins_that_a_procedure_decides_on(number, method, terminal):
     configuration = find('docs/logins.md', 'yaml', 'realms:\n  - uri: com.example\n    authmethods: [ticket]').text
     start_configured(terminal, configuration.replace('[ticket]', f'[{method}]').replace('authmethod: ticket', f'authmethod: {method}') + '''
@@ -179,6 +185,7 @@ def ask_as_agent(method, **params):
         return json.load(answer)['result']
 
 
+@pytest.mark.long
 def test_procedures_are_tools_of_agents(terminal):
     start(terminal)
     terminal.start(javascript(terminal, find('docs/agents.md', 'js').text), until='registered')
@@ -191,6 +198,7 @@ def test_procedures_are_tools_of_agents(terminal):
 
 
 @pytest.mark.parametrize('node,first_lines', [('node', ''), (OLDER_NODE, find('docs/clients.md', 'js').text)], ids=['newer', 'older'])
+@pytest.mark.long
 def test_a_program_in_javascript_outlives_its_router(node, first_lines, terminal):
     router = start(terminal)
     terminal.start(javascript(terminal, first_lines + find('docs/agents.md', 'js').text, node), until='registered')
@@ -230,6 +238,7 @@ def test_rules_for_kafka(terminal):
 # --- docs/cluster.md
 
 
+@pytest.mark.long
 def test_cluster(terminal):
     nodes = find('docs/cluster.md', 'sh', 'starling start').text.splitlines()
     start(terminal, nodes[0])
@@ -283,6 +292,7 @@ def test_configuration(number, checked):
 # --- docs/durable-events.md
 
 
+@pytest.mark.long
 def test_a_client_gets_what_it_missed(terminal):
     page = find('docs/durable-events.md', 'yaml').text
     start_configured(terminal, page)
@@ -294,6 +304,7 @@ def test_a_client_gets_what_it_missed(terminal):
 # --- docs/tracing.md
 
 
+@pytest.mark.long
 def test_a_trace_goes_from_javascript_to_python(terminal):
     start(terminal)
     service = terminal.start(python(terminal, find('docs/tracing.md', 'python').text))
@@ -306,6 +317,7 @@ def test_a_trace_goes_from_javascript_to_python(terminal):
 # --- docs/live-state.md
 
 
+@pytest.mark.long
 def test_a_map_reports_its_own_write_and_removal(terminal):
     start(terminal)
     output = terminal.run(javascript(terminal, find('docs/live-state.md', 'js').text))
@@ -315,6 +327,7 @@ def test_a_map_reports_its_own_write_and_removal(terminal):
 # --- docs/presence.md
 
 
+@pytest.mark.long
 def test_two_members_of_a_room_see_each_other(terminal):
     start(terminal)
     program = javascript(terminal, find('docs/presence.md', 'js').text)
@@ -327,6 +340,7 @@ def test_two_members_of_a_room_see_each_other(terminal):
 
 
 @pytest.mark.parametrize('language, program_of', [('js', javascript), ('python', python)])
+@pytest.mark.long
 def test_an_order_waits_for_a_worker(terminal, language, program_of):
     start(terminal)
     terminal.run(find('docs/consumers.md', 'sh').text)
@@ -334,6 +348,7 @@ def test_an_order_waits_for_a_worker(terminal, language, program_of):
     terminal.start(program_of(terminal, find('docs/consumers.md', language).text), until='bill order 7')
 
 
+@pytest.mark.long
 def test_a_failed_order_is_noticed_found_and_replayed(terminal):
     start(terminal)
     terminal.run(find('docs/dead-letters.md', 'sh').text)
@@ -349,6 +364,7 @@ def test_a_failed_order_is_noticed_found_and_replayed(terminal):
 # --- docs/deploying.md
 
 
+@pytest.mark.long
 def test_a_drained_callee_is_replaced(terminal):
     start(terminal)
     (terminal.home / 'orders.yaml').write_text(find('docs/deploying.md', 'yaml').text, encoding='utf-8')

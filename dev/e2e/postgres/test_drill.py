@@ -44,6 +44,7 @@ def publish(node):
         session.publish('durable.orders', ['tea'])
 
 
+@pytest.mark.long
 def test_a_drill_contacts_none_of_the_partners_of_its_original(partners, tmp_path):
     def configured():
         return OutboxNode(

@@ -33,6 +33,7 @@ CREATE TRIGGER wait BEFORE DELETE ON shop EXECUTE FUNCTION wait();
 """
 
 
+@pytest.mark.long
 def test_the_first_outbox_of_the_manual(database):
     with contextlib.closing(Terminal()) as terminal:
         port = next(free_range())

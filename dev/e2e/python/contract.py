@@ -580,7 +580,7 @@ async def one_mebibyte_of_text_and_of_bytes(context):
 
 # --- volume
 
-VOLUME = 1_000 if os.environ.get('STARLING_E2E_SMALL') else 10_000
+VOLUME = 500 if os.environ.get('STARLING_E2E_SMALL') else 10_000
 WINDOW = 500
 
 

@@ -11,5 +11,6 @@ from e2e.python.endpoints import SERIALIZERS, TRANSPORTS
 @pytest.mark.parametrize('transport,serializer', [
     pytest.param(transport, serializer, id=f'{backend.NAME}/{transport}/{serializer}')
     for transport in TRANSPORTS for serializer in SERIALIZERS])
+@pytest.mark.long
 def test(case, transport, serializer):
     backend.run(run_case(case, backend, transport, serializer))

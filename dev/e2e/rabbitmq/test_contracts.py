@@ -56,6 +56,7 @@ def test_an_invalid_message_is_rejected_from_a_queue_that_the_rule_declares(shop
 
 
 @pytest.mark.usefixtures('without_permission')
+@pytest.mark.long
 def test_a_message_that_cannot_move_aside_does_not_use_up_the_delivery_limit(shop, channel):
     channel.queue_declare('strict', durable=True, arguments={'x-queue-type': 'quorum', 'x-delivery-limit': 1})
     channel.confirm_delivery()

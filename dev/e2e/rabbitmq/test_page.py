@@ -2,6 +2,8 @@
 
 import contextlib
 
+import pytest
+
 from e2e.rabbitmq.broker import until
 from harness.snippets import find
 from harness.terminal import READY, Terminal, free_range
@@ -9,6 +11,7 @@ from harness.terminal import READY, Terminal, free_range
 PAGE = 'docs/rabbitmq.md'
 
 
+@pytest.mark.long
 def test_an_order_goes_out_and_a_price_comes_in(broker):
     def snippet(language, beginning=''):
         return find(PAGE, language, beginning).text.replace('5672', str(broker.port))

@@ -84,7 +84,7 @@ def wait_until_sent_away(daemon):
         time.sleep(0.1)
 
 
-@pytest.mark.parametrize('end', [Node.terminate, pytest.param(Node.kill, marks=pytest.mark.long)], ids=['SIGTERM', 'SIGKILL'])
+@pytest.mark.parametrize('end', [Node.terminate, Node.kill], ids=['SIGTERM', 'SIGKILL'])
 def test_clients_come_back_to_a_node_that_was_stopped(end):
     with Node() as daemon:
         url = f"ws://{daemon.ready['listeners']['http']}/ws"
@@ -124,7 +124,6 @@ class Doorkeeper:
 
 
 @pytest.mark.parametrize('name', CLIENTS)
-@pytest.mark.long
 def test_clients_come_back_before_the_service_that_lets_them_in(name):
     with Node(realms=DECIDED) as daemon:
         Doorkeeper(daemon)

@@ -47,6 +47,7 @@ def test_several_daemons_side_by_side():
                 daemon.__exit__()
 
 
+@pytest.mark.long
 def test_a_node_finds_the_others_when_their_name_is_known_a_moment_late(tmp_path):
     hosts, forever = tmp_path / 'hosts', tmp_path / 'forever'
     hosts.write_text('')
@@ -166,6 +167,7 @@ def test_signal_drains_with_goodbye_where_it_is_set(signal_number):
         idle.close()
 
 
+@pytest.mark.long
 def test_drain_ends_although_clients_do_not_answer():
     with Node(limits__drain_goodbye='true') as daemon:
         silent = [Session(flavour.connect(daemon)) for flavour in FLAVOURS]
@@ -194,6 +196,7 @@ def test_requests_after_the_routers_goodbye_have_no_effect():
 # --- dying
 
 
+@pytest.mark.long
 def test_killed_daemon_comes_back_on_its_ports_with_its_data():
     with Node() as daemon:
         session = Session(RawSocket(daemon.address('raw-tcp')))

@@ -78,6 +78,7 @@ def test_a_supervisor_is_told_of_each_state_and_sees_signs_of_life(node, supervi
     assert node.wait() == 0
 
 
+@pytest.mark.long
 def test_a_supervisor_gives_more_time_to_a_node_that_waits_for_others(supervisor):
     with socket.socket() as nobody:
         nobody.bind(('127.0.0.1', 0))  # and does not listen
@@ -111,6 +112,7 @@ def test_a_reload_takes_up_realms_and_levels_and_names_what_waits(node):
     assert refused.returncode == 1 and "did you mean 'nesting'" in refused.stderr
 
 
+@pytest.mark.long
 def test_whoever_manages_the_process_reloads_it_without_a_login(supervisor, tmp_path):
     daemon = Node(CONFIG)
     reload = daemon.directory / 'reload'
@@ -132,6 +134,7 @@ def test_whoever_manages_the_process_reloads_it_without_a_login(supervisor, tmp_
     assert run_command('config', 'reload', '--socket', reload).returncode == 1
 
 
+@pytest.mark.long
 def test_levels_change_while_a_node_runs(node):
     assert 'debug' in administer(node, 'log', 'set', 'io.example=debug')
     assert 'io.example' not in administer(node, 'log', 'set', 'io.example')

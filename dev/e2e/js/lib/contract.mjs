@@ -484,7 +484,7 @@ export function contract(client, kind, serializer) {
 
     // On the other transports, each message costs the client an HTTP request or a zlib call, which takes up to 2 ms.
     const fullCount = /^raw-|-h2$/.test(kind) ? 10_000 : 1_500;
-    const count = process.env.STARLING_E2E_SMALL ? 1_000 : fullCount;
+    const count = process.env.STARLING_E2E_SMALL ? 500 : fullCount;
 
     check('volume: events in order', async () => {
       const [publisher, subscriber] = await connectAll(2);
