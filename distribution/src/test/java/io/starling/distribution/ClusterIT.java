@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.CallResult;
 import io.starling.client.WampClient;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ class ClusterIT {
   }
 
   @Test
+  @LongTier
   void nodesThatStartAtOnceHavePortsAndDataOfTheirOwn() throws Exception {
     start("a");
     start("b", "--join", "localhost:9");

@@ -106,6 +106,7 @@ class StarlingIT {
   }
 
   @Test
+  @LongTier
   void commandsThatPrintWithoutEndDoSoWhenNobodyReadsAnyMore() throws Exception {
     Map<?, ?> listeners = readyListeners(daemon());
     String url = "ws://" + listeners.get("http") + "/ws";
@@ -244,6 +245,7 @@ class StarlingIT {
   }
 
   @Test
+  @LongTier
   void aMovedTreeStartsWithItsCache() throws Exception {
     PackagedCommand daemon = daemonOf(copyOfTree(StandardCopyOption.COPY_ATTRIBUTES));
 
@@ -251,6 +253,7 @@ class StarlingIT {
   }
 
   @Test
+  @LongTier
   void aTreeThatItsCacheDoesNotFitStartsWithoutAWord() throws Exception {
     PackagedCommand daemon = daemonOf(copyOfTree());
 

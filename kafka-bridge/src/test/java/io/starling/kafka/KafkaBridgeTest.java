@@ -15,6 +15,7 @@ import io.starling.router.port.Outlet.Taken;
 import io.starling.router.port.Reservation;
 import io.starling.router.port.Told;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -427,6 +428,7 @@ class KafkaBridgeTest {
   /** The records take more than the queue of a session and the buffers of a connection. */
   @Test
   @Execution(CONCURRENT)
+  @LongTier
   void aSubscriberWhoReadsSlowlyGetsAllRecordsInOrder() {
     router.load(
         """

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.store.disk.InUseException;
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills a process that writes, again and again, with the same directory: 5 times, or {@code
  * -Dkills=200}. What it has acknowledged must be there, and no half of a transaction.
  */
-@FullTier
+@LongTier
 class KillTest {
 
   private static final int KILLS = 3;

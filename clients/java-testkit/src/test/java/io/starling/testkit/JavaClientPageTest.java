@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -56,6 +57,7 @@ class JavaClientPageTest {
   }
 
   @Test
+  @LongTier
   void theTypedProgramPrintsWhatThePageSays() throws Exception {
     String printed = run("TypedShop");
 

@@ -11,6 +11,7 @@ import io.starling.store.Clock;
 import io.starling.store.Key;
 import io.starling.store.Transaction;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +31,13 @@ class RegionsSimulationTest {
   private final List<LinkLoss> endedLinks = new ArrayList<>();
 
   @Test
+  @LongTier
   void noLinkOfAFullMeshEndsInAnHour() {
     run(9, Integer.getInteger("minutes", 60));
   }
 
   @Test
+  @LongTier
   void noLinkOfALargeClusterEnds() {
     run(Integer.getInteger("members", 21), Integer.getInteger("minutes", 10));
   }

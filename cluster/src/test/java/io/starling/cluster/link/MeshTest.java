@@ -14,6 +14,7 @@ import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -477,6 +478,7 @@ class MeshTest {
 
   @Test
   @Execution(CONCURRENT)
+  @LongTier
   void nodesFindTogetherAgainWhereverTheirConnectionsAreCut() throws Exception {
     TestNode a = start(TestNode.named("a"));
     try (Cable cable = new Cable(a.port())) {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.router.port.RemoteNode;
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Real links of nodes that monitor only two neighbours. */
-@FullTier
+@LongTier
 class RingTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -11,6 +11,7 @@ import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Sweep;
 import io.starling.testing.Tier;
 import io.starling.wamp.message.Payload;
@@ -117,6 +118,7 @@ class TunnelTest {
 
   @Test
   @Execution(CONCURRENT)
+  @LongTier
   void aLinkThatHasGoneStraightInPartEndsWhenItsCarrierHangs() throws Exception {
     int[] ports = FreePorts.next(2);
     TestNode a = start(TestNode.named("a").advertise(ports[0]));

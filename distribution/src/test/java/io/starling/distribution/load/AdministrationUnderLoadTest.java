@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.simulator.SimulatingClassLoader;
 import io.starling.simulator.Simulation;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ class AdministrationUnderLoadTest {
 
   @Test
   @Sweep
+  @LongTier
   void noAcknowledgedEventIsLostSilently() {
     IntSummaryStatistics acknowledged = new IntSummaryStatistics();
     Seeds.sweep(

@@ -25,6 +25,7 @@ class ChatRoomsTest {
 
   @Test
   @Sweep
+  @LongTier
   void pagesAndLiveEventsHaveNoGapOrDuplicate() {
     Seeds.sweep(1, ChatRoomsTest::run);
   }

@@ -44,6 +44,7 @@ class IdleNodeTest {
   }
 
   @Test
+  @LongTier
   void aClusterWritesNothing() throws Exception {
     startCluster();
 

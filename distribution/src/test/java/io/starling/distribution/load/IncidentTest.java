@@ -1,6 +1,7 @@
 package io.starling.distribution.load;
 
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ class IncidentTest {
   @TempDir private static Path folder;
 
   @Test
+  @LongTier
   void anySequenceLosesNothingAndComesToRest() {
     run(System.getProperty("script", ""));
   }

@@ -1,6 +1,7 @@
 package io.starling.distribution.load;
 
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -19,11 +20,13 @@ class LogNoiseTest {
   }
 
   @Test
+  @LongTier
   void aPlannedReplacementLogsNoWarning() {
     Sweeps.run(LogNoise.class, folder, "replacement");
   }
 
   @Test
+  @LongTier
   void aFullDiskDoesNotLogEveryHistory() {
     Sweeps.run(LogNoise.class, folder, "full disk");
   }

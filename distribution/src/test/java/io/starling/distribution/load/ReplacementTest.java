@@ -2,6 +2,7 @@ package io.starling.distribution.load;
 
 import io.starling.simulator.Simulation;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Sweep;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -29,21 +30,25 @@ class ReplacementTest {
   }
 
   @Test
+  @LongTier
   void everyDiskCanBeEmptiedInTurn() {
     run("every disk");
   }
 
   @Test
+  @LongTier
   void everyNodeCanBeReplacedUnderANewName() {
     run("every name");
   }
 
   @Test
+  @LongTier
   void twoNodesThatWereSafeToStopRaiseNoFalseAlarm() {
     run("two in a row");
   }
 
   @Test
+  @LongTier
   void halfOfAClusterRemembersThatItHasRebuiltAllReplicas() {
     run("half");
   }
@@ -54,6 +59,7 @@ class ReplacementTest {
   }
 
   @Test
+  @LongTier
   void theReplicasOfAMemberThatStaysDownAreRebuiltAfterFiveMinutes() {
     run("grace");
   }

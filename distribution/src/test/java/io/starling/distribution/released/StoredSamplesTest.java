@@ -15,6 +15,7 @@ import io.starling.documents.json.Json;
 import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -54,18 +55,9 @@ class StoredSamplesTest {
   @ValueSource(
       strings = {
         "format1/alone",
-        "format1/sealed",
-        "format3/alone",
         "format3/sealed",
-        "format3/clustered",
-        "events1/alone",
-        "events1/sealed",
         "events1/clustered",
-        "mqtt2/alone",
         "mqtt2/sealed",
-        "mqtt2/clustered",
-        "mqtt3/alone",
-        "mqtt3/sealed",
         "mqtt3/clustered"
       })
   @Execution(CONCURRENT)
@@ -73,6 +65,25 @@ class StoredSamplesTest {
     Path sample = SAMPLES.resolve(name);
     copy(sample.resolve("data"), directory.resolve("data"));
     assertHasEverythingOf(sample);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "format1/sealed",
+        "format3/alone",
+        "format3/clustered",
+        "events1/alone",
+        "events1/sealed",
+        "mqtt2/alone",
+        "mqtt2/clustered",
+        "mqtt3/alone",
+        "mqtt3/sealed"
+      })
+  @Execution(CONCURRENT)
+  @LongTier
+  void theOtherSamplesOfEachFormatOpenToo(String name) throws IOException {
+    allOfItIsThere(name);
   }
 
   /** Only three of the nodes hold each message. */

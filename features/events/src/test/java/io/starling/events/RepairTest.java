@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
@@ -130,6 +131,7 @@ class RepairTest {
 
   @Test
   @Execution(CONCURRENT)
+  @LongTier
   void threeCopiesAreThreeAgainThoughTheyFillManyMessages() {
     CopiedNode publisher = node(3);
     node(3);

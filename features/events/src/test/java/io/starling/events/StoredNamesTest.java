@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ class StoredNamesTest {
   }
 
   @Test
+  @LongTier
   void onlyTheLatestAreRead() {
     CopiedNode node = node(1, MissingCopies.ACCEPT);
     for (int id = 1; id <= 100_001; id++) {

@@ -57,6 +57,7 @@ class ConnectionMemoryTest {
   }
 
   @Test
+  @LongTier
   void topicAliasesAndRefusedTopicsAreNotKept() {
     long kept =
         heapKeptAfterClosing(

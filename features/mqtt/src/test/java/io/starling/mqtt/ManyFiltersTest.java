@@ -7,7 +7,7 @@ import io.starling.mqtt.session.MqttSettings;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -64,7 +64,7 @@ class ManyFiltersTest {
   }
 
   @Test
-  @FullTier
+  @LongTier
   void oneDeviceCannotFillTheSessionStore() {
     try (TestBroker broker = new TestBroker()) {
       TestClient device = broker.resume("greedy");

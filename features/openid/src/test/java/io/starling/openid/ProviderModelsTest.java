@@ -2,7 +2,7 @@ package io.starling.openid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the documents of {@code docs/openid-providers.md} against models of their providers. */
-@FullTier
+@LongTier
 class ProviderModelsTest {
 
   private static final String HOME = Site.PAGE + "/";

@@ -14,6 +14,7 @@ import io.starling.telemetry.TestCollector.Received;
 import io.starling.telemetry.TraceExport.Collector;
 import io.starling.telemetry.library.OtlpExport;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.QuickTier;
 import io.starling.wamp.message.TraceContext;
 import java.io.IOException;
@@ -232,6 +233,7 @@ class TelemetryTest {
   }
 
   @Test
+  @LongTier
   void theProxyApplies() throws IOException {
     try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Map<String, String> through =

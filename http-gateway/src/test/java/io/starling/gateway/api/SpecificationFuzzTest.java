@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.starling.documents.json.Json;
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Specifications in which something was changed at random are served, or refused with a reason. */
-@FullTier
+@LongTier
 class SpecificationFuzzTest {
 
   private static final String DOCUMENT =

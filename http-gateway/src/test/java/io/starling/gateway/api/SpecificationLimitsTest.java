@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.starling.documents.json.Json;
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,6 +64,7 @@ class SpecificationLimitsTest {
   }
 
   @Test
+  @LongTier
   void thousandsOfPathsMayEachDefineSomethingBelowThousandsOfVariables() {
     Map<String, Object> variables = new LinkedHashMap<>();
     Map<String, Object> paths = new LinkedHashMap<>();

@@ -19,7 +19,7 @@ import io.starling.router.port.Tracer;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.store.log.JournalKeys;
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ways to log in that {@code kafka.clients} has, at a broker that asks for each of them. */
-@FullTier
+@LongTier
 class KafkaLoginTest {
 
   private static final String PASSWORD = "a \"quoted\" pass\\word";

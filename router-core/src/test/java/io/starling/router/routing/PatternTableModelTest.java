@@ -3,6 +3,7 @@ package io.starling.router.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -32,6 +33,7 @@ class PatternTableModelTest {
   }
 
   @Test
+  @LongTier
   void agreesWithNaiveMatcherForLongUris() {
     Seeds.check(random -> check(random, new Words(random, 8, 9, List.of("a", "aa"))));
   }

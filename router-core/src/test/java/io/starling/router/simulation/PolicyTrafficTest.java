@@ -14,6 +14,7 @@ import io.starling.router.simulation.PolicyRig.Attempt;
 import io.starling.router.simulation.PolicyRig.Caller;
 import io.starling.router.simulation.PolicyRig.Service;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
@@ -152,7 +153,7 @@ class PolicyTrafficTest {
   }
 
   @Test
-  @FullTier
+  @LongTier
   void aCanaryGetsItsWeightWhateverTheNumberOfCallees() {
     split = new Split("version", Map.of("v1", 95, "v2", 5), Sticky.NONE, List.of());
     load();

@@ -523,7 +523,7 @@ class DurableDirectoryTest {
   }
 
   @Test
-  @FullTier
+  @LongTier
   void manyUsersNeedNoLargeTransaction() throws IOException {
     List<User> users = new ArrayList<>();
     for (int i = 0; i < 1_200; i++) {

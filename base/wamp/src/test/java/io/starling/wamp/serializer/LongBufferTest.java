@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Message;
@@ -48,7 +49,7 @@ class LongBufferTest {
 
   @ParameterizedTest
   @EnumSource
-  @FullTier
+  @LongTier
   void mutatedMessages(SerializerFormat format) {
     Seeds.run(
         5,

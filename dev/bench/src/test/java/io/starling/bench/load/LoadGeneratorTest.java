@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
-import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** With a duration of 0, a run lasts until its first operation has succeeded. */
 @EnabledOnOs(OS.LINUX)
-@FullTier
+@LongTier
 class LoadGeneratorTest {
 
   private static final String BRIEFLY = " --warmup 0 --duration 0";

@@ -2,7 +2,7 @@ package io.starling.mqtt.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * The cluster messages for persistent sessions, including the delayed ones. Each node has 150
  * devices, and each device acts once within 15 seconds. The internals page has the results.
  */
-@FullTier
+@LongTier
 final class MessageCostTest {
 
   private static final int DEVICES_PER_NODE = 150;

@@ -10,6 +10,7 @@ import io.starling.router.port.MemoryHolder;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Phase;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.wamp.message.WampUris;
 import java.time.Duration;
 import java.util.Map;
@@ -118,6 +119,7 @@ class RoomTest {
   }
 
   @Test
+  @LongTier
   void fourTimesAsManyFinishedTasksFitOnceNoOlderMemberHasToHoldThem() {
     cluster.settings = new TaskSettings(1 << 30, 1 << 20, 1 << 20, 1 << 20);
     cluster.memory = 256 << 10;

@@ -7,7 +7,7 @@ import io.starling.gateway.testing.HttpApi;
 import io.starling.node.testing.TestNode;
 import io.starling.telemetry.TestCollector;
 import io.starling.telemetry.TestCollector.Received;
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import io.starling.wamp.message.TraceContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The way of a request through nodes and services, as a collector gets to see it. */
 @Timeout(180)
-@FullTier
+@LongTier
 class TracesTest {
 
   private static final String REALMS =

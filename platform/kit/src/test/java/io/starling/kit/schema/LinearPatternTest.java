@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
@@ -74,7 +75,7 @@ class LinearPatternTest {
 
   /** Where Java errs when a group may be empty. */
   @Test
-  @FullTier
+  @LongTier
   void whatIsRepeatedIsThereSoOften() {
     for (int number = 0; number < EXPRESSIONS; number++) {
       String group = "(" + expression(1) + ")";

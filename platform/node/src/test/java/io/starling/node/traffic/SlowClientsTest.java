@@ -10,7 +10,7 @@ import io.starling.client.WampClient;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
-import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that hold connections and get on by a byte now and then, and one that is honest. */
 @Timeout(120)
-@FullTier
+@LongTier
 class SlowClientsTest {
 
   private static final int CLIENTS = 2_000;
