@@ -1,13 +1,9 @@
-/**
- * HTTP in front of WAMP: requests are calls of sessions that their credentials have opened. They
- * are for administration, and for APIs that specifications describe.
- */
+/** The HTTP API gateway: it turns requests into WAMP calls, as API specifications describe. */
 module io.starling.gateway {
   requires static transitive org.jspecify;
   requires transitive io.starling.router;
   requires transitive io.starling.transport;
   requires transitive io.starling.wamp;
-  requires com.github.benmanes.caffeine;
   requires info.picocli;
   requires io.netty.buffer;
   requires io.netty.codec;
@@ -22,8 +18,6 @@ module io.starling.gateway {
   requires transitive io.starling.settings;
   requires org.slf4j;
 
-  exports io.starling.gateway.admin;
   exports io.starling.gateway.api;
-  exports io.starling.gateway.files;
   exports io.starling.gateway.oauth;
 }

@@ -20,6 +20,7 @@ module io.starling.kit {
   requires org.slf4j;
 
   exports io.starling.kit;
+  exports io.starling.kit.admin;
   exports io.starling.kit.assignment;
   exports io.starling.kit.attempt;
   exports io.starling.kit.data;
@@ -30,6 +31,7 @@ module io.starling.kit {
   exports io.starling.kit.member;
   exports io.starling.kit.http;
   exports io.starling.kit.endpoint;
+  exports io.starling.kit.files;
   exports io.starling.kit.outbox;
   exports io.starling.kit.report;
   exports io.starling.kit.session;

@@ -6,7 +6,7 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.distribution.released.ModuleClasses;
 import io.starling.distribution.released.Promises;
-import io.starling.gateway.admin.AdminApi;
+import io.starling.kit.admin.AdminApi;
 import io.starling.node.Node;
 import io.starling.node.NodeInternals;
 import io.starling.node.config.ConfigurationSources;

@@ -1,8 +1,6 @@
 package io.starling.gateway.api;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.gateway.files.FileDirectory;
-import io.starling.gateway.files.FilesSettings;
 import io.starling.gateway.oauth.OAuthTokenSettings;
 import io.starling.gateway.oauth.TokenIssuer;
 import io.starling.kit.Condition;
@@ -12,6 +10,8 @@ import io.starling.kit.FeatureException;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.files.FileDirectory;
+import io.starling.kit.files.FilesSettings;
 import io.starling.kit.session.Door;
 import io.starling.router.Router;
 import io.starling.router.port.Tracer;

@@ -1,8 +1,8 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.files.FilesSettings;
 import io.starling.gateway.oauth.OAuthTokenSettings;
 import io.starling.kit.DocumentFiles;
+import io.starling.kit.files.FilesSettings;
 import io.starling.kit.session.DoorSettings;
 import io.starling.settings.ByteSize;
 import io.starling.settings.Key;

@@ -1,13 +1,13 @@
 package io.starling.node;
 
 import io.starling.administration.AdminProcedure;
-import io.starling.gateway.admin.AdminApi;
-import io.starling.gateway.admin.ConsoleLogins;
-import io.starling.gateway.files.ConsoleFiles;
-import io.starling.gateway.files.ManualFiles;
+import io.starling.kit.admin.AdminApi;
+import io.starling.kit.admin.ConsoleLogins;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.DocumentStore;
 import io.starling.node.config.Configuration;
+import io.starling.node.host.ConsoleFiles;
+import io.starling.node.host.ManualFiles;
 import io.starling.node.openapi.AdminDescription;
 import io.starling.node.openapi.DescriptionRoute;
 import io.starling.transport.http.HttpRoutes;

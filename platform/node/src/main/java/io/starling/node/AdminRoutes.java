@@ -2,7 +2,7 @@ package io.starling.node;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.starling.gateway.admin.AdminApi;
+import io.starling.kit.admin.AdminApi;
 import io.starling.node.config.MetricsSettings;
 import io.starling.node.data.Readiness;
 import io.starling.node.data.Readiness.State;

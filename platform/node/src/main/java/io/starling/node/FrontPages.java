@@ -1,8 +1,8 @@
 package io.starling.node;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.starling.gateway.files.ConsoleFiles;
-import io.starling.gateway.files.ManualFiles;
+import io.starling.node.host.ConsoleFiles;
+import io.starling.node.host.ManualFiles;
 import io.starling.transport.http.HtmlPage;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes.FrontPage;

@@ -1,7 +1,6 @@
 package io.starling.node.host;
 
 import io.starling.administration.bootstrap.Bootstrap;
-import io.starling.gateway.files.ConsoleFiles;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.FirstUser;

@@ -113,11 +113,12 @@ public final class Logging extends ContextAwareBase implements Configurator {
     levels.forEach((name, level) -> setLevel(context, name, level));
   }
 
-  /** The node's loggers also answer to their names below {@code io.starling.distribution}. */
+  /** The loggers of the node and of the admin API also answer to their released names. */
   static void setLevel(LoggerContext context, String name, @Nullable Level level) {
     context.getLogger(name).setLevel(level);
     String alias =
-        name.replaceFirst("^io\\.starling\\.distribution(\\.node)?\\b", "io.starling.node");
+        name.replaceFirst("^io\\.starling\\.distribution(\\.node)?\\b", "io.starling.node")
+            .replaceFirst("^io\\.starling\\.gateway(\\.admin\\b|$)", "io.starling.kit.admin");
     context.getLogger(alias).setLevel(level);
   }
 

@@ -4,7 +4,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.HttpPath;
 import io.starling.documents.json.Json;
 import io.starling.documents.json.SortedKeys;
-import io.starling.gateway.admin.AdminApi;
+import io.starling.kit.admin.AdminApi;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.report.JobStatus;
 import io.starling.node.openapi.Shape.Field;

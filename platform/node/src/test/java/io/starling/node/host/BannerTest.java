@@ -2,7 +2,6 @@ package io.starling.node.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.files.ConsoleFiles;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import io.starling.node.config.EffectiveConfiguration;

@@ -45,7 +45,9 @@ class LoggingTest {
 
     Logging.setLevel(context, "io.starling.distribution", Level.ERROR);
     Logging.setLevel(context, "io.starling.distribution.node.Node", Level.INFO);
+    Logging.setLevel(context, "io.starling.gateway", Level.OFF);
 
+    assertThat(context.getLogger("io.starling.kit.admin.AdminApi").isErrorEnabled()).isFalse();
     assertThat(context.getLogger("io.starling.node.Reload").isWarnEnabled()).isFalse();
     assertThat(context.getLogger("io.starling.node.Node").isInfoEnabled()).isTrue();
   }

@@ -1,4 +1,4 @@
-package io.starling.gateway.files;
+package io.starling.node.host;
 
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.files.MediaTypes;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.starling.gateway.files;
+package io.starling.kit.files;
 
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;

@@ -1,4 +1,4 @@
-package io.starling.gateway.admin;
+package io.starling.kit.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

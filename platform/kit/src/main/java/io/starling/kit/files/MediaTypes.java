@@ -1,10 +1,10 @@
-package io.starling.gateway.files;
+package io.starling.kit.files;
 
 import java.util.Locale;
 import java.util.Map;
 
 /** The media types of files, by the ends of their names. */
-final class MediaTypes {
+public final class MediaTypes {
 
   private static final String OTHER = "application/octet-stream";
 
@@ -43,7 +43,7 @@ final class MediaTypes {
 
   private MediaTypes() {}
 
-  static String of(String name) {
+  public static String of(String name) {
     String end = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     return BY_END.getOrDefault(end, OTHER);
   }

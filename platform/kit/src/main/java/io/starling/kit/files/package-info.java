@@ -1,11 +1,11 @@
 /**
  * Files of a directory for browsers.
  *
- * <p>Start here: {@link io.starling.gateway.files.FileDirectory}.
+ * <p>Start here: {@link io.starling.kit.files.FileDirectory}.
  *
  * <p>Threads: everything is safe for all; files are read on threads that may wait.
  */
 @NullMarked
-package io.starling.gateway.files;
+package io.starling.kit.files;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.starling.gateway.admin;
+package io.starling.kit.admin;
 
 import io.starling.administration.Argument;
 import io.starling.documents.json.Json;

@@ -1,4 +1,4 @@
-package io.starling.gateway.files;
+package io.starling.gateway.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.starling.gateway.files;
+package io.starling.kit.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

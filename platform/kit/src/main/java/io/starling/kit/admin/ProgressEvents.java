@@ -1,4 +1,4 @@
-package io.starling.gateway.admin;
+package io.starling.kit.admin;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.starling.documents.json.Json;

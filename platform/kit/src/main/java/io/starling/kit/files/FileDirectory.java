@@ -1,4 +1,4 @@
-package io.starling.gateway.files;
+package io.starling.kit.files;
 
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;

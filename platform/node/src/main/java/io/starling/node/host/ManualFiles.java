@@ -1,8 +1,10 @@
-package io.starling.gateway.files;
+package io.starling.node.host;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.kit.CodeLocation;
 import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.files.FileDirectory;
+import io.starling.kit.files.FilesSettings;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import java.io.IOException;

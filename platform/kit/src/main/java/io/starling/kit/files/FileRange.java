@@ -1,4 +1,4 @@
-package io.starling.gateway.files;
+package io.starling.kit.files;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.starling.gateway.files;
+package io.starling.kit.files;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.READ;

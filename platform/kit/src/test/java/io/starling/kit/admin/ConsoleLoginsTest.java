@@ -1,10 +1,9 @@
-package io.starling.gateway.admin;
+package io.starling.kit.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.gateway.admin.ConsoleLogins.Browser;
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.admin.ConsoleLogins.Browser;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.Credential;
@@ -69,8 +68,7 @@ class ConsoleLoginsTest {
   }
 
   private String logIn(boolean isSecure) {
-    return setCookie(
-        logins.logIn(new Browser(KEY, "", isSecure), REALM, HttpApi.basic("ann", "sesame")));
+    return setCookie(logins.logIn(new Browser(KEY, "", isSecure), REALM, "Basic YW5uOnNlc2FtZQ=="));
   }
 
   private static String setCookie(Answer answer) {

@@ -1,4 +1,4 @@
-package io.starling.gateway.admin;
+package io.starling.kit.admin;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
