@@ -9,6 +9,7 @@ A version with durable consumers also stores a history and a retained event, wit
 a part of the history. A version with MQTT also stores a session with queued messages, a dead letter, the documents of connectors,
 webhooks, GraphQL and RabbitMQ, and a backup of everything. A version with contracts also stores a contract, its validation, a call policy and
 a browser login, and the folder `five` gets the data of five nodes, of which only three hold each queued MQTT message.
+A version with tasks also gets the folder `tasks`, which StoredTasksTest reads.
 """
 
 import base64
@@ -303,6 +304,45 @@ def keep_five(tree: pathlib.Path, folder: pathlib.Path, *common: str) -> None:
             keep(node, folder / name, depot={'realm': DEPOT}, cluster={'secret': KEY})
 
 
+def keep_tasks(tree: pathlib.Path, folder: pathlib.Path) -> None:
+    """Stores a task in each state. A task's key and argument are the name of its state."""
+    with SampledNode(tree) as node:
+        node.run('user', 'add', MASTER, 'root', '--group', 'administrators', '--password-file', node.file('secret', SECRET), '--data-dir', node.data)
+        node.call('starling.realm.apply', {
+            'uri': SHOP, 'authmethods': ['wampcra'], 'users': [{'username': 'ann', 'password': SECRET}],
+            'sources': [{'usernames': 'all', 'authmethod': 'wampcra'}],
+            'grants': [{'permissions': ['wamp.call', 'wamp.register'], 'roles': 'all', 'uri': 'shop.export'}]})
+        node.call('starling.policy.load', SHOP, {
+            'name': 'exports', 'uri': 'shop.export', 'durable': True, 'tasks': {'deadline': '365d', 'keep': '365d'}})
+        ann, worker = (wire.Session.log_in(wire.RawSocket(node.address('raw-tcp')), SHOP, 'ann', 'wampcra', secret=SECRET) for _ in range(2))
+        ids: dict[str, str] = {}
+
+        def start(state: str) -> None:
+            ids[state] = ann.expect(wire.RESULT, ann.call('starling.task.start', ['shop.export', [state], {}], {'key': state}))[3][0]['id']
+
+        def attempt(state: str) -> int:
+            start(state)
+            request = worker.expect(wire.INVOCATION)[1]
+            worker.send(wire.YIELD, request, {'progress': True}, ['first row'], {'x_checkpoint': 1})
+            return request
+
+        def is_stored(state: str) -> bool:
+            task = ann.expect(wire.RESULT, ann.call('starling.task.get', [ids[state]]))[3][0]
+            return task['state'] == state and task['output_count'] == 1
+
+        with ann:
+            with worker:
+                worker.register('shop.export')
+                worker.send(wire.YIELD, attempt('completed'), {}, ['all rows'])
+                worker.send(wire.ERROR, wire.INVOCATION, attempt('failed'), {}, 'shop.error.no_paper')
+                attempt('running')
+                polling.until(lambda: all(map(is_stored, ids)), 'the attempts are stored')
+            start('waiting')
+            start('canceled')
+            ann.expect(wire.RESULT, ann.call('starling.task.cancel', [ids['canceled']]))
+        keep(node, folder, ids=ids, written=int(time.time()))
+
+
 def main(tree, folder):
     with SampledNode(tree) as node:
         keep(node, folder / 'alone', **fill(node))
@@ -319,6 +359,8 @@ def main(tree, folder):
         keep(first, folder / 'clustered', **more, cluster={'secret': KEY, 'address': ADDRESSES[0]})
     if is_known(tree, 'contract'):
         keep_five(tree, folder / 'five', *common)
+    if is_known(tree, 'task'):
+        keep_tasks(tree, folder / 'tasks')
 
 
 if __name__ == '__main__':

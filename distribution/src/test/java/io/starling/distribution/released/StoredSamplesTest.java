@@ -174,11 +174,11 @@ class StoredSamplesTest {
     }
   }
 
-  private static Map<?, ?> told(Path sample) throws IOException {
+  static Map<?, ?> told(Path sample) throws IOException {
     return (Map<?, ?>) read(Files.readString(sample.resolve("told.json")));
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(each -> !each.endsWith(".gitkeep")).toList()) {
         Files.copy(file, to.resolve(from.relativize(file).toString()));
