@@ -13,7 +13,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.starling.router.port.ChannelBindings;
 import io.starling.transport.http.Http2Connection;
-import io.starling.transport.http.HttpConnection;
+import io.starling.transport.http.HttpPipeline;
 import io.starling.transport.http.HttpService;
 import io.starling.transport.link.AddressLimit;
 import io.starling.transport.link.ConnectionInfo;
@@ -199,7 +199,7 @@ final class ConnectionInitializer implements ListenerContext {
 
   /** The version is agreed upon in TLS, and without TLS it shows in the first octets. */
   private void speakHttp(Channel channel, NettyLoop loop) {
-    Runnable one = () -> HttpConnection.install(loop, channel, this, http);
+    Runnable one = () -> HttpPipeline.install(loop, channel, this, http);
     Runnable two = () -> Http2Connection.install(loop, channel, this, http);
     if (listener.http().http2() == null) {
       one.run();

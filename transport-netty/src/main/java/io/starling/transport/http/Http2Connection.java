@@ -98,7 +98,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
                     Http2Settings.defaultSettings()
                         .connectProtocolEnabled(true)
                         .maxConcurrentStreams(most)
-                        .maxHeaderListSize(HttpConnection.HEADERS_MAX))
+                        .maxHeaderListSize(HttpPipeline.HEADERS_MAX))
                 .build())
         .addLast(
             new Http2MultiplexHandler(
@@ -212,7 +212,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
           && begun.headers().contains(Http2Headers.PseudoHeaderName.PROTOCOL.value())) {
         connect(begun);
       } else {
-        HttpConnection.installOnStream(loop, stream, listenerContext, service);
+        HttpPipeline.installOnStream(loop, stream, listenerContext, service);
         context.fireChannelRead(message);
       }
       stream.pipeline().remove(this);

@@ -1,79 +1,41 @@
 package io.starling.transport.http;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufHolder;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelPipeline;
-import io.netty.channel.ChannelPromise;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
-import io.netty.handler.codec.http.FullHttpMessage;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMessage;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.Http2StreamChannel;
-import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
 import io.netty.util.ReferenceCountUtil;
-import io.netty.util.concurrent.Future;
 import io.starling.router.loop.Timer;
-import io.starling.transport.link.ConnectionInfo;
-import io.starling.transport.link.HttpLink;
 import io.starling.transport.link.ListenerContext;
 import io.starling.transport.link.NettyLoop;
-import io.starling.transport.link.UnreadResponses;
 import io.starling.transport.metrics.TransportCounter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One HTTP/1.1 connection: reads requests one after the other, hands each to its {@link
- * RequestDispatcher} and writes the response, or turns into a WebSocket and leaves the pipeline. A
- * stream of HTTP/2 is served likewise; it has one request.
+ * One HTTP/1.1 connection, or one HTTP/2 stream with its single request. It passes requests to its
+ * {@link RequestDispatcher} one at a time, and enforces the timeouts between them. {@link
+ * ResponseWriter} writes the responses.
  *
- * <p>Threads: confined to its loop, but for {@link #respond}.
+ * <p>Threads: confined to its loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
-public final class HttpConnection extends ChannelInboundHandlerAdapter {
+final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
-
-  static final int LINE_MAX = 8 << 10;
-
-  /** The most that the headers of a request may have, in octets. */
-  static final int HEADERS_MAX = 16 << 10;
-
-  private static final String CODEC = "http";
-  private static final String AGGREGATOR = "body";
-  private static final String GATE = "gate";
-  private static final String BEGINNING = "beginning";
-  private static final String DATE = "date";
 
   static final String SUSPENDED = "this listener is not accepting new clients";
 
@@ -88,7 +50,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
   private final Timer timer = new RequestTimer();
   private final Runnable leave = this::leave;
   private final RequestsAhead ahead;
-  private final UnreadResponses unread;
+  private final ResponseWriter responses;
   private final BodyGate gate;
   private final RequestDispatcher dispatcher;
   private @Nullable FullHttpRequest current;
@@ -105,10 +67,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** Whether the connection ends with the current answer, so that its client goes elsewhere. */
   private boolean isLast;
 
-  /** Runs when the client goes before the current request has been answered. */
-  private @Nullable Runnable abandoned;
-
-  private HttpConnection(
+  HttpConnection(
       NettyLoop loop, Channel channel, ListenerContext listenerContext, HttpService service) {
     this.loop = loop;
     this.channel = channel;
@@ -116,44 +75,9 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     this.pages = service.pages();
     this.transports = service.transports();
     this.ahead = new RequestsAhead(loop);
-    this.unread = new UnreadResponses(loop, channel);
+    this.responses = new ResponseWriter(this, loop, channel);
     this.gate = new BodyGate(loop, service, new UnfinishedRequests());
     this.dispatcher = new RequestDispatcher(this, loop, channel, listenerContext, service);
-  }
-
-  /** Makes a connection speak HTTP; for the listeners of this module. */
-  @SuppressWarnings("exports")
-  public static void install(
-      NettyLoop loop, Channel channel, ListenerContext listenerContext, HttpService service) {
-    HttpConnection connection = new HttpConnection(loop, channel, listenerContext, service);
-    loop.onLeaving(connection.leave);
-    channel
-        .pipeline()
-        .addLast(BEGINNING, connection.new Beginning())
-        .addLast(
-            CODEC,
-            new HttpServerCodec(
-                new HttpDecoderConfig()
-                    .setMaxInitialLineLength(LINE_MAX)
-                    .setMaxHeaderSize(HEADERS_MAX)))
-        .addLast(DATE, DateHeader.INSTANCE)
-        .addLast(GATE, connection.gate)
-        .addLast(AGGREGATOR, connection.new Bodies(service.bodyMax(loop)))
-        .addLast(connection);
-  }
-
-  /** Makes a stream of HTTP/2 serve its request as an HTTP/1.1 connection does. */
-  static void installOnStream(
-      NettyLoop loop, Channel stream, ListenerContext listenerContext, HttpService service) {
-    HttpConnection connection = new HttpConnection(loop, stream, listenerContext, service);
-    connection.hasBegun = true;
-    stream
-        .pipeline()
-        .addLast(new Http2StreamFrameToHttpObjectCodec(true))
-        .addLast(DateHeader.INSTANCE)
-        .addLast(connection.gate)
-        .addLast(connection.new Bodies(service.bodyMax(loop)))
-        .addLast(connection);
   }
 
   @Override
@@ -172,11 +96,20 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
   public void channelInactive(ChannelHandlerContext context) {
     loop.timers().cancel(timer);
     ahead.release();
-    Runnable present = abandoned;
-    if (present != null) {
-      abandoned = null;
-      present.run();
+    responses.closed();
+  }
+
+  /** Starts the request timeout at the first bytes of a request. */
+  void received() {
+    if (!hasBegun && current == null && !isEnding) {
+      schedule(settings.requestTimeout());
     }
+    hasBegun = true;
+  }
+
+  /** Notes that a request has begun before this handler was added. */
+  void markBegun() {
+    hasBegun = true;
   }
 
   @Override
@@ -217,29 +150,6 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Completes the upgrade, and leaves the pipeline to the WebSocket. */
-  void becomeWebSocket(
-      WebSocketUpgrade.Agreed agreed, ConnectionInfo connectionInfo, Map<String, String> kept) {
-    FullHttpResponse response =
-        new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
-    response.headers().set(agreed.headers());
-    channel.write(response, channel.voidPromise());
-
-    ChannelPipeline pipeline = channel.pipeline();
-
-    pipeline.remove(this);
-    pipeline.remove(DATE);
-    pipeline.remove(GATE);
-    pipeline.remove(AGGREGATOR);
-    pipeline.remove(BEGINNING);
-    agreed.installer().install(loop, channel, connectionInfo, kept);
-    channel.flush();
-    // Removing the codec hands over what the client sent behind its request.
-    pipeline.remove(CODEC);
-  }
-
-  // Responses.
-
   FullHttpResponse error(HttpResponseStatus status, String code, String text) {
     FullHttpResponse response =
         transports.isEmpty()
@@ -258,50 +168,8 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     return request.decoderResult().isSuccess() ? request.headers() : EmptyHttpHeaders.INSTANCE;
   }
 
-  /** Responds to the current request; from any thread. */
-  void respond(FullHttpResponse response) {
-    respond(response, null);
-  }
-
-  /**
-   * Responds to the current request; from any thread.
-   *
-   * @param delivery is told whether the response was handed to the network; null if nobody asks
-   */
-  void respond(FullHttpResponse response, HttpLink.@Nullable Delivery delivery) {
-    onLoop(
-        () -> {
-          FullHttpRequest request = current;
-          if (request == null || !channel.isActive()) {
-            drop(response, delivery);
-          } else {
-            respond(request, response, delivery);
-          }
-        },
-        () -> drop(response, delivery));
-  }
-
-  private void respond(
-      FullHttpRequest request, FullHttpResponse response, HttpLink.@Nullable Delivery delivery) {
-    boolean keep =
-        HttpUtil.isKeepAlive(request)
-            && !loop.isLeaving()
-            && !isLast
-            && request.decoderResult().isSuccess()
-            && !response.headers().contains(HttpHeaderNames.CONNECTION, "close", true);
-    boolean isHead = request.method().equals(HttpMethod.HEAD);
-    // Without its body, an answer has the length that it would have with it, if that is known.
-    if (response.content().isReadable()
-        || !(isHead || response.status().equals(HttpResponseStatus.NOT_MODIFIED))) {
-      HttpUtil.setContentLength(response, response.content().readableBytes());
-    }
-    HttpUtil.setKeepAlive(response.headers(), request.protocolVersion(), keep);
-    FullHttpResponse sent = response;
-    if (isHead) {
-      sent = response.replace(Unpooled.EMPTY_BUFFER);
-      response.release();
-    }
-    finish(sent, keep, delivery);
+  void closeWhenLeaving() {
+    loop.onLeaving(leave);
   }
 
   /** The node stops. */
@@ -311,184 +179,38 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Writes what ends a response, and goes on with the next request or closes. */
-  private void finish(HttpContent last, boolean keep, HttpLink.@Nullable Delivery delivery) {
+  /** Returns the request that is being served, if any. */
+  @Nullable FullHttpRequest current() {
+    return current;
+  }
+
+  /** Returns whether another request can follow the current one. */
+  boolean takesMore() {
+    return !loop.isLeaving() && !isLast;
+  }
+
+  /** Checks from time to time that the receiver of a long response is still there. */
+  void watchPeer() {
+    if (loop.vanishedPeers().canInclude(channel)) {
+      schedule(loop.vanishedPeers().interval());
+    }
+  }
+
+  /** Ends the current request, before the end of its response is written. */
+  void answered(boolean staysOpen) {
     current = null;
-    abandoned = null;
-    if (keep) {
-      writeLast(last, delivery);
-      schedule(settings.idleTimeout());
-      next();
-    } else {
+    if (!staysOpen) {
       isEnding = true;
       loop.timers().cancel(timer); // The rest may take long.
-      writeLast(last, delivery).addListener(ChannelFutureListener.CLOSE);
     }
   }
 
-  /** A response with a delivery belongs to a WAMP session, whose queue is charged already. */
-  private ChannelFuture writeLast(HttpContent last, HttpLink.@Nullable Delivery delivery) {
-    return delivery == null
-        ? writeCharged(last, channel.newPromise())
-        : channel.writeAndFlush(last, promise(delivery));
+  ResponseWriter responses() {
+    return responses;
   }
 
-  private ChannelFuture writeCharged(HttpContent content, ChannelPromise promise) {
-    int size = content.content().readableBytes();
-    unread.add(channel.writeAndFlush(content, promise), size);
-    return promise;
-  }
-
-  private ChannelPromise promise(HttpLink.Delivery delivery) {
-    ChannelPromise promise = channel.newPromise();
-    promise.addListener(
-        written -> delivery.ended(written.isSuccess() ? HttpLink.Fate.SENT : HttpLink.Fate.LOST));
-    return promise;
-  }
-
-  private static void drop(ByteBufHolder response, HttpLink.@Nullable Delivery delivery) {
-    response.release();
-    if (delivery != null) {
-      delivery.ended(HttpLink.Fate.UNSENT);
-    }
-  }
-
-  // Responses that come in pieces. Each names its request: it may not be the current one any more.
-
-  /** Begins a response; from any thread. */
-  void begin(FullHttpRequest request, HttpResponse head) {
-    onLoop(
-        () -> {
-          if (isServed(request)) {
-            if (!HttpUtil.isContentLengthSet(head)) {
-              boolean chunked = request.protocolVersion().equals(HttpVersion.HTTP_1_1);
-              HttpUtil.setTransferEncodingChunked(head, chunked);
-            }
-            HttpUtil.setKeepAlive(head.headers(), request.protocolVersion(), isKept(request));
-            channel.writeAndFlush(head, channel.voidPromise());
-            if (loop.vanishedPeers().canInclude(channel)) {
-              schedule(loop.vanishedPeers().interval());
-            }
-          }
-        },
-        () -> {});
-  }
-
-  /**
-   * Writes a piece of a response; from any thread.
-   *
-   * @param isCharged false if the writer bounds what is unread, or charges it itself
-   */
-  void write(
-      FullHttpRequest request, ByteBuf octets, HttpLink.Delivery delivery, boolean isCharged) {
-    HttpContent piece = new DefaultHttpContent(octets);
-    onLoop(
-        () -> {
-          if (!isServed(request)) {
-            drop(piece, delivery);
-          } else if (isCharged) {
-            writeCharged(piece, promise(delivery));
-          } else {
-            channel.writeAndFlush(piece, promise(delivery));
-          }
-        },
-        () -> drop(piece, delivery));
-  }
-
-  /**
-   * Closes the connection when a piece that was written does not leave in time; from any thread.
-   */
-  void closeIfStalled(CompletableFuture<Boolean> sent) {
-    onLoop(() -> watch(sent), () -> {});
-  }
-
-  private void watch(CompletableFuture<Boolean> sent) {
-    if (!sent.isDone()) {
-      long patience = loop.unfinishedTimeout().toNanos();
-      Future<?> late =
-          loop.eventLoop().schedule(() -> closeStalled(sent), patience, TimeUnit.NANOSECONDS);
-      sent.whenComplete((_, _) -> late.cancel(false));
-    }
-  }
-
-  private void closeStalled(CompletableFuture<Boolean> sent) {
-    if (loop.vanishedPeers().hasTaken(channel, loop.unfinishedTimeout())) {
-      watch(sent); // The kernel takes more only when a third of what it has is gone: a megabyte.
-    } else {
-      loop.counters().add(TransportCounter.UNFINISHED_STALLED);
-      channel.close();
-    }
-  }
-
-  /** Ends a response; from any thread. */
-  void end(FullHttpRequest request) {
-    onLoop(
-        () -> {
-          if (isServed(request)) {
-            finish(LastHttpContent.EMPTY_LAST_CONTENT, isKept(request), null);
-          }
-        },
-        () -> {});
-  }
-
-  /** Closes the connection when it still serves a request; from any thread. */
-  void cut(FullHttpRequest request) {
-    onLoop(
-        () -> {
-          if (isServed(request)) {
-            channel.close();
-          }
-        },
-        () -> {});
-  }
-
-  @SuppressWarnings("ReferenceEquality") // This request, not one like it.
-  private boolean isServed(FullHttpRequest request) {
-    return current == request && channel.isActive();
-  }
-
-  /** The end of a body can only be told by chunks or by closing. */
-  private boolean isKept(FullHttpRequest request) {
-    return request.protocolVersion().equals(HttpVersion.HTTP_1_1)
-        && HttpUtil.isKeepAlive(request)
-        && !loop.isLeaving()
-        && !isLast;
-  }
-
-  /** Does something on the loop, or otherwise when that has ended. */
-  private void onLoop(Runnable work, Runnable otherwise) {
-    if (loop.eventLoop().inEventLoop()) {
-      work.run();
-      return;
-    }
-    try {
-      loop.eventLoop().execute(work);
-    } catch (RejectedExecutionException stopped) {
-      otherwise.run();
-    }
-  }
-
-  /**
-   * Runs something when the client goes before it has the whole answer to a request; from any
-   * thread. What is too late for that is done at once.
-   */
-  void onAbandoned(FullHttpRequest request, Runnable action) {
-    onLoop(
-        () -> {
-          if (isServed(request)) {
-            Runnable before = abandoned;
-            abandoned =
-                before == null
-                    ? action
-                    : () -> {
-                      before.run();
-                      action.run();
-                    };
-          } else {
-            action.run();
-          }
-        },
-        action);
+  BodyGate gate() {
+    return gate;
   }
 
   NettyLoop loop() {
@@ -499,8 +221,9 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     return pages;
   }
 
-  /** Serves what was sent ahead, until an answer takes its time. */
-  private void next() {
+  /** Starts the idle timeout, and serves what was sent ahead, until an answer takes its time. */
+  void awaitNext() {
+    schedule(settings.idleTimeout());
     if (goesOn) {
       return; // The loop below does, where this was called from.
     }
@@ -516,6 +239,10 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     if (current == null && !isEnding && ahead.isRefused()) {
       closeWith(withoutRoom());
     }
+  }
+
+  FullHttpResponse bodyTooLong() {
+    return error(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, TOO_LONG, BODY_TOO_LONG);
   }
 
   private FullHttpResponse withoutRoom() {
@@ -540,69 +267,10 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
   }
 
   /** Answers before there is a request, and closes. */
-  private void closeWith(FullHttpResponse response) {
+  void closeWith(FullHttpResponse response) {
     isEnding = true;
     response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
     channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
-  }
-
-  /**
-   * Sees the first octets of requests: whoever sends none has made no request to be answered. What
-   * is kept until the rest has come, or its turn, shall not hold the whole buffer that it was read
-   * into.
-   */
-  private final class Beginning extends ChannelInboundHandlerAdapter {
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
-      if (!hasBegun && current == null && !isEnding) {
-        schedule(settings.requestTimeout());
-      }
-      hasBegun = true;
-      context.fireChannelRead(message instanceof ByteBuf in ? fitting(in) : message);
-    }
-
-    private ByteBuf fitting(ByteBuf in) {
-      int size = in.readableBytes();
-      if (in.capacity() <= 2 * size) {
-        return in;
-      }
-      try {
-        return loop.newBuffer(size).writeBytes(in);
-      } finally {
-        in.release();
-      }
-    }
-  }
-
-  /** Gathers the bodies of requests, and answers those that are too long. */
-  private final class Bodies extends HttpObjectAggregator {
-
-    Bodies(int most) {
-      super(most);
-    }
-
-    @Override
-    protected Object newContinueResponse(HttpMessage start, int most, ChannelPipeline pipeline) {
-      Object usual = super.newContinueResponse(start, most, pipeline);
-      return usual instanceof HttpResponse response
-              && response.status().equals(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE)
-          ? tooLong()
-          : usual;
-    }
-
-    @Override
-    protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
-      if (HttpUtil.isKeepAlive(oversized) && !(oversized instanceof FullHttpMessage)) {
-        // The rest of the body is read and dropped, or the client would not see the answer.
-        channel.writeAndFlush(tooLong(), channel.voidPromise());
-      } else {
-        closeWith(tooLong());
-      }
-    }
-
-    private FullHttpResponse tooLong() {
-      return error(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, TOO_LONG, BODY_TOO_LONG);
-    }
   }
 
   /** Gives a body that goes on its time, and answers requests that are refused before their end. */
@@ -617,7 +285,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void tooLong() {
-      answer(error(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, TOO_LONG, BODY_TOO_LONG));
+      answer(bodyTooLong());
     }
 
     @Override

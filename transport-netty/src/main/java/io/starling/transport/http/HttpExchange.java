@@ -190,7 +190,7 @@ public final class HttpExchange {
       response.release();
       throw new IllegalStateException("the request already has a response");
     }
-    connection.respond(response);
+    connection.responses().respond(response);
   }
 
   /** Responds as {@link #respond(FullHttpResponse)}, and tells whether it was delivered. */
@@ -199,7 +199,7 @@ public final class HttpExchange {
       response.release();
       throw new IllegalStateException("the request already has a response");
     }
-    connection.respond(response, delivery);
+    connection.responses().respond(response, delivery);
   }
 
   /**
@@ -212,7 +212,7 @@ public final class HttpExchange {
     if (!responded.compareAndSet(false, true)) {
       throw new IllegalStateException("the request already has a response");
     }
-    connection.begin(request, head);
+    connection.responses().begin(request, head);
   }
 
   /**
@@ -225,30 +225,30 @@ public final class HttpExchange {
   public CompletableFuture<Boolean> write(ByteBuf octets) {
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
     write(octets, fate -> sent.complete(fate == HttpLink.Fate.SENT));
-    connection.closeIfStalled(sent);
+    connection.responses().closeIfStalled(sent);
     return sent;
   }
 
   /** Writes octets of a body that was begun, which are taken over. */
   void write(ByteBuf octets, HttpLink.Delivery delivery) {
-    connection.write(request, octets, delivery, false);
+    connection.responses().write(request, octets, delivery, false);
   }
 
   /** Writes octets that count towards {@code limits.outbound-size} until they have left. */
   void writeCharged(ByteBuf octets, HttpLink.Delivery delivery) {
-    connection.write(request, octets, delivery, true);
+    connection.responses().write(request, octets, delivery, true);
   }
 
   /** Ends a body that was begun. */
   public void end() {
-    connection.end(request);
+    connection.responses().end(request);
   }
 
   /**
    * Closes the connection without ending the body, so that the client learns that it lacks some.
    */
   public void cut() {
-    connection.cut(request);
+    connection.responses().cut(request);
   }
 
   /**
@@ -256,7 +256,7 @@ public final class HttpExchange {
    * gone; from any thread.
    */
   public void onAbandoned(Runnable action) {
-    connection.onAbandoned(request, action);
+    connection.responses().onAbandoned(request, action);
   }
 
   /** Returns the request itself; while the handler is being called. */

@@ -145,7 +145,7 @@ final class RequestDispatcher {
                 "method_not_allowed",
                 request.method() + " is not allowed for this path");
         response.headers().set(HttpHeaderNames.ALLOW, String.join(", ", other.allowed()));
-        connection.respond(response);
+        connection.responses().respond(response);
       }
       case HttpRoutes.Match.Unknown _ ->
           refuse(HttpResponseStatus.NOT_FOUND, "not_found", "nothing is here", false);
@@ -191,7 +191,7 @@ final class RequestDispatcher {
         loop.counters().add(TransportCounter.HANDSHAKES_REFUSED_WEBSOCKET);
         FullHttpResponse response = plain(refused.status(), refused.reason());
         refused.headers().forEach((name, value) -> response.headers().set(name, value));
-        connection.respond(response);
+        connection.responses().respond(response);
       }
       case WebSocketUpgrade.Agreed agreed -> {
         ConnectionInfo client =
@@ -199,7 +199,9 @@ final class RequestDispatcher {
                 ? LoginCookieHeaders.issue(
                     routes, request.headers(), connectionInfo, agreed.headers())
                 : connectionInfo;
-        connection.becomeWebSocket(
+        HttpPipeline.becomeWebSocket(
+            loop,
+            channel,
             agreed,
             pages.arrived(request.headers(), client, true),
             WebSocketUpgrade.keptHeaders(request.headers(), settings, path));
@@ -221,13 +223,13 @@ final class RequestDispatcher {
           refuse(
               HttpResponseStatus.REQUEST_URI_TOO_LONG,
               "uri_too_long",
-              "the request line is longer than " + HttpConnection.LINE_MAX + " bytes",
+              "the request line is longer than " + HttpPipeline.LINE_MAX + " bytes",
               true);
       case TooLongHttpHeaderException _ ->
           refuse(
               HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
               "headers_too_long",
-              "the headers are longer than " + HttpConnection.HEADERS_MAX + " bytes",
+              "the headers are longer than " + HttpPipeline.HEADERS_MAX + " bytes",
               true);
       default -> refuse(HttpResponseStatus.BAD_REQUEST, MALFORMED, "malformed request", true);
     }
@@ -238,6 +240,6 @@ final class RequestDispatcher {
     if (close) {
       response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
     }
-    connection.respond(response);
+    connection.responses().respond(response);
   }
 }

@@ -3,7 +3,7 @@
  * transports that are HTTP requests: long-poll and server-sent events.
  *
  * <p>Start here: {@link io.starling.transport.http.HttpRoutes}, {@link
- * io.starling.transport.http.HttpConnection}.
+ * io.starling.transport.http.HttpPipeline}.
  *
  * <p>Threads: connections are confined to their loops; routes may be added from anywhere.
  */

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.starling.transport.http.HttpConnection;
+import io.starling.transport.http.HttpPipeline;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpService;
 import io.starling.transport.http.HttpSettings;
@@ -25,7 +25,7 @@ class SlowRequestTest {
     HttpRoutes routes =
         new HttpRoutes()
             .add(HttpMethod.POST, "/a", exchange -> exchange.respond(HttpResponseStatus.OK, ""));
-    HttpConnection.install(
+    HttpPipeline.install(
         node.loop,
         node.channel,
         EmbeddedNode.entrance(false),

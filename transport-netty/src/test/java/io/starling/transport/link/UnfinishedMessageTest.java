@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.starling.transport.http.HttpConnection;
+import io.starling.transport.http.HttpPipeline;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpService;
 import io.starling.transport.http.HttpSettings;
@@ -236,7 +236,7 @@ class UnfinishedMessageTest {
 
   @Test
   void theBeginningOfARequestHoldsNoMoreThanWasSent() {
-    HttpConnection.install(
+    HttpPipeline.install(
         node.loop,
         node.channel,
         EmbeddedNode.entrance(false),

@@ -1,0 +1,281 @@
+package io.starling.transport.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufHolder;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.concurrent.Future;
+import io.starling.transport.link.HttpLink;
+import io.starling.transport.link.NettyLoop;
+import io.starling.transport.link.UnreadResponses;
+import io.starling.transport.metrics.TransportCounter;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the responses of an {@link HttpConnection}, whole or in pieces.
+ *
+ * <p>Threads: its state is confined to the connection's loop. Other threads' calls are passed
+ * there.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
+final class ResponseWriter {
+
+  private final HttpConnection connection;
+  private final NettyLoop loop;
+  private final Channel channel;
+  private final UnreadResponses unread;
+
+  /** Runs when the client goes before the current request has been answered. */
+  private @Nullable Runnable abandoned;
+
+  ResponseWriter(HttpConnection connection, NettyLoop loop, Channel channel) {
+    this.connection = connection;
+    this.loop = loop;
+    this.channel = channel;
+    this.unread = new UnreadResponses(loop, channel);
+  }
+
+  /** Responds to the current request; from any thread. */
+  void respond(FullHttpResponse response) {
+    respond(response, null);
+  }
+
+  /**
+   * Responds to the current request; from any thread.
+   *
+   * @param delivery is told whether the response was handed to the network; null if nobody asks
+   */
+  void respond(FullHttpResponse response, HttpLink.@Nullable Delivery delivery) {
+    onLoop(
+        () -> {
+          FullHttpRequest request = connection.current();
+          if (request == null || !channel.isActive()) {
+            drop(response, delivery);
+          } else {
+            respond(request, response, delivery);
+          }
+        },
+        () -> drop(response, delivery));
+  }
+
+  private void respond(
+      FullHttpRequest request, FullHttpResponse response, HttpLink.@Nullable Delivery delivery) {
+    boolean keep =
+        HttpUtil.isKeepAlive(request)
+            && connection.takesMore()
+            && request.decoderResult().isSuccess()
+            && !response.headers().contains(HttpHeaderNames.CONNECTION, "close", true);
+    boolean isHead = request.method().equals(HttpMethod.HEAD);
+    // Without its body, an answer has the length that it would have with it, if that is known.
+    if (response.content().isReadable()
+        || !(isHead || response.status().equals(HttpResponseStatus.NOT_MODIFIED))) {
+      HttpUtil.setContentLength(response, response.content().readableBytes());
+    }
+    HttpUtil.setKeepAlive(response.headers(), request.protocolVersion(), keep);
+    FullHttpResponse sent = response;
+    if (isHead) {
+      sent = response.replace(Unpooled.EMPTY_BUFFER);
+      response.release();
+    }
+    finish(sent, keep, delivery);
+  }
+
+  private void finish(HttpContent last, boolean keep, HttpLink.@Nullable Delivery delivery) {
+    abandoned = null;
+    connection.answered(keep);
+    ChannelFuture written = writeLast(last, delivery);
+    if (keep) {
+      connection.awaitNext();
+    } else {
+      written.addListener(ChannelFutureListener.CLOSE);
+    }
+  }
+
+  /** A response with a delivery belongs to a WAMP session, whose queue is charged already. */
+  private ChannelFuture writeLast(HttpContent last, HttpLink.@Nullable Delivery delivery) {
+    return delivery == null
+        ? writeCharged(last, channel.newPromise())
+        : channel.writeAndFlush(last, promise(delivery));
+  }
+
+  private ChannelFuture writeCharged(HttpContent content, ChannelPromise promise) {
+    int size = content.content().readableBytes();
+    unread.add(channel.writeAndFlush(content, promise), size);
+    return promise;
+  }
+
+  private ChannelPromise promise(HttpLink.Delivery delivery) {
+    ChannelPromise promise = channel.newPromise();
+    promise.addListener(
+        written -> delivery.ended(written.isSuccess() ? HttpLink.Fate.SENT : HttpLink.Fate.LOST));
+    return promise;
+  }
+
+  private static void drop(ByteBufHolder response, HttpLink.@Nullable Delivery delivery) {
+    response.release();
+    if (delivery != null) {
+      delivery.ended(HttpLink.Fate.UNSENT);
+    }
+  }
+
+  // Responses that come in pieces. Each names its request: it may not be the current one any more.
+
+  /** Begins a response; from any thread. */
+  void begin(FullHttpRequest request, HttpResponse head) {
+    onLoop(
+        () -> {
+          if (isServed(request)) {
+            if (!HttpUtil.isContentLengthSet(head)) {
+              boolean chunked = request.protocolVersion().equals(HttpVersion.HTTP_1_1);
+              HttpUtil.setTransferEncodingChunked(head, chunked);
+            }
+            HttpUtil.setKeepAlive(head.headers(), request.protocolVersion(), isKept(request));
+            channel.writeAndFlush(head, channel.voidPromise());
+            connection.watchPeer();
+          }
+        },
+        () -> {});
+  }
+
+  /**
+   * Writes a piece of a response; from any thread.
+   *
+   * @param isCharged false if the writer bounds what is unread, or charges it itself
+   */
+  void write(
+      FullHttpRequest request, ByteBuf octets, HttpLink.Delivery delivery, boolean isCharged) {
+    HttpContent piece = new DefaultHttpContent(octets);
+    onLoop(
+        () -> {
+          if (!isServed(request)) {
+            drop(piece, delivery);
+          } else if (isCharged) {
+            writeCharged(piece, promise(delivery));
+          } else {
+            channel.writeAndFlush(piece, promise(delivery));
+          }
+        },
+        () -> drop(piece, delivery));
+  }
+
+  /**
+   * Closes the connection when a piece that was written does not leave in time; from any thread.
+   */
+  void closeIfStalled(CompletableFuture<Boolean> sent) {
+    onLoop(() -> watch(sent), () -> {});
+  }
+
+  private void watch(CompletableFuture<Boolean> sent) {
+    if (!sent.isDone()) {
+      long patience = loop.unfinishedTimeout().toNanos();
+      Future<?> late =
+          loop.eventLoop().schedule(() -> closeStalled(sent), patience, TimeUnit.NANOSECONDS);
+      sent.whenComplete((_, _) -> late.cancel(false));
+    }
+  }
+
+  private void closeStalled(CompletableFuture<Boolean> sent) {
+    if (loop.vanishedPeers().hasTaken(channel, loop.unfinishedTimeout())) {
+      watch(sent); // The kernel takes more only when a third of what it has is gone: a megabyte.
+    } else {
+      loop.counters().add(TransportCounter.UNFINISHED_STALLED);
+      channel.close();
+    }
+  }
+
+  /** Ends a response; from any thread. */
+  void end(FullHttpRequest request) {
+    onLoop(
+        () -> {
+          if (isServed(request)) {
+            finish(LastHttpContent.EMPTY_LAST_CONTENT, isKept(request), null);
+          }
+        },
+        () -> {});
+  }
+
+  /** Closes the connection when it still serves a request; from any thread. */
+  void cut(FullHttpRequest request) {
+    onLoop(
+        () -> {
+          if (isServed(request)) {
+            channel.close();
+          }
+        },
+        () -> {});
+  }
+
+  @SuppressWarnings("ReferenceEquality") // This request, not one like it.
+  private boolean isServed(FullHttpRequest request) {
+    return connection.current() == request && channel.isActive();
+  }
+
+  /** The end of a body can only be told by chunks or by closing. */
+  private boolean isKept(FullHttpRequest request) {
+    return request.protocolVersion().equals(HttpVersion.HTTP_1_1)
+        && HttpUtil.isKeepAlive(request)
+        && connection.takesMore();
+  }
+
+  /** Does something on the loop, or otherwise when that has ended. */
+  private void onLoop(Runnable work, Runnable otherwise) {
+    if (loop.eventLoop().inEventLoop()) {
+      work.run();
+      return;
+    }
+    try {
+      loop.eventLoop().execute(work);
+    } catch (RejectedExecutionException stopped) {
+      otherwise.run();
+    }
+  }
+
+  /**
+   * Runs something when the client goes before it has the whole answer to a request; from any
+   * thread. What is too late for that is done at once.
+   */
+  void onAbandoned(FullHttpRequest request, Runnable action) {
+    onLoop(
+        () -> {
+          if (isServed(request)) {
+            Runnable before = abandoned;
+            abandoned =
+                before == null
+                    ? action
+                    : () -> {
+                      before.run();
+                      action.run();
+                    };
+          } else {
+            action.run();
+          }
+        },
+        action);
+  }
+
+  /** Abandons the current response; on the loop. */
+  void closed() {
+    Runnable present = abandoned;
+    if (present != null) {
+      abandoned = null;
+      present.run();
+    }
+  }
+}
