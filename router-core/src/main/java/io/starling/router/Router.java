@@ -19,7 +19,6 @@ import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryPressure;
 import io.starling.router.port.NodeChannel;
 import io.starling.router.port.NodeListener;
-import io.starling.router.port.Observer;
 import io.starling.router.port.OperatorEvents;
 import io.starling.router.port.Ports;
 import io.starling.router.port.Principal;
@@ -201,11 +200,6 @@ public final class Router {
   /** Says from which time on calls are told of in the log; zero for none. From any thread. */
   public void logSlowCalls(Duration from) {
     slowCalls.setLeast(from);
-  }
-
-  /** Has somebody look on at all messages from now on; from any thread. */
-  public void observe(Observer observer) {
-    observers.add(observer);
   }
 
   /** Says what other nodes and administrators are told of refused logins; from any thread. */

@@ -30,10 +30,6 @@ final class Backlog {
     return records.isEmpty();
   }
 
-  int size() {
-    return records.size();
-  }
-
   long bytes() {
     return bytes;
   }

@@ -16,16 +16,8 @@ public abstract sealed class StoreException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Key key;
-
     Conflict(Key key, long expected, long found) {
       super(key + " has version " + found + ", the transaction expected " + expected, null);
-      this.key = key;
-    }
-
-    /** Returns which entry it was; of several the first. */
-    public Key key() {
-      return key;
     }
   }
 

@@ -51,10 +51,6 @@ final class KnownNode {
     return id;
   }
 
-  String name() {
-    return name;
-  }
-
   Endpoint address() {
     return address;
   }

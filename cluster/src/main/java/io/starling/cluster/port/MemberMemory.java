@@ -3,18 +3,6 @@ package io.starling.cluster.port;
 /** Where a node keeps who the members are while it does not run. */
 public interface MemberMemory {
 
-  /** Remembers nothing: for nodes that keep no data. */
-  MemberMemory NONE =
-      new MemberMemory() {
-        @Override
-        public byte[] load() {
-          return new byte[0];
-        }
-
-        @Override
-        public void save(byte[] members) {}
-      };
-
   /** Returns what was saved last; empty when nothing was. */
   byte[] load();
 

@@ -27,9 +27,4 @@ public final class ByteBudget {
   public void giveBack(long bytes) {
     taken -= bytes;
   }
-
-  /** Returns the bytes taken and not given back. */
-  public long taken() {
-    return taken;
-  }
 }

@@ -23,9 +23,6 @@ import io.starling.wamp.uri.Uri;
 @FunctionalInterface
 public interface Watchdog {
 
-  /** Watches nothing. */
-  Watchdog NONE = _ -> Activity.UNWATCHED;
-
   /**
    * Starts to watch a worker, until the result is closed.
    *
@@ -39,19 +36,6 @@ public interface Watchdog {
    * <p>Threads: one thread at a time.
    */
   interface Activity extends AutoCloseable {
-
-    /** Records nothing. */
-    Activity UNWATCHED =
-        new Activity() {
-          @Override
-          public void begin(Uri realm, long session) {}
-
-          @Override
-          public void end() {}
-
-          @Override
-          public void close() {}
-        };
 
     /**
      * Records that the current thread starts a task.

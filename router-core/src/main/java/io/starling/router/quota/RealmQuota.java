@@ -24,9 +24,4 @@ public final class RealmQuota {
     this.messages = new SharedBucket(now);
     this.bytes = new SharedBucket(now);
   }
-
-  /** Returns the number of users who have sessions under limits, or had some a moment ago. */
-  public int users() {
-    return users.size();
-  }
 }

@@ -105,11 +105,6 @@ final class Claim {
     return method;
   }
 
-  /** Returns where the client is, or null when that cannot be told. */
-  @Nullable InetAddress address() {
-    return address;
-  }
-
   /**
    * Returns whether the proof may be a guess. Others neither count as guesses nor wait for the end
    * of a lock: a program with an old key would keep out all others at its address.

@@ -76,8 +76,4 @@ final class RightsCache {
       entries.remove(((Entry) entry).key, entry);
     }
   }
-
-  int size() {
-    return entries.size();
-  }
 }

@@ -46,11 +46,6 @@ public final class AccessTokens {
     this.issuers = issuers;
   }
 
-  /** Returns how keys of issuers are fetched. */
-  public OAuthSettings settings() {
-    return issuers.settings();
-  }
-
   /**
    * Whom a token speaks of.
    *

@@ -44,11 +44,6 @@ public final class CheckpointFile implements Closeable {
     return record;
   }
 
-  /** Returns the bytes that were written so far. */
-  public long bytes() {
-    return written;
-  }
-
   /**
    * Appends a frame.
    *

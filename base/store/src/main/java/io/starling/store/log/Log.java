@@ -445,11 +445,6 @@ public final class Log implements Closeable {
     return segments;
   }
 
-  /** Returns the number of segments. */
-  public int segments() {
-    return segments.size();
-  }
-
   /** Closes the files. What was appended is on the medium; that it was is noted, if possible. */
   @Override
   public void close() throws IOException {

@@ -35,7 +35,6 @@ final class Superblock implements Closeable {
 
   private final DiskFile file;
   private @Nullable Facts facts;
-  private boolean isSlotSpoiled;
 
   private Superblock(DiskFile file) {
     this.file = file;
@@ -46,9 +45,7 @@ final class Superblock implements Closeable {
     Superblock block = new Superblock(disk.open(NAME));
     for (int slot = 0; slot < 2; slot++) {
       Facts found = block.read(slot);
-      if (found == null) {
-        block.isSlotSpoiled = true;
-      } else if (block.facts == null || found.sequence > block.facts.sequence) {
+      if (found != null && (block.facts == null || found.sequence > block.facts.sequence)) {
         block.facts = found;
       }
     }
@@ -61,10 +58,6 @@ final class Superblock implements Closeable {
 
   @Nullable Facts facts() {
     return facts;
-  }
-
-  boolean isSlotSpoiled() {
-    return isSlotSpoiled;
   }
 
   /**

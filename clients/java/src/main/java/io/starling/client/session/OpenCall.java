@@ -71,11 +71,6 @@ public final class OpenCall {
     acceptsChunks = false;
   }
 
-  /** Returns whether this client keeps the time, because the router does not. */
-  boolean isTimedHere() {
-    return timeoutNanos > 0;
-  }
-
   void restartTimer(long nowNanos) {
     deadlineNanos = nowNanos + timeoutNanos;
   }

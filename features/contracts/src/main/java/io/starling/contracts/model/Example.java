@@ -11,11 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Example(Map<String, Object> document) {
 
-  /** Returns the title, or an empty string. */
-  public String title() {
-    return document.get("title") instanceof String title ? title : "";
-  }
-
   /** Returns a call's arguments by name. */
   public Map<String, Object> arguments() {
     return Values.object(document.get("arguments"));

@@ -19,11 +19,6 @@ public record Difference(Verdict verdict, boolean isTopic, String uri, String te
     Verdict(String label) {
       this.label = label;
     }
-
-    /** Returns the word in the output of {@code contract diff}. */
-    public String label() {
-      return label;
-    }
   }
 
   /** Returns whether the change is known to be safe. */

@@ -132,10 +132,6 @@ final class Attempt {
     return state;
   }
 
-  boolean isAccepted() {
-    return isAccepted;
-  }
-
   boolean isClosed() {
     return isClosed;
   }

@@ -221,11 +221,6 @@ public final class AuditLog implements AutoCloseable {
     return lastSeq;
   }
 
-  /** Returns the hash of the last line: with its number, what to note elsewhere. */
-  public synchronized String lastHash() {
-    return lastHash;
-  }
-
   @Override
   public synchronized void close() throws IOException {
     file.close();

@@ -129,11 +129,6 @@ public final class ServingSession {
     return !hasEnded;
   }
 
-  /** Leaves the realm. */
-  public void leave() {
-    execute(() -> session.leave(WampUris.CLOSE_REALM));
-  }
-
   private final class Registering implements RequestListener<Registered> {
     private final Uri uri;
     private final Procedure procedure;

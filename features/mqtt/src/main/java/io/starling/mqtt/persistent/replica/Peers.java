@@ -405,10 +405,6 @@ public final class Peers {
     return all.values();
   }
 
-  @Nullable Peer find(String node) {
-    return all.get(node);
-  }
-
   /** Returns the holders of contents among the responsive nodes. */
   public Placement placement() {
     return placement;
