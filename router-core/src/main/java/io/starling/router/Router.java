@@ -544,11 +544,6 @@ public final class Router {
     }
   }
 
-  /** Ends the sessions of an identity in a realm with GOODBYE, soon; from any thread. */
-  public void closeSessions(Uri realm, String authid, GoodbyeNotice goodbyeNotice) {
-    closeSessions(realm, principal -> principal.authid().equals(authid), goodbyeNotice);
-  }
-
   /**
    * Ends sessions of a realm with GOODBYE, soon; from any thread.
    *

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.starling.testing.FullTier;
-import io.starling.transport.http.HealthRoutes;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpSettings;
 import java.io.IOException;
@@ -26,8 +25,22 @@ class HttpRequestsTest extends ListenerFixture {
   @Test
   void routesAreServedOneAfterTheOther() throws IOException {
     AtomicBoolean ready = new AtomicBoolean();
-    HttpRoutes routes = new HttpRoutes();
-    HealthRoutes.addTo(routes, ready::get, () -> "metric 1\n");
+    HttpRoutes routes = pingRoutes();
+    routes.add(
+        HttpMethod.GET,
+        "/ready",
+        exchange ->
+            exchange.respond(
+                ready.get() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
+                "state\n"));
+    routes.add(
+        HttpMethod.GET,
+        "/metrics",
+        exchange ->
+            Thread.startVirtualThread(
+                () ->
+                    exchange.respond(
+                        HttpResponseStatus.OK, "text/plain; version=0.0.4", "metric 1\n")));
     routes.addPrefix(
         HttpMethod.POST,
         "/echo",
@@ -97,8 +110,7 @@ class HttpRequestsTest extends ListenerFixture {
         "nonsense\r\n\r\n"
       })
   void malformedRequestsAreRefused(String request) throws IOException {
-    HttpRoutes routes = new HttpRoutes();
-    HealthRoutes.addTo(routes, () -> true, () -> "");
+    HttpRoutes routes = pingRoutes();
     SocketAddress address = node.open(Listener.adminHttp("admin", routes, ANY));
     try (TestClient client = client(address)) {
       assertThat(status(client.http(request))).isEqualTo("400");
@@ -119,8 +131,7 @@ class HttpRequestsTest extends ListenerFixture {
     "405, method_not_allowed, POST /live HTTP/1.1|Host: x|Content-Length: 0|"
   })
   void whatIsRefusedIsToldInJson(String status, String code, String request) throws Exception {
-    HttpRoutes routes = new HttpRoutes();
-    HealthRoutes.addTo(routes, () -> true, () -> "");
+    HttpRoutes routes = pingRoutes();
     boolean isLate = status.equals("408");
     HttpSettings http = isLate ? impatient(HttpSettings.ADMIN) : HttpSettings.ADMIN;
     SocketAddress address = node.open(Listener.adminHttp("admin", routes, ANY).withHttp(http));
@@ -152,8 +163,7 @@ class HttpRequestsTest extends ListenerFixture {
 
   @Test
   void requestsGoElsewhereWhenTheirListenerIsSuspended() throws IOException {
-    HttpRoutes routes = new HttpRoutes();
-    HealthRoutes.addTo(routes, () -> true, () -> "");
+    HttpRoutes routes = pingRoutes();
     SocketAddress address = node.open(Listener.http("http", ANY).withRoutes(routes));
     try (TestClient client = client(address)) {
       assertThat(client.http("GET /ping HTTP/1.1\r\nHost: x\r\n\r\n")).doesNotContain("close");
@@ -167,8 +177,7 @@ class HttpRequestsTest extends ListenerFixture {
   @ParameterizedTest
   @ValueSource(strings = {"GET /ws", "POST /wamp/longpoll/open", "POST /wamp/sse/open"})
   void oldConnectionOpensNoSessionWhenItsListenerIsSuspended(String opening) throws IOException {
-    HttpRoutes routes = new HttpRoutes();
-    HealthRoutes.addTo(routes, () -> true, () -> "");
+    HttpRoutes routes = pingRoutes();
     try (TestClient client = client(node.open(Listener.http("http", ANY).withRoutes(routes)))) {
       client.http("GET /ping HTTP/1.1\r\nHost: x\r\n\r\n");
       client.in.readNBytes("pong\n".length());
@@ -194,5 +203,12 @@ class HttpRequestsTest extends ListenerFixture {
     return usual
         .withTransports(usual.longPoll(), usual.eventStream(), null)
         .withRequestTimeout(Duration.ofSeconds(1));
+  }
+
+  private static HttpRoutes pingRoutes() {
+    return new HttpRoutes()
+        .add(HttpMethod.GET, "/ping", exchange -> exchange.respond(HttpResponseStatus.OK, "pong\n"))
+        .add(
+            HttpMethod.GET, "/live", exchange -> exchange.respond(HttpResponseStatus.OK, "live\n"));
   }
 }

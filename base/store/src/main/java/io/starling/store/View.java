@@ -84,12 +84,6 @@ public final class View {
                     && e.key().realm().equals(realm));
   }
 
-  /** Returns the entries of the realm and type of a key that come behind it: for the next page. */
-  public Stream<Entry> after(Key key) {
-    return from(new Key(key.realm(), key.type(), key.id() + '\0'))
-        .takeWhile(e -> e.key().type().equals(key.type()) && e.key().realm().equals(key.realm()));
-  }
-
   /** Returns the entry of a key, if there is one, and all entries behind it, in order. */
   public Stream<Entry> from(Key first) {
     // What nodes agree on means nothing to others, such as those who restore a backup.

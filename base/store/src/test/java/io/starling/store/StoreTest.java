@@ -184,8 +184,6 @@ class StoreTest {
         .containsExactly("b", "b1", "b2");
     assertThat(store.view().entries("r")).hasSize(6);
     assertThat(store.view().entries()).hasSize(8);
-    assertThat(store.view().after(new Key("r", "user", "b")).limit(2).map(e -> e.key().id()))
-        .containsExactly("b1", "b2");
   }
 
   @Test

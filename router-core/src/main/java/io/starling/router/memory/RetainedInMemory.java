@@ -82,11 +82,6 @@ public final class RetainedInMemory implements RetainedEvents {
   private @Nullable Long refusedAt;
   private Reservation memory = MemoryAccount.unlimited(MemoryHolder.RETAINED_EVENTS).open();
 
-  /** Begins without events, in a realm whose name has not been used before. */
-  public RetainedInMemory(EventLimits limits, Stamps stamps) {
-    this(limits, stamps, 0);
-  }
-
   /**
    * Begins without events.
    *

@@ -42,7 +42,7 @@ class RetainedInMemoryTest {
   private static final Uri ALL = Uri.of("");
 
   private static RetainedInMemory node(int tag, EventLimits limits) {
-    return new RetainedInMemory(limits, new Stamps(new Tagged(tag)));
+    return new RetainedInMemory(limits, new Stamps(new Tagged(tag)), 0);
   }
 
   private static Change event(Uri topic, long stamp, Receivers receivers) {

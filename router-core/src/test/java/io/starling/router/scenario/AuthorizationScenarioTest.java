@@ -326,7 +326,9 @@ class AuthorizationScenarioTest extends ScenarioTest {
         .forEachRouter(
             router ->
                 router.closeSessions(
-                    REALM, "bob", new GoodbyeNotice(reason, "disabled", scenario().variable("E"))));
+                    REALM,
+                    principal -> principal.authid().equals("bob"),
+                    new GoodbyeNotice(reason, "disabled", scenario().variable("E"))));
     play(
         """
         A <- [6, {'message': 'disabled'}, 'starling.close.user_disabled']

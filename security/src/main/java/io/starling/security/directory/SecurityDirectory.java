@@ -100,12 +100,6 @@ public final class SecurityDirectory implements RealmDirectory {
     return realm == null ? null : realm.effectiveRouting();
   }
 
-  /** Returns the {@link Realm#version} of a realm; 0 when there is none. */
-  public long version(Uri uri) {
-    Realm realm = realm(uri);
-    return realm == null ? 0 : realm.version();
-  }
-
   /** Returns a directory that begins as this one is; what is changed there changes nothing here. */
   public SecurityDirectory draft() {
     return new SecurityDirectory(Draft.of(this, Edits.NONE));

@@ -72,11 +72,11 @@ class SecurityDirectoryTest {
             () -> directory.removeUser(REALM, "ann"));
     for (Runnable write : writes) {
       int told = changes.size();
-      long version = directory.version(REALM);
+      long version = directory.realm(REALM).version();
 
       write.run();
 
-      assertThat(directory.version(REALM)).isGreaterThan(version);
+      assertThat(directory.realm(REALM).version()).isGreaterThan(version);
       assertThat(changes).hasSize(told + 1);
     }
     assertThat(changes)
@@ -87,7 +87,7 @@ class SecurityDirectoryTest {
   @Test
   void aWriteThatChangesNothingIsNotTold() {
     directory.putUser(REALM, User.of("ann"));
-    long version = directory.version(REALM);
+    long version = directory.realm(REALM).version();
     changes.clear();
 
     directory.putUser(REALM, User.of("ann"));
@@ -98,7 +98,7 @@ class SecurityDirectoryTest {
 
     assertThat(changes).isEmpty();
     assertThat(directory.realm(REALM).rules()).isSameAs(realm().rules());
-    assertThat(directory.version(REALM)).isGreaterThanOrEqualTo(version);
+    assertThat(directory.realm(REALM).version()).isGreaterThanOrEqualTo(version);
   }
 
   @Test
@@ -159,7 +159,7 @@ class SecurityDirectoryTest {
         List.of(
             Source.everywhere(Role.ALL, AuthMethod.TICKET),
             Source.everywhere(Role.ANONYMOUS, AuthMethod.ANONYMOUS)));
-    long version = directory.version(REALM);
+    long version = directory.realm(REALM).version();
     Group own = new Group("devs", Set.of("staff"), Map.of());
     directory.putGroup(REALM, own);
 
@@ -171,16 +171,16 @@ class SecurityDirectoryTest {
     assertThat(realm().effectiveSources(new Role.OfUser("ann")))
         .containsExactly(Source.everywhere(Role.ALL, AuthMethod.TICKET));
     assertThat(realm().effectiveSources(Role.ANONYMOUS)).hasSize(2);
-    assertThat(directory.version(REALM)).isGreaterThan(version);
+    assertThat(directory.realm(REALM).version()).isGreaterThan(version);
   }
 
   @Test
   void aChangeOfThePrototypeRaisesTheVersionOfThoseThatInherit() {
-    long version = directory.version(REALM);
+    long version = directory.realm(REALM).version();
 
     directory.putGroup(PROTOTYPE, DEVS);
 
-    assertThat(directory.version(REALM)).isGreaterThan(version);
+    assertThat(directory.realm(REALM).version()).isGreaterThan(version);
     assertThat(directory.inheriting(PROTOTYPE)).containsExactly(realm());
   }
 
@@ -223,7 +223,7 @@ class SecurityDirectoryTest {
     directory.putUser(
         REALM,
         new User("ann", List.of(), Set.of(), Set.of(), Set.of("anna"), true, Map.of(), null));
-    long version = directory.version(REALM);
+    long version = directory.realm(REALM).version();
     changes.clear();
 
     List<Runnable> writes =
@@ -253,7 +253,7 @@ class SecurityDirectoryTest {
     }
 
     assertThat(changes).isEmpty();
-    assertThat(directory.version(REALM)).isEqualTo(version);
+    assertThat(directory.realm(REALM).version()).isEqualTo(version);
     assertThat(directory.realms()).hasSize(2);
   }
 
@@ -263,7 +263,6 @@ class SecurityDirectoryTest {
 
     assertThat(directory.realm(REALM)).isNull();
     assertThat(directory.find(REALM)).isNull();
-    assertThat(directory.version(REALM)).isZero();
     assertThat(changes).containsExactly(new Change.RealmRemoved(REALM));
     assertThat(directory.remove(REALM)).isFalse();
   }

@@ -94,6 +94,12 @@ public record Backup(
     gaps = List.copyOf(gaps);
   }
 
+  /** Writes the chunks of a backup's events. */
+  @FunctionalInterface
+  interface Events {
+    void writeTo(EventArchive.Sink sink) throws IOException;
+  }
+
   // ---------------------------------------------------------------------------- writing
 
   /**
@@ -101,21 +107,10 @@ public record Backup(
    *
    * @param view what is written
    * @param realms whose entries; empty for all, with those that belong to no realm
+   * @param events null for a backup without events
    * @return how many values were written
    * @throws java.nio.file.FileAlreadyExistsException when the file is there already
    */
-  public static long write(Path file, View view, List<String> realms, ValueCodec codec, Instant now)
-      throws IOException {
-    return write(file, view, realms, codec, now, null);
-  }
-
-  /** Writes the chunks of a backup's events. */
-  @FunctionalInterface
-  interface Events {
-    void writeTo(EventArchive.Sink sink) throws IOException;
-  }
-
-  /** Writes a backup with events, or without them for null. */
   static long write(
       Path file,
       View view,

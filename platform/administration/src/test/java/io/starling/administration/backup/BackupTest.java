@@ -79,7 +79,7 @@ class BackupTest {
 
   private Path write(ValueCodec codec, String... realms) throws IOException {
     Path file = directory.resolve("backup");
-    Backup.write(file, store.view(), List.of(realms), codec, NOW);
+    Backup.write(file, store.view(), List.of(realms), codec, NOW, null);
     return file;
   }
 
@@ -131,7 +131,7 @@ class BackupTest {
           }
         };
 
-    assertThat(Backup.write(file, store.view(), List.of(), meanwhile, NOW)).isEqualTo(61);
+    assertThat(Backup.write(file, store.view(), List.of(), meanwhile, NOW, null)).isEqualTo(61);
 
     assertThat(Backup.read(file, ValueCodec.PLAIN).values()).hasSize(61);
   }

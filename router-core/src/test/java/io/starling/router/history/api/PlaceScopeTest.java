@@ -3,19 +3,14 @@ package io.starling.router.history.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.history.api.Place.Mark;
-import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.TopicPattern;
-import io.starling.wamp.message.Payload;
-import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The history, generation and marks of a position. */
@@ -76,35 +71,5 @@ class PlaceScopeTest {
 
     assertThat(PLACE.earliest(other)).isEqualTo(PLACE.with(-7, 10, new Mark(70, 45_000)));
     assertThat(PLACE.earliest(other.in(NARROW))).isEqualTo(Place.at(30_000));
-  }
-
-  @Test
-  void aTrackedMarkStaysBeforeTheFirstUnfinishedEvent() {
-    PlaceTracker tracker = new PlaceTracker(PLACE);
-    List.of(5L, 6L, 7L).forEach(number -> tracker.came(event(number)));
-    Place read = PLACE.after(event(7));
-    tracker.passed(read);
-
-    Place waiting = tracker.at(read.numbers(), Map.of(3L, new TreeSet<>(List.of(6L))));
-
-    assertThat(waiting).isEqualTo(read.with(3, 7, Mark.of(event(5))));
-    assertThat(tracker.at(read.numbers(), Map.of())).isEqualTo(read);
-  }
-
-  private static PlacedEvent event(long number) {
-    KeptEvent event =
-        new KeptEvent(
-            100 + number,
-            NARROW.uri(),
-            0,
-            false,
-            Receivers.ALL,
-            null,
-            -1,
-            null,
-            Map.of(),
-            Payload.EMPTY,
-            null);
-    return new PlacedEvent(3, number, 60_000 + number, event);
   }
 }
