@@ -13,9 +13,6 @@ final class WebSocketCodes {
   /** No code was given; never on the wire. */
   static final int NONE = 1005;
 
-  /** The connection was lost without a close; never on the wire. */
-  static final int ABNORMAL = 1006;
-
   static final int INVALID_DATA = 1007;
   static final int POLICY_VIOLATION = 1008;
   static final int TOO_BIG = 1009;

@@ -2,7 +2,6 @@ package io.starling.transport.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 import io.starling.router.port.CloseCause;
 import io.starling.router.session.Connection;
 import io.starling.transport.metrics.TransportCounter;
@@ -277,7 +276,6 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
       heard = false;
       pingsUnanswered = 0;
     } else if (pingsUnanswered == loop.settings().silence().pingMissed()) {
-      loop.counters().addCloseCode(WebSocketCodes.ABNORMAL);
       cut(TransportCounter.DEAD_PEERS);
       return;
     } else {
@@ -287,14 +285,6 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
       output.appended(out);
     }
     schedulePing(now);
-  }
-
-  @Override
-  public void channelInactive(ChannelHandlerContext context) {
-    if (state() == State.OPEN) {
-      loop.counters().addCloseCode(WebSocketCodes.ABNORMAL);
-    }
-    super.channelInactive(context);
   }
 
   // Output. The frames of a server are not masked, so those of one message are equal for all.
@@ -457,7 +447,6 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
   }
 
   private void appendClose(int code, String reason) {
-    loop.counters().addCloseCode(code);
     ByteBuf out = betweenFrames();
     if (code == WebSocketCodes.NONE) {
       out.writeByte(FINAL | WebSocketDecoder.CLOSE).writeByte(0);

@@ -98,7 +98,6 @@ final class WebSocketStream extends ChannelDuplexHandler implements WebSocketDec
 
   /** Sends the last frame, after all data. */
   ChannelFuture sendClose() {
-    link.loop.counters().addCloseCode(closeCode);
     ByteBuffer reason = ByteBuffer.allocate(REASON_MAX); // Encoding stops at a whole character.
     StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(closeReason), reason, true);
     ByteBuf frame = header(WebSocketDecoder.CLOSE, Short.BYTES + reason.position());

@@ -126,7 +126,7 @@ class WebSocketLinkTest {
     node.read(client(0x81, ascii(text)));
     byte[] written = node.written();
     assertThat(new String(written, StandardCharsets.UTF_8)).contains("protocol_violation");
-    assertThat(node.loop.counters().closeCodes(1002)).isEqualTo(1);
+    assertClosesWithProtocolError(written);
     assertThat(node.channel.isOpen()).isFalse();
   }
 
@@ -190,9 +190,9 @@ class WebSocketLinkTest {
   void t117_batchWhoseLastMessageIsNotEndedFailsTheConnection() {
     start(SerializerFormat.JSON, true, false, 0);
     node.read(client(0x81, ascii(HELLO + "\u001E[48,1,{},\"a.b\"]\u001E[48,2,{},\"a.c\"]")));
-    String all = new String(node.written(), StandardCharsets.ISO_8859_1);
-    assertThat(all).doesNotContain("[8,48,2,");
-    assertThat(node.loop.counters().closeCodes(1002)).isEqualTo(1);
+    byte[] written = node.written();
+    assertThat(new String(written, StandardCharsets.ISO_8859_1)).doesNotContain("[8,48,2,");
+    assertClosesWithProtocolError(written);
     assertThat(node.channel.isOpen()).isFalse();
   }
 
@@ -535,5 +535,11 @@ class WebSocketLinkTest {
         .isInstanceOf(Abort.class);
     assertThat(Arrays.copyOfRange(written, end, written.length))
         .isEqualTo(new byte[] {(byte) 0x88, 2, 3, (byte) 0xE8});
+  }
+
+  private static void assertClosesWithProtocolError(byte[] written) {
+    assertThat(HexFormat.ofDelimiter(" ").formatHex(written))
+        .as("a close frame with the code 1002")
+        .containsPattern("88 .. 03 ea");
   }
 }
