@@ -360,14 +360,10 @@ public final class Loop {
    *     messages of the same read and not counted, or it would be counted for each of them
    */
   public void post(Loop receiver, Mail mail, long bytes) {
-    switch (receiver.mailbox.postUnnoticed(mail, bytes)) {
-      case REFUSED -> mail.discard();
-      case TAKEN -> {}
-      case UNNOTICED -> {
-        unnoticed.add(receiver.mailbox);
-        if (unnoticed.size() == 1) {
-          roundEnd.run();
-        }
+    if (receiver.mailbox.postUnnoticed(mail, bytes)) {
+      unnoticed.add(receiver.mailbox);
+      if (unnoticed.size() == 1) {
+        roundEnd.run();
       }
     }
   }
@@ -397,9 +393,7 @@ public final class Loop {
    *     messages of the same read and not counted, or it would be counted for each of them
    */
   public static void postFromOutside(Loop receiver, Mail mail, long bytes) {
-    if (!receiver.mailbox.post(mail, bytes)) {
-      mail.discard();
-    }
+    receiver.mailbox.post(mail, bytes);
   }
 
   /**

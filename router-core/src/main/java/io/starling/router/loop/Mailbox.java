@@ -22,12 +22,10 @@ import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
  * var mailbox = new Mailbox<Work>(64 << 20, () -> loop.execute(this::drainMailbox));
  * mailbox.post(work, 0);                     // any thread
  * mailbox.drain(256, work -> work.run());    // the loop
- * mailbox.close();                           // at the end of the loop:
- * while (!mailbox.isDrained()) { mailbox.drain(256, Work::refuse); }
  * }</pre>
  *
- * <p>Threads: {@link #post}, {@link #hasRoom}, {@link #close} and the accessors from any thread,
- * {@link #drain} from the consumer's only.
+ * <p>Threads: {@link #post}, {@link #hasRoom} and the accessors from any thread, {@link #drain}
+ * from the consumer's only.
  *
  * @param <T> the items, never null
  */
@@ -43,18 +41,6 @@ public final class Mailbox<T> {
   private static final int AWAKE = 32;
   private static final int CELLS = 48;
 
-  private static final long CLOSED = Long.MIN_VALUE;
-
-  /** What became of an item. */
-  public enum Posted {
-    /** The mailbox is closed and the item was not taken. */
-    REFUSED,
-    /** It was taken, and the consumer is or will be awake. */
-    TAKEN,
-    /** It was taken, and who posted it has to call {@link #wakeUp()} soon. */
-    UNNOTICED
-  }
-
   /** An item whose bytes are given back when it is drained. */
   private record Weighed(Object item, long bytes) {}
 
@@ -64,13 +50,12 @@ public final class Mailbox<T> {
   private final long bytesMax;
   private final Runnable wakeup;
 
-  // ACCOUNT: the bytes of all items posted and not yet drained, with the sign bit set when closed.
-  // One addition decides whether a post came before the closing, so none is lost between the two.
+  // ACCOUNT: the bytes of all items posted and not yet drained.
   // AWAKE: 1 from the wake-up until the consumer has found the queue empty.
   private final AtomicLongArray cells = new AtomicLongArray(CELLS);
 
   /**
-   * Makes an empty, open mailbox.
+   * Makes an empty mailbox.
    *
    * @param bytesMax the soft bound for {@link #hasRoom}, in bytes
    * @param wakeup makes the consumer call {@link #drain}; called by posters and by the consumer
@@ -88,14 +73,11 @@ public final class Mailbox<T> {
    * with bytes and when the queue grows.
    *
    * @param bytes the memory that the item holds beyond itself, at least 0
-   * @return false when the mailbox is closed and the item was not taken
    */
-  public boolean post(T item, long bytes) {
-    Posted posted = postUnnoticed(item, bytes);
-    if (posted == Posted.UNNOTICED) {
+  public void post(T item, long bytes) {
+    if (postUnnoticed(item, bytes)) {
       wakeup.run();
     }
-    return posted != Posted.REFUSED;
   }
 
   /**
@@ -104,21 +86,16 @@ public final class Mailbox<T> {
    * then nobody else wakes it.
    *
    * @param bytes the memory that the item holds beyond itself, at least 0
+   * @return whether the caller must call {@link #wakeUp()} soon
    */
-  public Posted postUnnoticed(T item, long bytes) {
+  public boolean postUnnoticed(T item, long bytes) {
     Objects.requireNonNull(item, "item");
     if (bytes < 0) {
       throw new IllegalArgumentException("bytes " + bytes + " is negative");
     }
-    long cost = bytes + ITEM_BYTES;
-    if (cells.getAndAdd(ACCOUNT, cost) < 0) {
-      cells.getAndAdd(ACCOUNT, -cost);
-      return Posted.REFUSED;
-    }
+    cells.getAndAdd(ACCOUNT, bytes + ITEM_BYTES);
     queue.offer(bytes == 0 ? item : new Weighed(item, bytes));
-    return cells.get(AWAKE) == 0 && cells.compareAndSet(AWAKE, 0, 1)
-        ? Posted.UNNOTICED
-        : Posted.TAKEN;
+    return cells.get(AWAKE) == 0 && cells.compareAndSet(AWAKE, 0, 1);
   }
 
   /** Wakes the consumer up, as {@link #postUnnoticed} has asked for; from any thread. */
@@ -126,18 +103,14 @@ public final class Mailbox<T> {
     wakeup.run();
   }
 
-  /**
-   * Returns whether an item with these bytes fits under the soft bound now; never in a closed
-   * mailbox.
-   */
+  /** Returns whether an item with these bytes fits under the soft bound now. */
   public boolean hasRoom(long bytes) {
-    long account = cells.get(ACCOUNT);
-    return account >= 0 && bytes <= bytesMax - account - ITEM_BYTES;
+    return bytes <= bytesMax - bytes() - ITEM_BYTES;
   }
 
   /** Returns the bytes of all items inside, each with {@link #ITEM_BYTES}. */
   public long bytes() {
-    return cells.get(ACCOUNT) & ~CLOSED;
+    return cells.get(ACCOUNT);
   }
 
   /**
@@ -172,25 +145,6 @@ public final class Mailbox<T> {
       wakeUpAgainOrRest();
     }
     return handled;
-  }
-
-  /** Refuses all later posts; what is inside can still be drained. */
-  public void close() {
-    cells.getAndUpdate(ACCOUNT, account -> account | CLOSED);
-  }
-
-  /** Returns whether {@link #close} was called. */
-  public boolean isClosed() {
-    return cells.get(ACCOUNT) < 0;
-  }
-
-  /**
-   * Returns whether the mailbox is closed and every item that it took was drained. A poster may
-   * have been promised delivery an instant before its item is visible, so a loop that ends must
-   * drain until this is true, not until a drain finds nothing.
-   */
-  public boolean isDrained() {
-    return cells.get(ACCOUNT) == CLOSED;
   }
 
   /**

@@ -22,7 +22,6 @@ class MailboxStressTest {
   private final Semaphore wakeups = new Semaphore(0);
   private final Mailbox<Item> mailbox = new Mailbox<>(1 << 20, wakeups::release);
   private final int[] received = new int[PRODUCERS];
-  private final int[] taken = new int[PRODUCERS];
 
   @Test
   void noItemIsLostAndEachProducerKeepsItsOrder() throws InterruptedException {
@@ -35,44 +34,7 @@ class MailboxStressTest {
     join(producers);
 
     assertThat(received).containsOnly(ITEMS);
-    assertThat(taken).containsOnly(ITEMS);
     assertThat(mailbox.bytes()).isZero();
-  }
-
-  @Test
-  void whatWasTakenBeforeTheClosingIsDelivered() throws InterruptedException {
-    for (int round = 0; round < 20; round++) {
-      Mailbox<Item> closing = new Mailbox<>(1 << 20, wakeups::release);
-      closeWhilePostsRun(closing, 500 * round);
-    }
-  }
-
-  private void closeWhilePostsRun(Mailbox<Item> closing, int before) throws InterruptedException {
-    Arrays.fill(received, 0);
-    Arrays.fill(taken, 0);
-    List<Thread> producers = new ArrayList<>();
-    for (int p = 0; p < PRODUCERS; p++) {
-      int producer = p;
-      producers.add(Thread.ofPlatform().start(() -> postUntilRefused(closing, producer)));
-    }
-    int handled = 0;
-    while (handled < before) {
-      handled += closing.drain(256, this::receive);
-    }
-    closing.close();
-    while (!closing.isDrained()) {
-      closing.drain(256, this::receive);
-    }
-    join(producers);
-
-    assertThat(received).isEqualTo(taken);
-    assertThat(closing.isDrained()).isTrue();
-  }
-
-  private void postUntilRefused(Mailbox<Item> target, int producer) {
-    while (target.post(new Item(producer, taken[producer]), producer)) {
-      taken[producer]++;
-    }
   }
 
   private List<Thread> startProducers() {
@@ -87,9 +49,7 @@ class MailboxStressTest {
   private void produce(int producer) {
     for (int number = 0; number < ITEMS; number++) {
       // Bytes 0 and others take different ways through the queue.
-      if (mailbox.post(new Item(producer, number), number % 3)) {
-        taken[producer]++;
-      }
+      mailbox.post(new Item(producer, number), number % 3);
     }
   }
 

@@ -55,15 +55,13 @@ class MailboxTest {
 
   @Test
   void leavesTheWakeupToWhoPostsUnnoticed() {
-    assertThat(mailbox.postUnnoticed("a", 0)).isEqualTo(Mailbox.Posted.UNNOTICED);
-    assertThat(mailbox.postUnnoticed("b", 0)).isEqualTo(Mailbox.Posted.TAKEN);
+    assertThat(mailbox.postUnnoticed("a", 0)).isTrue();
+    assertThat(mailbox.postUnnoticed("b", 0)).isFalse();
     assertThat(wakeups).hasValue(0);
 
     mailbox.wakeUp();
     assertThat(wakeups).hasValue(1);
     assertThat(mailbox.drain(10, drained::add)).isEqualTo(2);
-    mailbox.close();
-    assertThat(mailbox.postUnnoticed("c", 0)).isEqualTo(Mailbox.Posted.REFUSED);
   }
 
   @Test
@@ -93,26 +91,10 @@ class MailboxTest {
     mailbox.post("a", 5_000);
 
     assertThat(mailbox.hasRoom(0)).isFalse();
-    assertThat(mailbox.post("b", 5_000)).isTrue();
+    mailbox.post("b", 5_000);
     assertThat(mailbox.drain(2, drained::add)).isEqualTo(2);
     assertThat(mailbox.bytes()).isZero();
     assertThat(mailbox.hasRoom(500)).isTrue();
-  }
-
-  @Test
-  void closedMailboxRefusesPostsAndDrainsTheRest() {
-    mailbox.post("a", 10);
-    mailbox.close();
-    mailbox.close();
-
-    assertThat(mailbox.isClosed()).isTrue();
-    assertThat(mailbox.isDrained()).isFalse();
-    assertThat(mailbox.hasRoom(0)).isFalse();
-    assertThat(mailbox.post("b", 10)).isFalse();
-    mailbox.drain(10, drained::add);
-    assertThat(drained).containsExactly("a");
-    assertThat(mailbox.isDrained()).isTrue();
-    assertThat(mailbox.bytes()).isZero();
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.starling.router.loop;
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 
-import io.starling.router.loop.Mailbox.Posted;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.JCStressTest;
@@ -44,8 +43,8 @@ public final class MailboxStress {
      * done.
      */
     final boolean postUnnoticed(int producer) {
-      boolean first = mailbox.postUnnoticed(10 * producer + 1, 0) == Posted.UNNOTICED;
-      boolean second = mailbox.postUnnoticed(10 * producer + 2, 100) == Posted.UNNOTICED;
+      boolean first = mailbox.postUnnoticed(10 * producer + 1, 0);
+      boolean second = mailbox.postUnnoticed(10 * producer + 2, 100);
       return first || second;
     }
 
@@ -314,104 +313,6 @@ public final class MailboxStress {
       runWhileWoken(256);
       result.r1 = handled;
       result.r2 = disorders;
-    }
-  }
-
-  abstract static class Ended {
-
-    final Mailbox<Integer> mailbox = new Mailbox<>(1 << 20, () -> {});
-    int handled;
-
-    /** Posts two items and returns how many were taken. */
-    final int post() {
-      return (mailbox.post(1, 0) ? 1 : 0) + (mailbox.post(2, 100) ? 1 : 0);
-    }
-
-    /** The loop ends as its owner has to: it drains until nothing can be inside. */
-    final void end() {
-      mailbox.drain(256, item -> handled++);
-      mailbox.close();
-      while (!mailbox.isDrained()) {
-        mailbox.drain(256, item -> handled++);
-        Thread.onSpinWait();
-      }
-    }
-  }
-
-  /** The mailbox closes while a producer posts, and the loop drains what was taken. */
-  @JCStressTest
-  @Outcome(
-      id = {"0, 0", "1, 1", "2, 2"},
-      expect = ACCEPTABLE,
-      desc = "what was taken was handled, and nothing else")
-  @Outcome(expect = FORBIDDEN, desc = "an item was taken and lost, or refused and handled")
-  @State
-  public static class PostAndClose extends Ended {
-
-    private int taken;
-
-    /** Makes the state. */
-    public PostAndClose() {}
-
-    /** The producer. */
-    @Actor
-    public void producer() {
-      taken = post();
-    }
-
-    /** The loop. */
-    @Actor
-    public void consumer() {
-      end();
-    }
-
-    /** Compares. */
-    @Arbiter
-    public void count(II_Result result) {
-      result.r1 = taken;
-      result.r2 = handled;
-    }
-  }
-
-  /** The mailbox closes while both producers post, and the loop drains what was taken. */
-  @JCStressTest
-  @Outcome(
-      id = {"0, 0", "1, 1", "2, 2", "3, 3", "4, 4"},
-      expect = ACCEPTABLE,
-      desc = "what was taken was handled, and nothing else")
-  @Outcome(expect = FORBIDDEN, desc = "an item was taken and lost, or refused and handled")
-  @State
-  public static class Closing extends Ended {
-
-    private int takenOfFirst;
-    private int takenOfSecond;
-
-    /** Makes the state. */
-    public Closing() {}
-
-    /** One producer. */
-    @Actor
-    public void first() {
-      takenOfFirst = post();
-    }
-
-    /** Another producer. */
-    @Actor
-    public void second() {
-      takenOfSecond = post();
-    }
-
-    /** The loop. */
-    @Actor
-    public void consumer() {
-      end();
-    }
-
-    /** Compares. */
-    @Arbiter
-    public void count(II_Result result) {
-      result.r1 = takenOfFirst + takenOfSecond;
-      result.r2 = handled;
     }
   }
 
