@@ -2,24 +2,19 @@ package io.starling.transport.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.RecvByteBufAllocator;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
 import io.starling.router.loop.Timer;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
 import io.starling.router.session.Connection;
 import io.starling.transport.metrics.TransportCounter;
-import io.starling.wamp.message.WampUris;
 import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One client's connection in any protocol: the last handler of the pipeline. This class implements
- * flow control, memory budgets, timeouts and closing; a subclass decodes and encodes its protocol.
+ * its states, output, timeouts and closing. {@link ReadingLink} adds the input, and its subclasses
+ * decode and encode a protocol.
  *
  * <pre>
  *   HANDSHAKE --established--> OPEN --close, violation, peer's close--> CLOSING --> CLOSED
@@ -65,10 +61,6 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
 
   private @Nullable Connection connection;
   private @Nullable Timer timer;
-  private @Nullable UnfinishedMessage unfinished;
-
-  /** There while the link rests until the loop's next turn. */
-  private @Nullable Backlog backlog;
 
   private State state = State.HANDSHAKE;
   private boolean aborted;
@@ -80,159 +72,17 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
    */
   private boolean isDone;
 
-  /** Whose wish it is that the client is not read from. */
-  private boolean pausedByRouter;
-
-  private boolean waitsForRoom;
-
   /** The channel has closed, and the link still handles what it had read; see {@link #deferEnd}. */
   private boolean isChannelGone;
-
-  /** Whether anything was read since this was last cleared. */
-  boolean heard;
 
   ChannelLink(NettyLoop loop, Channel channel) {
     this.loop = loop;
     this.channel = channel;
   }
 
-  // Input.
-
-  /**
-   * Takes what was read. What is not complete has to be copied: the buffer is released on return.
-   */
-  abstract void decode(ByteBuf in);
-
-  /** Releases what is kept of incomplete input. */
-  abstract void releaseInput();
-
-  @Override
-  public final void channelRead(ChannelHandlerContext context, Object message) {
-    if (!(message instanceof ByteBuf in)) {
-      ReferenceCountUtil.release(message);
-      return;
-    }
-    try {
-      heard = true;
-      loop.readClock();
-      loop.core().serve(connection());
-      loop.counters().add(TransportCounter.BYTES_IN, in.readableBytes());
-      if (isUnclosed()) {
-        take(in);
-      }
-    } catch (RuntimeException bug) {
-      failed(bug);
-    } finally {
-      loop.core().serve(null);
-      in.release();
-    }
-  }
-
-  private void take(ByteBuf in) {
-    Backlog waiting = backlog;
-    if (waiting == null) {
-      decode(in);
-      waiting = backlog;
-    }
-    if (waiting != null) {
-      waiting.add(in);
-    }
-  }
-
-  // Rests: what a link may do in one turn of the loop is bounded.
-
-  /**
-   * Leaves the rest of what was read for the loop's next turn. {@link #decode} returns soon, and
-   * leaves the rest readable.
-   *
-   * @param isHolding whether an inflated message is held, which has to go first
-   */
-  final void rest(boolean isHolding) {
-    if (backlog == null) {
-      backlog = new Backlog(loop.settings().receiving());
-      if (isHolding) {
-        loop.turn().awaitFirst(this);
-      } else {
-        loop.turn().await(this);
-      }
-      setReading();
-    }
-  }
-
-  /** Like {@link #rest}, but until the subclass calls {@link #goOn}. */
-  final void suspend() {
-    if (backlog == null) {
-      backlog = new Backlog(loop.settings().receiving());
-      setReading();
-    }
-  }
-
-  final boolean isResting() {
-    return backlog != null;
-  }
-
-  /** The loop's next turn has come. */
-  final void goOn() {
-    Backlog waiting = backlog;
-    backlog = null;
-    if (waiting == null) {
-      return;
-    }
-    try {
-      loop.readClock();
-      loop.core().serve(connection());
-      decodeHeld();
-      decode(waiting);
-    } catch (RuntimeException bug) {
-      waiting.release();
-      failed(bug);
-    } finally {
-      loop.core().serve(null);
-    }
-    setReading();
-  }
-
-  /** Resumes decoding the part of a message that {@link #decode} held back. */
-  void decodeHeld() {}
-
-  private void decode(Backlog waiting) {
-    while (isUnclosed() && !isResting()) {
-      ByteBuf next = waiting.poll();
-      if (next == null) {
-        return;
-      }
-      try {
-        decode(next);
-        if (next.isReadable() && isResting()) {
-          waiting.putBack(next.retain());
-        }
-      } finally {
-        next.release();
-      }
-    }
-    if (isResting()) {
-      backlog = waiting;
-    } else {
-      waiting.release();
-    }
-  }
-
   /** Returns whether closing has not begun. */
-  private boolean isUnclosed() {
+  final boolean isUnclosed() {
     return state == State.OPEN || state == State.HANDSHAKE;
-  }
-
-  @Override
-  public final void channelReadComplete(ChannelHandlerContext context) {
-    // The loop flushes when all connections have been read.
-  }
-
-  @Override
-  public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    ReferenceCountUtil.release(event);
-    if (event instanceof ChannelInputShutdownEvent) {
-      Disconnects.close(channel, loop.deferred());
-    }
   }
 
   /** The transport is established: the router learns of the connection. */
@@ -242,118 +92,11 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     connection = loop.core().connect(link, origin, System.nanoTime());
   }
 
-  // Messages that are not whole.
+  /** Releases all input that the router has not received. */
+  abstract void dropInput();
 
-  /** Returns the longest message that is taken now: who has not logged in has little to say. */
-  final int receiveMax() {
-    return isJoining() ? loop.helloSize() : loop.messageSize();
-  }
-
-  private boolean isJoining() {
-    Connection client = connection;
-    return client == null || client.isJoining();
-  }
-
-  /**
-   * Refuses a message that is longer than one may be before a login.
-   *
-   * @return false when it would be too long after a login, too
-   */
-  final boolean refusesHello() {
-    Connection client = connection;
-    if (client == null || !client.isJoining() || receiveMax() == loop.messageSize()) {
-      return false;
-    }
-    loop.counters().add(TransportCounter.MESSAGES_TOO_LONG);
-    loop.core()
-        .refuse(
-            client,
-            WampUris.PAYLOAD_SIZE_EXCEEDED,
-            "messages before login are limited to " + receiveMax() + " bytes: limits.hello-size",
-            System.nanoTime());
-    return true;
-  }
-
-  /** Counts an oversized message and reports it to the router. The caller closes the link. */
-  final void recordOversized() {
-    loop.counters().add(TransportCounter.MESSAGES_TOO_LONG);
-    Connection client = openConnection();
-    if (client != null) {
-      loop.core().oversized(client, System.nanoTime());
-    }
-  }
-
-  /**
-   * More has come of a message that is not whole.
-   *
-   * @param memory what holds it takes, in octets
-   */
-  final void keeps(int memory) {
-    UnfinishedMessage present = unfinished;
-    if (present == null) {
-      present = new UnfinishedMessage(this);
-      unfinished = present;
-    }
-    present.takes(memory);
-    if (memory > FrameRoom.WORTHWHILE) {
-      readIntoFrames();
-    }
-  }
-
-  /** Called about once a second while parts of messages keep arriving. */
-  void stillReceiving() {}
-
-  /** Only who gets the network's octets as they are can have them read to a place. */
-  @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
-  private void readIntoFrames() {
-    ChannelConfig config = channel.config();
-    RecvByteBufAllocator present = config.getRecvByteBufAllocator();
-    if (!(present instanceof FrameRoom) && channel.pipeline().first() == this) {
-      config.setRecvByteBufAllocator(new FrameRoom(present, this));
-    }
-  }
-
-  /** Returns where the next octets of a long frame belong, or null when there is none. */
-  abstract @Nullable ByteBuf frameRoom();
-
-  /** Called when the message is complete or abandoned. */
-  final void keepsNothing() {
-    UnfinishedMessage present = unfinished;
-    if (present != null) {
-      present.takes(0);
-      loop.roomQueue().finished(this);
-    }
-  }
-
-  /** Reads no more until there is room for the rest of the message. */
-  final void awaitRoom() {
-    waitsForRoom = true;
-    setReading();
-  }
-
-  /** There is room for the rest of the message. */
-  final void hasRoom() {
-    waitsForRoom = false;
-    setReading();
-  }
-
-  /** There has been no such message for a while. */
-  final void forget(UnfinishedMessage idle) {
-    unfinished = null;
-  }
-
-  private void dropInput() {
-    releaseInput();
-    keepsNothing();
-    if (unfinished != null) { // Its timer would keep the session in memory, without a charge.
-      loop.timers().cancel(unfinished);
-    }
-    Backlog waiting = backlog;
-    if (waiting != null) {
-      backlog = null;
-      waiting.release();
-    }
-  }
+  /** Starts or stops reading, as the link's state requires. */
+  abstract void setReading();
 
   /** Returns the router's end, as long as messages are given to it. */
   final @Nullable Connection openConnection() {
@@ -380,11 +123,6 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   }
 
   // Output.
-
-  /** See {@link Link}. */
-  public final int receiveSizeMax() {
-    return loop.messageSize();
-  }
 
   /** Writes all that was appended since the last flush, as one write. */
   @Override
@@ -472,34 +210,6 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
 
   /** Called when the network has taken most of what was queued. */
   void writable() {}
-
-  /** See {@link Link}. */
-  public final void pauseReading() {
-    pausedByRouter = true;
-    setReading();
-  }
-
-  /** See {@link Link}. */
-  public final void resumeReading() {
-    pausedByRouter = false;
-    setReading();
-  }
-
-  /** The end of the client's stream is only seen by reading. */
-  private void setReading() {
-    channel.config().setAutoRead(!isUnclosed() || !(pausedByRouter || waitsForRoom || isResting()));
-    if (pausedByRouter || waitsForRoom) {
-      readingPaused();
-    }
-  }
-
-  /** Called when the router holds the client's messages back, possibly for a long time. */
-  void readingPaused() {}
-
-  /** Returns whether the client is read from. */
-  final boolean isRead() {
-    return channel.config().isAutoRead();
-  }
 
   // The end.
 

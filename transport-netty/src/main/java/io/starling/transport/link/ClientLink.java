@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: confined to its loop.
  */
-abstract class ClientLink extends ChannelLink implements Link {
+abstract class ClientLink extends ReadingLink implements Link {
 
   /** It acknowledges nothing, so it is valid whether or not the session is resumable. */
   private static final Received RECEIPT = new Received(0);

@@ -21,9 +21,9 @@ public final class FrameRoom implements RecvByteBufAllocator {
   private static final int READ_MAX = 64 << 10;
 
   private final RecvByteBufAllocator usual;
-  private final ChannelLink link;
+  private final ReadingLink link;
 
-  FrameRoom(RecvByteBufAllocator usual, ChannelLink link) {
+  FrameRoom(RecvByteBufAllocator usual, ReadingLink link) {
     this.usual = usual;
     this.link = link;
   }

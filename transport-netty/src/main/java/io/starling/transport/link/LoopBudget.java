@@ -18,7 +18,7 @@ final class LoopBudget {
 
   private final Consumer<Runnable> later;
   private final Runnable next = this::next;
-  private final Deque<ChannelLink> resting = new ArrayDeque<>();
+  private final Deque<ReadingLink> resting = new ArrayDeque<>();
   private int octets;
   private boolean isNextAsked;
 
@@ -44,8 +44,8 @@ final class LoopBudget {
     return octets >= OCTETS_MAX;
   }
 
-  /** Schedules {@link ChannelLink#goOn} for one of the next turns. */
-  void await(ChannelLink link) {
+  /** Schedules {@link ReadingLink#goOn} for one of the next turns. */
+  void await(ReadingLink link) {
     resting.addLast(link);
     askForNext();
   }
@@ -54,7 +54,7 @@ final class LoopBudget {
    * Lets a link go on before all others: it holds an inflated message, and while it does no other
    * one is inflated.
    */
-  void awaitFirst(ChannelLink link) {
+  void awaitFirst(ReadingLink link) {
     resting.addFirst(link);
     askForNext();
   }

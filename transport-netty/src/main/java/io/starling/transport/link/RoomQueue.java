@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
 final class RoomQueue {
 
   private final ReceiveBudget budget;
-  private final LinkedHashSet<ChannelLink> waiting = new LinkedHashSet<>();
-  private @Nullable ChannelLink favored;
+  private final LinkedHashSet<ReadingLink> waiting = new LinkedHashSet<>();
+  private @Nullable ReadingLink favored;
 
   RoomQueue(ReceiveBudget budget) {
     this.budget = budget;
   }
 
   /**
-   * Lets a link go on although there is no room, or has it wait for {@link ChannelLink#hasRoom}.
+   * Lets a link go on although there is no room, or has it wait for {@link ReadingLink#hasRoom}.
    */
   @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
-  boolean letsGoOn(ChannelLink link) {
+  boolean letsGoOn(ReadingLink link) {
     if (favored == null) {
       favored = link;
     }
@@ -33,7 +33,7 @@ final class RoomQueue {
 
   /** Called when a link's message is whole, or the link is gone. */
   @SuppressWarnings("ReferenceEquality")
-  void finished(ChannelLink link) {
+  void finished(ReadingLink link) {
     if (favored == link) {
       favored = null;
     }
@@ -51,7 +51,7 @@ final class RoomQueue {
   /** Lets those go on for whom there is room now. */
   void callNext() {
     while (!waiting.isEmpty() && (favored == null || !budget.isFull())) {
-      ChannelLink next = waiting.removeFirst();
+      ReadingLink next = waiting.removeFirst();
       if (budget.isFull()) {
         favored = next;
       }

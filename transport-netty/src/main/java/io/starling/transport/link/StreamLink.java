@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: confined to its loop, except for {@link #execute}.
  */
-public final class StreamLink extends ChannelLink {
+public final class StreamLink extends ReadingLink {
 
   /** Larger packets get a buffer of their own, which all receivers on a loop can share. */
   public static final int SMALL_PACKET = 8 << 10;

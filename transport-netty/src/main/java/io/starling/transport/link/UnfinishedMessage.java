@@ -17,14 +17,14 @@ final class UnfinishedMessage extends Timer {
 
   static final long REPORT_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
-  private final ChannelLink link;
+  private final ReadingLink link;
   private final ReceiveBudget budget;
   private final long patience;
   private int octets;
   private long lastProgress;
   private long lastReport;
 
-  UnfinishedMessage(ChannelLink link) {
+  UnfinishedMessage(ReadingLink link) {
     this.link = link;
     this.budget = link.loop.settings().receiving();
     this.patience = budget.limits().unfinishedTimeout().toNanos();

@@ -1,0 +1,323 @@
+package io.starling.transport.link;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.util.ReferenceCountUtil;
+import io.starling.router.port.Link;
+import io.starling.router.session.Connection;
+import io.starling.transport.metrics.TransportCounter;
+import io.starling.wamp.message.WampUris;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The input side of a {@link ChannelLink}. It passes what was read to a subclass for decoding,
+ * limits the size and memory of unfinished messages, and pauses reading. It extends the link, so
+ * that a connection needs no second object.
+ *
+ * <p>Threads: confined to its loop.
+ */
+abstract class ReadingLink extends ChannelLink {
+
+  private @Nullable UnfinishedMessage unfinished;
+
+  /** There while the link rests until the loop's next turn. */
+  private @Nullable Backlog backlog;
+
+  /** Whose wish it is that the client is not read from. */
+  private boolean pausedByRouter;
+
+  private boolean waitsForRoom;
+
+  /** Whether anything was read since this was last cleared. */
+  boolean heard;
+
+  ReadingLink(NettyLoop loop, Channel channel) {
+    super(loop, channel);
+  }
+
+  /**
+   * Takes what was read. What is not complete has to be copied: the buffer is released on return.
+   */
+  abstract void decode(ByteBuf in);
+
+  /** Releases what is kept of incomplete input. */
+  abstract void releaseInput();
+
+  @Override
+  public final void channelRead(ChannelHandlerContext context, Object message) {
+    if (!(message instanceof ByteBuf in)) {
+      ReferenceCountUtil.release(message);
+      return;
+    }
+    try {
+      heard = true;
+      loop.readClock();
+      loop.core().serve(connection());
+      loop.counters().add(TransportCounter.BYTES_IN, in.readableBytes());
+      if (isUnclosed()) {
+        take(in);
+      }
+    } catch (RuntimeException bug) {
+      failed(bug);
+    } finally {
+      loop.core().serve(null);
+      in.release();
+    }
+  }
+
+  private void take(ByteBuf in) {
+    Backlog waiting = backlog;
+    if (waiting == null) {
+      decode(in);
+      waiting = backlog;
+    }
+    if (waiting != null) {
+      waiting.add(in);
+    }
+  }
+
+  // Rests: what a link may do in one turn of the loop is bounded.
+
+  /**
+   * Leaves the rest of what was read for the loop's next turn. {@link #decode} returns soon, and
+   * leaves the rest readable.
+   *
+   * @param isHolding whether an inflated message is held, which has to go first
+   */
+  final void rest(boolean isHolding) {
+    if (backlog == null) {
+      backlog = new Backlog(loop.settings().receiving());
+      if (isHolding) {
+        loop.turn().awaitFirst(this);
+      } else {
+        loop.turn().await(this);
+      }
+      setReading();
+    }
+  }
+
+  /** Like {@link #rest}, but until the subclass calls {@link #goOn}. */
+  final void suspend() {
+    if (backlog == null) {
+      backlog = new Backlog(loop.settings().receiving());
+      setReading();
+    }
+  }
+
+  final boolean isResting() {
+    return backlog != null;
+  }
+
+  /** The loop's next turn has come. */
+  final void goOn() {
+    Backlog waiting = backlog;
+    backlog = null;
+    if (waiting == null) {
+      return;
+    }
+    try {
+      loop.readClock();
+      loop.core().serve(connection());
+      decodeHeld();
+      decode(waiting);
+    } catch (RuntimeException bug) {
+      waiting.release();
+      failed(bug);
+    } finally {
+      loop.core().serve(null);
+    }
+    setReading();
+  }
+
+  /** Resumes decoding the part of a message that {@link #decode} held back. */
+  void decodeHeld() {}
+
+  private void decode(Backlog waiting) {
+    while (isUnclosed() && !isResting()) {
+      ByteBuf next = waiting.poll();
+      if (next == null) {
+        return;
+      }
+      try {
+        decode(next);
+        if (next.isReadable() && isResting()) {
+          waiting.putBack(next.retain());
+        }
+      } finally {
+        next.release();
+      }
+    }
+    if (isResting()) {
+      backlog = waiting;
+    } else {
+      waiting.release();
+    }
+  }
+
+  @Override
+  public final void channelReadComplete(ChannelHandlerContext context) {
+    // The loop flushes when all connections have been read.
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    ReferenceCountUtil.release(event);
+    if (event instanceof ChannelInputShutdownEvent) {
+      Disconnects.close(channel, loop.deferred());
+    }
+  }
+
+  // Messages that are not whole.
+
+  /** Returns the longest message that is taken now: who has not logged in has little to say. */
+  final int receiveMax() {
+    return isJoining() ? loop.helloSize() : loop.messageSize();
+  }
+
+  private boolean isJoining() {
+    Connection client = connection();
+    return client == null || client.isJoining();
+  }
+
+  /**
+   * Refuses a message that is longer than one may be before a login.
+   *
+   * @return false when it would be too long after a login, too
+   */
+  final boolean refusesHello() {
+    Connection client = connection();
+    if (client == null || !client.isJoining() || receiveMax() == loop.messageSize()) {
+      return false;
+    }
+    loop.counters().add(TransportCounter.MESSAGES_TOO_LONG);
+    loop.core()
+        .refuse(
+            client,
+            WampUris.PAYLOAD_SIZE_EXCEEDED,
+            "messages before login are limited to " + receiveMax() + " bytes: limits.hello-size",
+            System.nanoTime());
+    return true;
+  }
+
+  /** Counts an oversized message and reports it to the router. The caller closes the link. */
+  final void recordOversized() {
+    loop.counters().add(TransportCounter.MESSAGES_TOO_LONG);
+    Connection client = openConnection();
+    if (client != null) {
+      loop.core().oversized(client, System.nanoTime());
+    }
+  }
+
+  /**
+   * More has come of a message that is not whole.
+   *
+   * @param memory what holds it takes, in octets
+   */
+  final void keeps(int memory) {
+    UnfinishedMessage present = unfinished;
+    if (present == null) {
+      present = new UnfinishedMessage(this);
+      unfinished = present;
+    }
+    present.takes(memory);
+    if (memory > FrameRoom.WORTHWHILE) {
+      readIntoFrames();
+    }
+  }
+
+  /** Called about once a second while parts of messages keep arriving. */
+  void stillReceiving() {}
+
+  /** Only who gets the network's octets as they are can have them read to a place. */
+  @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
+  private void readIntoFrames() {
+    ChannelConfig config = channel.config();
+    RecvByteBufAllocator present = config.getRecvByteBufAllocator();
+    if (!(present instanceof FrameRoom) && channel.pipeline().first() == this) {
+      config.setRecvByteBufAllocator(new FrameRoom(present, this));
+    }
+  }
+
+  /** Returns where the next octets of a long frame belong, or null when there is none. */
+  abstract @Nullable ByteBuf frameRoom();
+
+  /** Called when the message is complete or abandoned. */
+  final void keepsNothing() {
+    UnfinishedMessage present = unfinished;
+    if (present != null) {
+      present.takes(0);
+      loop.roomQueue().finished(this);
+    }
+  }
+
+  /** Reads no more until there is room for the rest of the message. */
+  final void awaitRoom() {
+    waitsForRoom = true;
+    setReading();
+  }
+
+  /** There is room for the rest of the message. */
+  final void hasRoom() {
+    waitsForRoom = false;
+    setReading();
+  }
+
+  /** There has been no such message for a while. */
+  final void forget(UnfinishedMessage idle) {
+    unfinished = null;
+  }
+
+  @Override
+  final void dropInput() {
+    releaseInput();
+    keepsNothing();
+    if (unfinished != null) { // Its timer would keep the session in memory, without a charge.
+      loop.timers().cancel(unfinished);
+    }
+    Backlog waiting = backlog;
+    if (waiting != null) {
+      backlog = null;
+      waiting.release();
+    }
+  }
+
+  /** See {@link Link}. */
+  public final int receiveSizeMax() {
+    return loop.messageSize();
+  }
+
+  // Pauses.
+
+  /** See {@link Link}. */
+  public final void pauseReading() {
+    pausedByRouter = true;
+    setReading();
+  }
+
+  /** See {@link Link}. */
+  public final void resumeReading() {
+    pausedByRouter = false;
+    setReading();
+  }
+
+  /** The end of the client's stream is only seen by reading. */
+  @Override
+  final void setReading() {
+    channel.config().setAutoRead(!isUnclosed() || !(pausedByRouter || waitsForRoom || isResting()));
+    if (pausedByRouter || waitsForRoom) {
+      readingPaused();
+    }
+  }
+
+  /** Called when the router holds the client's messages back, possibly for a long time. */
+  void readingPaused() {}
+
+  /** Returns whether the client is read from. */
+  final boolean isRead() {
+    return channel.config().isAutoRead();
+  }
+}
