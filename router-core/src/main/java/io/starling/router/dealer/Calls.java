@@ -61,6 +61,7 @@ final class Calls {
   private final EndedCalls ended;
   private final CallTimeouts timeouts;
   private final CallChunks chunks;
+  private final BondyAttempts attempts;
   private final CallTrace trace;
   private final CalleeBreakers breakers;
   private final PolicyLookup lookup;
@@ -93,6 +94,7 @@ final class Calls {
     this.ended = new EndedCalls(loop, rules);
     this.timeouts = new CallTimeouts(loop, rules);
     this.chunks = new CallChunks(this, rules, callees);
+    this.attempts = new BondyAttempts(this, rules, procedures.bondyOptions, lookup);
     this.trace = new CallTrace(loop, rules.settings().uri());
     this.rerouting = new CallRerouting(loop);
     this.breakers = new CalleeBreakers(loop, rules);
@@ -117,6 +119,10 @@ final class Calls {
 
   CallChunks chunks() {
     return chunks;
+  }
+
+  BondyAttempts attempts() {
+    return attempts;
   }
 
   Offers offers() {
@@ -236,7 +242,7 @@ final class Calls {
       answerItself(open(caller, request), request);
       return;
     }
-    Active policy = reserved ? null : policyOf(caller, request, registration);
+    Active policy = reserved ? null : attempts.policyOf(caller.peer, request, registration);
     if (forgesTask(caller.peer, lookup.detailsArg(procedure, policy), request.payload())) {
       caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
       refuse(
@@ -256,19 +262,6 @@ final class Calls {
     } else {
       offers.offer(open(caller, request), registration, request.payload());
     }
-  }
-
-  private @Nullable Active policyOf(
-      Participant caller, Call request, @Nullable Registration registration) {
-    CallOptions options = request.options();
-    if (options.isPartitioned() || !options.attributes().isEmpty()) {
-      if (!rules.hasBondyOptions()) {
-        procedures.bondyOptions.logIgnored(realm(), options);
-      } else if (BondyCall.retries(options) > 0 && !caller.peer.runsTask()) {
-        return lookup.forRetries(request.procedure());
-      }
-    }
-    return lookup.find(request.procedure(), registration);
   }
 
   private boolean forgesTask(Peer caller, @Nullable String keyword, Payload arguments) {
@@ -325,11 +318,7 @@ final class Calls {
     if (span.isRecorded()) {
       call.extras().span = span;
     }
-    if (rules.hasBondyOptions() && !caller.peer.runsTask()) {
-      boolean needsTimeout =
-          caller.peer.link().isWampTransport() && !ReservedUris.contain(call.procedure);
-      call.extras().bondy = BondyCall.of(options, loop.now(), timeouts.maxMillis(), needsTimeout);
-    }
+    attempts.setLimits(call);
     caller.addCall(call);
     if (loop.isObserved(realm())) {
       loop.tell(
@@ -400,7 +389,7 @@ final class Calls {
   }
 
   /** Tells the callee that the caller does not wait, with or without an INTERRUPT. */
-  private void release(PendingCall call, @Nullable CancelMode interrupt) {
+  void release(PendingCall call, @Nullable CancelMode interrupt) {
     if (call.callee != null) {
       callees.release(call, call.callee, interrupt);
     }
@@ -414,7 +403,7 @@ final class Calls {
       return;
     }
     breakers.timedOut(call);
-    if (repeats(call, Cause.REFUSAL)) {
+    if (attempts.repeat(call, Cause.REFUSAL)) {
       return;
     }
     finish(call, WampUris.TIMEOUT, "no answer within the call's time limit");
@@ -423,24 +412,6 @@ final class Calls {
     } else {
       giveUp(call);
     }
-  }
-
-  private boolean repeats(PendingCall call, Cause cause) {
-    BondyCall bondy = call.bondy();
-    PolicyCall state = call.policy();
-    return state != null && bondy != null && policies().repeat(state, bondy, cause);
-  }
-
-  /** Ends an attempt without an answer, and returns the call that replaces it. */
-  PendingCall nextAttempt(PendingCall last, Payload payload) {
-    endAttempt(last);
-    release(last, null);
-    Call request = new Call(last.request, last.options, last.procedure, payload);
-    PendingCall next = new PendingCall(this, last.caller, request, last.told, last.disclosed);
-    next.extras().span = last.span();
-    next.extras().bondy = last.bondy();
-    last.caller.addCall(next);
-    return next;
   }
 
   /** Answers the calls of a session that the router is about to end. */
@@ -558,7 +529,7 @@ final class Calls {
   /** The callee is gone: whether another one has the call now, which may be carried out twice. */
   private boolean goesOn(PendingCall call) {
     Callee gone = call.callee;
-    return repeats(call, Cause.LOSS)
+    return attempts.repeat(call, Cause.LOSS)
         || (gone != null
             && call.isIdempotent()
             && rerouting.allows(call, gone)
@@ -661,7 +632,8 @@ final class Calls {
     call.caller.peer.leave(Resource.CALLS, CallSize.of(call.procedure, call.options));
   }
 
-  private void endAttempt(PendingCall call) {
+  /** Releases what one attempt holds. The call keeps its slot in the caller's session. */
+  void endAttempt(PendingCall call) {
     call.done = true;
     callees.forget(call);
     for (Chunk chunk : call.takeParked()) {

@@ -241,7 +241,7 @@ final class PolicyOffers extends Timer {
     loop.count(Counter.CALLS_REROUTED);
     Payload payload = kept.onHeap();
     PolicyCall next =
-        lookup.attach(calls.nextAttempt(call, payload), lookup.forRetries(call.procedure));
+        lookup.attach(calls.attempts().next(call, payload), lookup.forRetries(call.procedure));
     next.retries = state.retries + 1;
     submit(next, payload);
     return true;
