@@ -66,9 +66,6 @@ public final class LocalLogs implements AutoCloseable {
   private final BooleanSupplier isClustered;
   private final OwnSequence ownSequence;
 
-  /** Several nodes may send the same entries at once. Taken before the lock of this. */
-  private final Object repairing = new Object();
-
   /** Replaces {@link #generation} when the files are next used. */
   private final AtomicLong nextGeneration;
 
@@ -76,9 +73,6 @@ public final class LocalLogs implements AutoCloseable {
 
   /** The last number of each sequence whose replica the limits have deleted. Guarded by this. */
   private final SequencedMap<Long, Long> superseded = new LinkedHashMap<>();
-
-  /** See {@link #proposeDeletion}. Guarded by {@link #repairing}. */
-  private @Nullable LocalLog proposed;
 
   private volatile LogPolicy policy;
 
@@ -353,41 +347,8 @@ public final class LocalLogs implements AutoCloseable {
 
   // ------------------------------------------------------------------- other nodes' entries
 
-  /** Stores the entries that continue a replica, and returns the answer when they are synced. */
-  long store(ReplicationBatch batch, long ofGeneration) throws IOException {
-    if (!batch.isFromOrigin()) {
-      synchronized (repairing) {
-        keep(batch.sequence());
-        return repair(batch, ofGeneration);
-      }
-    }
-    if (batch.entries().isEmpty() && lastKnownApart(batch.sequence()) > batch.latest()) {
-      return ReplicationBatch.AHEAD;
-    }
-    deleteRepaired(batch.sequence(), batch.oldest());
-    for (LocalLog repaired : repairsOf(batch.sequence())) {
-      if (repaired.differs(batch)) {
-        return ReplicationBatch.DIVERGED;
-      }
-    }
-    LocalLog replica = replicaFor(batch, ofGeneration);
-    if (replica == null) {
-      return 0;
-    }
-    synchronized (replica) {
-      if (replica.differs(batch)) {
-        return ReplicationBatch.DIVERGED;
-      }
-      replica.follow(batch.first(), batch.entries());
-      replica.evictBefore(batch.oldest());
-      replica.setHold(retention.hold());
-      replica.trim(policy, 0); // Not by age: the origin has just said what has expired.
-      return replica.latest();
-    }
-  }
-
   /** Returns the last number that is known here, apart from the entries that follow the origin. */
-  private synchronized long lastKnownApart(long sequence) throws IOException {
+  synchronized long lastKnownApart(long sequence) throws IOException {
     LocalLog following = replicasByName().get(ReplicaName.of(sequence));
     long evicted =
         following != null && following.size() == 0
@@ -410,7 +371,7 @@ public final class LocalLogs implements AutoCloseable {
   }
 
   /** Returns the replica that follows the origin; a new one if the origin has evicted its next. */
-  private synchronized @Nullable LocalLog replicaFor(ReplicationBatch batch, long ofGeneration)
+  synchronized @Nullable LocalLog replicaFor(ReplicationBatch batch, long ofGeneration)
       throws IOException {
     Map<ReplicaName, LocalLog> all = replicasByName(ofGeneration);
     ReplicaName name = ReplicaName.of(batch.sequence());
@@ -427,49 +388,7 @@ public final class LocalLogs implements AutoCloseable {
         : null;
   }
 
-  /** Stores what is missing, and returns how far the entries are here from the batch's first on. */
-  private long repair(ReplicationBatch batch, long ofGeneration) throws IOException {
-    LocalLog mine = own();
-    if (mine.sequence() == batch.sequence()) {
-      return answerAsOrigin(mine, batch);
-    }
-    long missing = batch.entries().size();
-    for (LocalLog replica : replicas()) {
-      if (replica.sequence() == batch.sequence() && replica.has(batch.first())) {
-        return replica.latest();
-      }
-      if (replica.sequence() == batch.sequence() && replica.oldest() > batch.first()) {
-        missing = Math.min(missing, replica.oldest() - batch.first());
-      }
-    }
-    return missing == 0 ? batch.first() - 1 : storeApart(batch, (int) missing, ofGeneration);
-  }
-
-  /** An origin vouches for no entry that it has lost, or has sent but not yet written. */
-  private static long answerAsOrigin(LocalLog mine, ReplicationBatch batch) throws IOException {
-    if (mine.isInDoubt()) {
-      return batch.first() <= mine.latest() ? mine.latest() : LogNetwork.REFUSED;
-    }
-    if (batch.entries().isEmpty() && batch.first() > mine.latest()) {
-      return LogNetwork.REFUSED;
-    }
-    return mine.differs(batch) ? ReplicationBatch.DIVERGED : ReplicationBatch.OWNED;
-  }
-
-  /** Stores the first entries of a batch beside the replica that follows the origin. */
-  long storeApart(ReplicationBatch batch, int count, long ofGeneration) throws IOException {
-    synchronized (repairing) {
-      keep(batch.sequence());
-      LocalLog replica = repairedFor(batch, ofGeneration);
-      synchronized (replica) {
-        replica.follow(batch.first(), batch.entries().subList(0, count));
-        return replica.latest();
-      }
-    }
-  }
-
-  private synchronized LocalLog repairedFor(ReplicationBatch batch, long ofGeneration)
-      throws IOException {
+  synchronized LocalLog repairedFor(ReplicationBatch batch, long ofGeneration) throws IOException {
     Map<ReplicaName, LocalLog> all = replicasByName(ofGeneration);
     for (Map.Entry<ReplicaName, LocalLog> replica : all.entrySet()) {
       LocalLog log = replica.getValue();
@@ -535,7 +454,7 @@ public final class LocalLogs implements AutoCloseable {
   }
 
   /** Deletes the repaired replicas whose entries the origin has all evicted. */
-  private synchronized void deleteRepaired(long sequence, long oldest) throws IOException {
+  synchronized void deleteRepaired(long sequence, long oldest) throws IOException {
     Map<ReplicaName, LocalLog> all = replicasByName();
     for (Map.Entry<ReplicaName, LocalLog> replica : all.entrySet()) {
       ReplicaName name = replica.getKey();
@@ -565,30 +484,12 @@ public final class LocalLogs implements AutoCloseable {
         && other.oldest() <= one.latest();
   }
 
-  /** Selects a replica for {@link #deleteProposed}, until another node asks about its sequence. */
-  void proposeDeletion(LocalLog replica) {
-    synchronized (repairing) {
-      proposed = replica;
-    }
-  }
-
-  private void keep(long sequence) {
-    if (proposed != null && proposed.sequence() == sequence) {
-      proposed = null;
-    }
-  }
-
-  /** Returns false if another node may count on the replica. */
-  boolean deleteProposed() throws IOException {
-    synchronized (repairing) {
-      synchronized (this) {
-        Map<ReplicaName, LocalLog> all = replicasByName();
-        for (Map.Entry<ReplicaName, LocalLog> replica : all.entrySet()) {
-          if (replica.getValue().equals(proposed)) {
-            delete(replica.getKey(), all);
-          }
-        }
-        return proposed != null;
+  /** Deletes a replica, unless it was closed or replaced. */
+  synchronized void deleteReplica(LocalLog log) throws IOException {
+    Map<ReplicaName, LocalLog> all = replicasByName();
+    for (Map.Entry<ReplicaName, LocalLog> replica : all.entrySet()) {
+      if (replica.getValue().equals(log)) {
+        delete(replica.getKey(), all);
       }
     }
   }

@@ -8,7 +8,12 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** What the parts of one {@link ReplicatedLog} share. */
-record LogContext(ReplicatedLog.Name name, LogHost host, LocalLogs local, LogNetwork network) {
+record LogContext(
+    ReplicatedLog.Name name,
+    LogHost host,
+    LocalLogs local,
+    ReplicaWriter replicas,
+    LogNetwork network) {
 
   LogScheduler scheduler() {
     return host.scheduler();

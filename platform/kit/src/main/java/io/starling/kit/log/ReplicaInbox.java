@@ -164,7 +164,7 @@ final class ReplicaInbox {
         return 0;
       }
       user.receiving(batch);
-      long last = context.local().store(batch, generation);
+      long last = context.replicas().store(batch, generation);
       if (last >= batch.end() - 1) {
         user.received(batch);
       } else if (last == ReplicationBatch.DIVERGED) {

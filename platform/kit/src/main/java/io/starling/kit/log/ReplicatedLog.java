@@ -68,7 +68,8 @@ public final class ReplicatedLog<T> {
     this.name = setup.name.kind + " " + setup.name.name;
     this.host = host;
     this.local = new LocalLogs(setup, host.scheduler(), user, network::isClustered);
-    LogContext context = new LogContext(setup.name, host, local, network);
+    LogContext context =
+        new LogContext(setup.name, host, local, new ReplicaWriter(local, user), network);
     KnownHolders holders = new KnownHolders();
     this.writer = new LogWriter<>(context, user);
     this.replicator = writer.replicator();

@@ -183,7 +183,7 @@ final class Scrubber {
           return;
         }
       } else if (isNeeded(batch, unreplaced(log, logs))) {
-        context.local().storeApart(batch, batch.entries().size(), generation);
+        context.replicas().storeApart(batch, batch.entries().size(), generation);
         return;
       }
     }

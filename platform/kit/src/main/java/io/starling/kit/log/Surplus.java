@@ -35,7 +35,7 @@ record Surplus(LogContext context, List<RemoteNode> others) {
   }
 
   private CompletableFuture<Boolean> check(LocalLog replica) {
-    context.local().proposeDeletion(replica);
+    context.replicas().proposeDeletion(replica);
     long last = replica.latest();
     byte[] question =
         ReplicationBatch.ofRepair(replica.sequence(), replica.first(), List.of()).encode();
@@ -78,7 +78,7 @@ record Surplus(LogContext context, List<RemoteNode> others) {
 
   private boolean deleteProposed() {
     try {
-      return context.local().deleteProposed();
+      return context.replicas().deleteProposed();
     } catch (IOException _) {
       return false; // The writer reports a failing disk.
     }
