@@ -35,12 +35,11 @@ final class CallTrace {
 
   /** Returns the request for a built-in callee, whose work belongs to the call's span. */
   static Call within(Span span, Call request) {
-    CallOptions options = request.options();
-    TraceContext next = span.isRecorded() ? span.next(TraceContext.of(options.attributes())) : null;
-    if (next == null) {
+    if (!span.isRecorded()) {
       return request;
     }
-    CallOptions traced = options.withAttributes(next.addedTo(options.attributes()));
+    Told told = Told.of(null, -1, null, request.options().attributes()).after(span);
+    CallOptions traced = request.options().withAttributes(told.attributes());
     return new Call(request.request(), traced, request.procedure(), request.payload());
   }
 

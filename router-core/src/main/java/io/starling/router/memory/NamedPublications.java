@@ -210,6 +210,13 @@ public final class NamedPublications {
           failure -> failure != null && failure.isRetryable() ? failure : null);
     }
 
+    /** Completes {@link #elsewhere}, unless another publication of this name was recalled. */
+    public void recalled(long publication) {
+      if (id == publication) {
+        elsewhere.complete(null);
+      }
+    }
+
     /** Fails the duplicates that arrived while the publication was being refused. */
     public void refused() {
       elsewhere.complete(REFUSED);
@@ -345,10 +352,7 @@ public final class NamedPublications {
 
   /** Remembers a publication that was found in a log. */
   public void recall(Name name, long publication, long now) {
-    Named first = add(name, publication, now);
-    if (first.id() == publication) {
-      first.elsewhere().complete(null);
-    }
+    add(name, publication, now).recalled(publication);
   }
 
   /** Returns the id of a name's publication; 0 if there is none, or if another system lacks it. */

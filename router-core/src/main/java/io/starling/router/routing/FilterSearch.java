@@ -32,7 +32,7 @@ final class FilterSearch {
       byte next = uri.byteAt(index);
       if (index == 0 || uri.byteAt(index - 1) == DOT) {
         followWildcards(node, read, uri, index, out);
-        if (next == ONE && componentEnd(uri, index) == index + 1) {
+        if (next == ONE && WildcardSearch.componentEnd(uri, index) == index + 1) {
           return; // A literal + would find the filters with that wildcard again.
         }
       }
@@ -59,7 +59,7 @@ final class FilterSearch {
     }
     addRest(node, read, out);
     if (one != null) {
-      search(one, after(node, read), uri, componentEnd(uri, index), out);
+      search(one, after(node, read), uri, WildcardSearch.componentEnd(uri, index), out);
     }
   }
 
@@ -88,13 +88,5 @@ final class FilterSearch {
   /** Returns the offset of the position that {@link #step} leads to. */
   private static int after(RadixNode<?> node, int read) {
     return read == node.label.length ? 1 : read + 1;
-  }
-
-  private static int componentEnd(Uri uri, int from) {
-    int end = from;
-    while (end < uri.byteLength() && uri.byteAt(end) != DOT) {
-      end++;
-    }
-    return end;
   }
 }

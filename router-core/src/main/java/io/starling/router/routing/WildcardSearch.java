@@ -142,7 +142,7 @@ final class WildcardSearch {
     return position == 0 || uri.byteAt(position - 1) == DOT;
   }
 
-  private static int componentEnd(Uri uri, int from) {
+  static int componentEnd(Uri uri, int from) {
     int end = from;
     while (end < uri.byteLength() && uri.byteAt(end) != DOT) {
       end++;
