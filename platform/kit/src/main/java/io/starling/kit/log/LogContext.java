@@ -25,10 +25,8 @@ record LogContext(
 
   /** Returns what the policy asks of other nodes. Outside a cluster, only a strict one asks. */
   Quorum quorum() {
-    LogPolicy policy = policy();
-    return network.isClustered() || policy.requiresReplicas()
-        ? new Quorum(policy.copies() - 1, policy.isStrict(), policy.zones())
-        : Quorum.NONE;
+    Quorum quorum = policy().quorum();
+    return network.isClustered() || quorum.isRequired() ? quorum : Quorum.NONE;
   }
 
   /**

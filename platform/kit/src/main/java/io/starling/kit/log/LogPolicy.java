@@ -30,7 +30,11 @@ public record LogPolicy(
 
   /** Returns whether no entry is ever confirmed before it has the promised replicas. */
   public boolean requiresReplicas() {
-    return isStrict || zones == ZoneRule.STRICT;
+    return quorum().isRequired();
+  }
+
+  Quorum quorum() {
+    return new Quorum(copies - 1, isStrict, zones);
   }
 
   /** Returns a policy for files that are only inspected or restored. */
