@@ -24,7 +24,7 @@ public final class SmallFile {
     } finally {
       Files.deleteIfExists(draft);
     }
-    force(file.resolveSibling("."));
+    FileDisk.sync(file.resolveSibling("."));
   }
 
   /** Makes a file unless it is there; of several who do so at once, one succeeds. */
@@ -37,7 +37,7 @@ public final class SmallFile {
     } finally {
       Files.delete(draft);
     }
-    force(file.resolveSibling("."));
+    FileDisk.sync(file.resolveSibling("."));
   }
 
   private static Path draft(Path file, byte[] content) throws IOException {
@@ -55,11 +55,5 @@ public final class SmallFile {
       throw e;
     }
     return draft;
-  }
-
-  private static void force(Path path) throws IOException {
-    try (FileChannel folder = FileChannel.open(path, StandardOpenOption.READ)) {
-      folder.force(true);
-    }
   }
 }

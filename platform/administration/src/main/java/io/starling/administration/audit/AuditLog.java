@@ -1,5 +1,6 @@
 package io.starling.administration.audit;
 
+import io.starling.store.disk.FileDisk;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import java.io.IOException;
@@ -199,8 +200,8 @@ public final class AuditLog implements AutoCloseable {
             StandardOpenOption.CREATE, // An attempt that failed may have left it.
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE);
-    try (FileChannel entry = FileChannel.open(directory, StandardOpenOption.READ)) {
-      entry.force(true);
+    try {
+      FileDisk.sync(directory);
     } catch (IOException e) {
       next.close();
       throw e;

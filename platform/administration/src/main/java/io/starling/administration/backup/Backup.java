@@ -12,6 +12,7 @@ import io.starling.store.Store;
 import io.starling.store.Transaction;
 import io.starling.store.ValueCodec;
 import io.starling.store.View;
+import io.starling.store.disk.FileDisk;
 import io.starling.store.disk.OwnerOnly;
 import io.starling.wamp.message.ProtocolViolation;
 import java.io.BufferedInputStream;
@@ -136,9 +137,7 @@ public record Backup(
         channel.force(true);
       }
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel folder = FileChannel.open(parent(file), StandardOpenOption.READ)) {
-        folder.force(true);
-      }
+      FileDisk.sync(parent(file));
       return entries;
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(unfinished);

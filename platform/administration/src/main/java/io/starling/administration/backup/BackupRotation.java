@@ -1,7 +1,7 @@
 package io.starling.administration.backup;
 
+import io.starling.store.disk.FileDisk;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,9 +98,7 @@ public final class BackupRotation {
     Files.move(
         folder.resolve(name + UNFINISHED), folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     accept(now);
-    try (FileChannel directory = FileChannel.open(folder)) {
-      directory.force(true);
-    }
+    FileDisk.sync(folder);
     for (Instant old : completeUpTo(now).stream().skip(keep).toList()) {
       Files.deleteIfExists(fileOf(old));
     }
