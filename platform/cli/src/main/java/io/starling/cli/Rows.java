@@ -3,7 +3,9 @@ package io.starling.cli;
 import io.starling.documents.json.Json;
 import io.starling.settings.VisibleText;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Prints objects as they come, as one table or one list of JSON, and keeps only a few. */
 public final class Rows {
@@ -32,6 +34,17 @@ public final class Rows {
     if (waiting.size() >= Listing.PART) {
       print();
     }
+  }
+
+  /** Adds objects, each with the realm as its first member. */
+  public void addInRealm(String realm, List<?> objects) {
+    List<Object> rows = new ArrayList<>();
+    for (Object object : objects) {
+      Map<Object, Object> row = new LinkedHashMap<>(Map.of("realm", realm));
+      row.putAll((Map<?, ?>) object);
+      rows.add(row);
+    }
+    add(rows);
   }
 
   /** Returns whether there was no object so far. */

@@ -12,7 +12,6 @@ import io.starling.settings.binding.RealmFile;
 import io.starling.wamp.message.WampUris;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -268,19 +267,8 @@ public class ApplyCommand implements Callable<Integer> {
             List.of(part),
             kwargs,
             explanation,
-            differences -> rows.add(named(uri, differences)));
+            differences -> rows.addInRealm(uri, differences));
       }
     }
-  }
-
-  private static List<Map<String, Object>> named(String realm, List<?> differences) {
-    List<Map<String, Object>> named = new ArrayList<>();
-    for (Object difference : differences) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("realm", realm);
-      ((Map<?, ?>) difference).forEach((key, value) -> row.put(String.valueOf(key), value));
-      named.add(row);
-    }
-    return named;
   }
 }

@@ -9,8 +9,6 @@ import io.starling.cli.Rows;
 import io.starling.cli.Terminal;
 import io.starling.wamp.text.DurationText;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -65,23 +63,12 @@ public final class SessionCommand {
           kwargs.put("limit", left);
           session
               .list("session.list", List.of(realm), kwargs, "session")
-              .printOn(terminal, sessions -> rows.add(named(realm, sessions)));
+              .printOn(terminal, sessions -> rows.addInRealm(realm, sessions));
         }
       }
     }
     rows.end();
     return ExitCode.DONE;
-  }
-
-  private static List<Map<String, Object>> named(String realm, List<?> sessions) {
-    List<Map<String, Object>> named = new ArrayList<>();
-    for (Object session : sessions) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("realm", realm);
-      ((Map<?, ?>) session).forEach((key, value) -> row.put(String.valueOf(key), value));
-      named.add(row);
-    }
-    return named;
   }
 
   @Command(name = "count", description = "Counts the sessions of a realm.")
