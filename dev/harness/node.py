@@ -12,6 +12,8 @@ import time
 from collections.abc import Callable, Collection, Mapping
 from typing import Any, Self
 
+from harness.polling import until
+
 SHUTDOWN_DEADLINE = 60
 COMMAND_DEADLINE = 300
 CONVERGENCE_DEADLINE = 120
@@ -178,12 +180,13 @@ def await_converged(status: Callable[[], Mapping[str, Any]], names: Collection[s
 
     `status` calls `starling.cluster.status` on the node that made the changes.
     """
-    end = time.monotonic() + deadline
-    while True:
-        nodes = status()['nodes']
-        lagging = set(names) - {node['name'] for node in nodes if node['self'] or node['behind'] == 0}
-        if not lagging:
-            return
-        if time.monotonic() > end:
-            raise AssertionError(f'{", ".join(sorted(lagging))} did not receive all changes within {deadline} s: {nodes}')
-        time.sleep(POLL_SECONDS)
+    nodes: list[Mapping[str, Any]] = []
+
+    def lagging() -> list[str]:
+        return sorted(set(names) - {node['name'] for node in nodes if node['self'] or node['behind'] == 0})
+
+    def has_converged() -> bool:
+        nodes[:] = status()['nodes']
+        return not lagging()
+
+    until(has_converged, lambda: f'{", ".join(lagging())} did not receive all changes: {nodes}', deadline, POLL_SECONDS)

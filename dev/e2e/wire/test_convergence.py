@@ -17,5 +17,5 @@ def test_it_waits_for_missing_unknown_and_lagging_nodes_but_not_for_unnamed_ones
 
 
 def test_it_names_the_nodes_that_lag_at_the_deadline():
-    with pytest.raises(AssertionError, match=r'^c did not receive all changes'):
+    with pytest.raises(AssertionError, match=r'^not within 0 s: c did not receive all changes'):
         await_converged(lambda: status(b=0, c=1), ['a', 'b', 'c'], deadline=0)

@@ -93,7 +93,6 @@ public final class Testbed implements AutoCloseable {
     this.size = size;
     this.directory = directory;
     this.featureSettings = featureSettings;
-    Awaitility.setDefaultPollDelay(Duration.ZERO);
     Awaitility.setDefaultPollInterval(Duration.ofMillis(20));
     Awaitility.setDefaultTimeout(PATIENCE);
   }
