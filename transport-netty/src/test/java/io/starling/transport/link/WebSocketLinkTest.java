@@ -1,12 +1,14 @@
 package io.starling.transport.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.Errors;
 import io.starling.router.port.SendResult;
 import io.starling.router.port.SharedFrames;
@@ -510,6 +512,7 @@ class WebSocketLinkTest {
 
   @Test
   void whomTheKernelGivesUpCountsAsDeadToo() {
+    assumeTrue(Epoll.isAvailable()); // This also loads the library that the exception needs.
     start(SerializerFormat.JSON, false, false, 0);
     node.channel.pipeline().fireExceptionCaught(new Errors.NativeIoException("writev", -110));
 
