@@ -302,7 +302,8 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     Map<String, String> missing =
         those(
             history ->
-                history.log().lacksReplicas() && (!isAlone || requiresReplicas(history.settings())),
+                history.log().lacksReplicas()
+                    && (!isAlone || HistoryWriter.policyOf(history.settings()).requiresReplicas()),
             "the history has fewer replicas than `copies` or `zone_replication` requires. Either"
                 + " too few nodes are reachable, or lost replicas are being rebuilt");
     open.forEach(
@@ -317,11 +318,6 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
           }
         });
     return missing;
-  }
-
-  private static boolean requiresReplicas(HistorySettings history) {
-    return history.copiesMissing() == HistorySettings.MissingCopies.REFUSE
-        || history.zoneReplication() == HistorySettings.ZoneReplication.STRICT;
   }
 
   /** Returns the histories that refuse publications until consumers have done more. */
