@@ -111,9 +111,13 @@ final class ClusterProcedures {
             .filter(member -> name.equals(member.name()) || name.equals(member.id().toString()))
             .toList();
     if (meant.isEmpty()) {
-      throw AdminException.invalid("there is no cluster member \"" + name + '"');
+      throw unknownMember(name);
     }
     return meant;
+  }
+
+  static AdminException unknownMember(String name) {
+    return AdminException.invalid("there is no cluster member \"" + name + '"');
   }
 
   private Object forget(AdminCall call) {

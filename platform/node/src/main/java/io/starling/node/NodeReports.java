@@ -83,7 +83,7 @@ final class NodeReports implements Reporter {
       return report;
     }
     if (!memberNames().contains(addressee)) {
-      throw AdminException.invalid("there is no cluster member \"" + addressee + '"');
+      throw ClusterProcedures.unknownMember(addressee);
     }
     throw AdminException.unavailable(
         "node "
