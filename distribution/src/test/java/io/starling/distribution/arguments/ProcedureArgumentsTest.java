@@ -177,6 +177,7 @@ class ProcedureArgumentsTest {
     Map<String, CompletableFuture<String>> probes = new TreeMap<>();
     words.forEach(word -> probes.put(word, answer(caller, valid.withKwargs(Map.of(word, wrong)))));
     probes.values().removeIf(it -> !it.join().contains("invalid_") || it.join().equals(unknown));
+    probes.values().removeIf(it -> it.join().contains("unknown keyword"));
     return List.copyOf(probes.keySet());
   }
 

@@ -207,6 +207,7 @@ final class Shop implements AutoCloseable {
     return List.of(
         List.of("com.task", List.of(), Map.of()),
         List.of("com.topic", options),
+        List.of("com.topic", Map.of("match", "exact", "reset_revisions", false)),
         List.of(List.of("com.topic"), 1L),
         List.of(session(), Map.of("x_a", 1L)),
         List.of(subscription),

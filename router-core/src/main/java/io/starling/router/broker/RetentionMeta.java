@@ -19,7 +19,6 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * The procedures {@code starling.retained...}: WAMP has no way to see which topics have a retained
@@ -45,7 +44,7 @@ final class RetentionMeta {
   void addTo(MetaProcedures procedures) {
     procedures.add(
         "starling.retained.clear",
-        Signature.of(Argument.TEXT).optionally(Argument.DICT),
+        Signature.of(Argument.TEXT).optionally(Argument.DICT).onlyKeywords(),
         call -> clearIfSupported(call, procedures));
     procedures.addPart(CAN_RESET, Signature.NONE, call -> call.result(true));
     procedures.addPart(
@@ -92,6 +91,7 @@ final class RetentionMeta {
   }
 
   private void clearIfSupported(MetaCall call, MetaProcedures procedures) {
+    Signature.refuseUnknown("option", call.dict(1).keySet(), List.of("match", "reset_revisions"));
     if (!resetsRevisions(call)) {
       clear(call, procedures);
       return;
@@ -132,15 +132,7 @@ final class RetentionMeta {
     procedures.askOthers(
         call,
         CLEAR_UP_TO,
-        // Only checked options: the other nodes would take a caller's "revision" for a writer's.
-        Payload.of(
-            call.text(0),
-            Map.of(
-                "match",
-                Objects.requireNonNullElse(call.dict(1).get("match"), "exact"),
-                "reset_revisions",
-                resetsRevisions(call)),
-            stamp),
+        Payload.of(call.text(0), call.dict(1), stamp),
         result -> (Long) result.getFirst(),
         replies -> call.result(mostOf(here, Reply.results(replies)), replies));
   }

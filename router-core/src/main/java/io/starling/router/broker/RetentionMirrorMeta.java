@@ -47,7 +47,7 @@ final class RetentionMirrorMeta {
         "starling.retained.topics", Signature.of(Argument.TEXT, Argument.DICT), this::topics);
     procedures.add(
         "starling.retained.withdraw",
-        Signature.of(Argument.TEXTS, Argument.ID),
+        Signature.of(Argument.TEXTS, Argument.ID).onlyKeywords(),
         call -> withdraw(call, procedures));
   }
 

@@ -64,7 +64,7 @@ final class SubscriptionMeta {
         "wamp.subscription.count_subscribers", ID, ScatterGather.SUM, this::countSubscribers);
     procedures.add(
         "wamp.subscription.remove_subscriber",
-        Signature.of(Argument.ID, Argument.ID),
+        Signature.of(Argument.ID, Argument.ID).onlyKeywords("reason"),
         new ScatterGather.Home(1),
         this::removeSubscriber);
   }

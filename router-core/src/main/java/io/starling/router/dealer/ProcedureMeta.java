@@ -79,7 +79,7 @@ final class ProcedureMeta {
     meta.add("starling.procedure.describe", Signature.of(Argument.TEXT), this::describe);
     meta.add(
         "starling.procedure.set_description",
-        Signature.of(Argument.TEXT).optionally(Argument.DICT),
+        Signature.of(Argument.TEXT).optionally(Argument.DICT).onlyKeywords(),
         this::setDescription);
   }
 

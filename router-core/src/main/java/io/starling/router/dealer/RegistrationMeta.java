@@ -60,7 +60,7 @@ final class RegistrationMeta {
     meta.add("wamp.registration.count_callees", ID, call -> call.result(find(call).size()));
     meta.add(
         "wamp.registration.remove_callee",
-        Signature.of(Argument.ID, Argument.ID),
+        Signature.of(Argument.ID, Argument.ID).onlyKeywords("reason"),
         new ScatterGather.Home(1),
         this::removeCallee);
   }

@@ -215,6 +215,7 @@ public final class MetaProcedures {
         List<@Nullable Object> args =
             entry.signature.check(reader.args(request.payload(), bound), realm.text());
         Map<String, @Nullable Object> kwargs = reader.kwargs(request.payload(), bound);
+        entry.signature.checkKeywords(kwargs.keySet());
         handle(entry, request, new MetaCall(caller, request.procedure(), args, kwargs, answers));
       } else {
         handleOutside(caller, request, answers);

@@ -1,27 +1,68 @@
 package io.starling.router.meta;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The positional arguments of a meta procedure. An optional one may be left out or null.
+ * The arguments of a meta procedure. An optional one may be left out or null.
  *
  * @param required the arguments that must be there
  * @param optional the arguments that may follow
+ * @param keywords the only keywords that a caller may pass; null if unknown ones are ignored
  */
-public record Signature(List<Argument> required, List<Argument> optional) {
+public record Signature(
+    List<Argument> required, List<Argument> optional, @Nullable List<String> keywords) {
 
   /** No arguments. */
   public static final Signature NONE = of();
 
+  /** Bondy's API specifications pass the HTTP caller's identity in this keyword. */
+  private static final String BONDY_IDENTITY = "security";
+
+  private static final int SHOWN_NAME_MAX = 64;
+
   /** Returns a signature of arguments that must be there. */
   public static Signature of(Argument... required) {
-    return new Signature(List.of(required), List.of());
+    return new Signature(List.of(required), List.of(), null);
   }
 
   /** Returns this signature with arguments that may be left out. */
   public Signature optionally(Argument... more) {
-    return new Signature(required, List.of(more));
+    return new Signature(required, List.of(more), keywords);
+  }
+
+  /**
+   * Returns this signature, refusing all other keywords. Every procedure that removes or replaces
+   * something needs this, because a caller may rely on a keyword such as {@code dry_run}.
+   */
+  public Signature onlyKeywords(String... known) {
+    return new Signature(required, optional, List.of(known));
+  }
+
+  /** Throws a {@link Refusal} for a keyword that {@link #onlyKeywords} has excluded. */
+  void checkKeywords(Set<String> given) {
+    if (keywords != null) {
+      refuseUnknown(
+          "keyword",
+          given.stream().filter(name -> !name.equals(BONDY_IDENTITY)).toList(),
+          keywords);
+    }
+  }
+
+  /** Throws a {@link Refusal} for the first keyword or option whose name is not known. */
+  public static void refuseUnknown(String kind, Collection<String> given, List<String> known) {
+    for (String name : given) {
+      if (!known.contains(name)) {
+        throw Refusal.invalidArgument(
+            "nothing was changed: unknown "
+                + kind
+                + (name.length() <= SHOWN_NAME_MAX ? " '" + name + "'" : "")
+                + "; known here: "
+                + (known.isEmpty() ? "none" : String.join(", ", known)));
+      }
+    }
   }
 
   /**

@@ -38,7 +38,8 @@ final class DrainMeta {
   }
 
   void addProcedures() {
-    meta.add(ReservedUris.DRAIN_SELF.text(), Signature.NONE, DrainMeta::drainSelf);
+    meta.add(
+        ReservedUris.DRAIN_SELF.text(), Signature.NONE.onlyKeywords("moved"), DrainMeta::drainSelf);
     meta.addInside(DRAIN, ID, this::drainAnywhere);
     meta.addPart(DRAIN, ID, call -> drainHere(call, call::result));
     meta.addPart(SPREAD_ROUTES, Signature.NONE, call -> call.loop().whenRoutesActive(call::result));

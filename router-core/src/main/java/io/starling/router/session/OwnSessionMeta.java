@@ -17,7 +17,10 @@ final class OwnSessionMeta {
   static void addTo(MetaProcedures procedures) {
     // Only pings beyond the allowance of Heartbeat get here.
     procedures.add(ReservedUris.PING.text(), Signature.NONE, call -> call.result(Payload.EMPTY));
-    procedures.add(ReservedUris.RENEW.text(), Signature.of(Argument.TEXT), OwnSessionMeta::renew);
+    procedures.add(
+        ReservedUris.RENEW.text(),
+        Signature.of(Argument.TEXT).onlyKeywords(),
+        OwnSessionMeta::renew);
   }
 
   private static void renew(MetaCall call) {

@@ -48,14 +48,14 @@ final class ReauthorizeMeta {
   }
 
   void addProcedures() {
-    meta.add("starling.session.reauthorize", Signature.NONE, this::onAllNodes);
+    meta.add(
+        "starling.session.reauthorize",
+        Signature.NONE.onlyKeywords("authid", "uri"),
+        this::onAllNodes);
     meta.addPart(PART, Signature.NONE, call -> onThisNode(call.loop(), scope(call), call::result));
   }
 
   private AccessScope scope(MetaCall call) {
-    if (call.hasKeywordsExcept("authid", "uri")) {
-      throw Refusal.invalidArgument("expected only the keywords authid and uri");
-    }
     String authid = call.textKeyword("authid");
     if ("".equals(authid)) {
       throw Refusal.invalidArgument("authid: expected a user's name; omit it for all users");

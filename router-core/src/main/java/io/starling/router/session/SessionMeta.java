@@ -36,6 +36,7 @@ final class SessionMeta {
   private static final Signature ID = Signature.of(Argument.ID);
   private static final ScatterGather FIRST = new ScatterGather.Home(0);
   private static final Signature ROLES = Signature.NONE.optionally(Argument.TEXTS);
+  private static final String[] FAREWELL = {"reason", "message"};
 
   /** What the router knows by itself and nobody may change. */
   private static final Set<String> FIXED_DETAILS =
@@ -61,10 +62,10 @@ final class SessionMeta {
     procedures.add("wamp.session.count", ROLES, ScatterGather.SUM, this::count);
     procedures.add("wamp.session.list", ROLES, ScatterGather.IDS, this::list);
     procedures.add("wamp.session.get", ID, FIRST, this::get);
-    procedures.add("wamp.session.kill", ID, FIRST, this::kill);
+    procedures.add("wamp.session.kill", ID.onlyKeywords(FAREWELL), FIRST, this::kill);
     procedures.add(
         "wamp.session.kill_by_authid",
-        Signature.of(Argument.TEXT),
+        Signature.of(Argument.TEXT).onlyKeywords(FAREWELL),
         ScatterGather.IDS,
         call -> {
           String authid = call.text(0);
@@ -72,7 +73,7 @@ final class SessionMeta {
         });
     procedures.add(
         "wamp.session.kill_by_authrole",
-        Signature.of(Argument.TEXT),
+        Signature.of(Argument.TEXT).onlyKeywords(FAREWELL),
         ScatterGather.SUM,
         call -> {
           String authrole = call.text(0);
@@ -81,10 +82,14 @@ final class SessionMeta {
               session -> session.principal().authrole().equals(authrole),
               killed -> call.result(killed.size()));
         });
-    procedures.add("wamp.session.kill_all", Signature.NONE, ScatterGather.SUM, this::killAll);
+    procedures.add(
+        "wamp.session.kill_all",
+        Signature.NONE.onlyKeywords(FAREWELL),
+        ScatterGather.SUM,
+        this::killAll);
     procedures.add(
         "wamp.session.modify_details",
-        Signature.of(Argument.ID, Argument.DICT),
+        Signature.of(Argument.ID, Argument.DICT).onlyKeywords(),
         FIRST,
         this::modifyDetails);
   }

@@ -46,7 +46,8 @@ final class TestamentMeta {
         "wamp.session.add_testament",
         Signature.of(Argument.TEXT).optionally(Argument.LIST, Argument.DICT),
         this::add);
-    procedures.add("wamp.session.flush_testaments", Signature.NONE, this::flush);
+    procedures.add(
+        "wamp.session.flush_testaments", Signature.NONE.onlyKeywords("scope"), this::flush);
   }
 
   private void add(MetaCall call) {

@@ -433,7 +433,7 @@ class LiveStateScenarioTest extends ScenarioTest {
     play(
         """
         B -> [48, 1, {}, 'starling.retained.clear', ['com.a', {'revision': 9}]]
-        B <- [50, 1, {}, [0]]
+        B <- [8, 48, 1, {}, 'wamp.error.invalid_argument', ...]
         A -> [16, 2, {'retain': true, 'x_retained_revision': 1}, 'com.a', [1]]
         A <- [36, $sub, *, {'x_retained_revision': 1, ...}, [1]]
         """);

@@ -106,6 +106,49 @@ class MetaScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void aCallThatRemovesOrReplacesRefusesUnreadInput() {
+    play(
+        """
+        A joins
+        B joins realm1 as joe/user
+        A -> [48, 1, {}, 'wamp.session.kill_all', [], {'dry_run': true}]
+        A <- [8, 48, 1, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 2, {}, 'wamp.session.kill', [$B], {'dry_run': true}]
+        A <- [8, 48, 2, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 3, {}, 'wamp.session.kill_by_authid', ['joe'], {'dry_run': true}]
+        A <- [8, 48, 3, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 4, {}, 'wamp.session.kill_by_authrole', ['user'], {'dry_run': true}]
+        A <- [8, 48, 4, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 5, {}, 'wamp.session.modify_details', [$B, {}], {'dry_run': true}]
+        A <- [8, 48, 5, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 6, {}, 'wamp.session.flush_testaments', [], {'dry_run': true}]
+        A <- [8, 48, 6, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 7, {}, 'wamp.registration.remove_callee', [1, $B], {'dry_run': true}]
+        A <- [8, 48, 7, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 8, {}, 'wamp.subscription.remove_subscriber', [1, $B], {'dry_run': true}]
+        A <- [8, 48, 8, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 9, {}, 'starling.retained.clear', ['a'], {'dry_run': true}]
+        A <- [8, 48, 9, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 10, {}, 'starling.retained.clear', ['a', {'dry_run': true}]]
+        A <- [8, 48, 10, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 11, {}, 'starling.retained.withdraw', [['a'], 1], {'dry_run': true}]
+        A <- [8, 48, 11, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 12, {}, 'starling.procedure.set_description', ['a'], {'dry_run': true}]
+        A <- [8, 48, 12, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 13, {}, 'starling.session.drain_self', [], {'dry_run': true}]
+        A <- [8, 48, 13, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 14, {}, 'starling.session.renew', ['a'], {'dry_run': true}]
+        A <- [8, 48, 14, {}, 'wamp.error.invalid_argument', ...]
+        B <- nothing
+        A -> [48, 15, {}, 'wamp.session.count', [], {'dry_run': true}]
+        A <- [50, 15, {}, [2]]
+        A -> [48, 16, {}, 'wamp.session.kill_all', [], {'reason': null, 'security': {}}]
+        A <- [50, 16, {}, [1]]
+        B <- [6, {}, 'wamp.close.killed']
+        """);
+  }
+
+  @Test
   void t102_onLeaveTellsSessionAuthidAndAuthrole() {
     play(
         """
