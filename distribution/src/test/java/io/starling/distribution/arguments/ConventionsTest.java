@@ -141,6 +141,21 @@ class ConventionsTest {
   }
 
   @Test
+  void aNewUserDoesNotGetATrustLevelThatOutlivedItsUser() {
+    try (Shop shop = new Shop(node)) {
+      Map<String, ?> levels = Map.of("trust_levels_by_authid", Map.of("one", 9, "two", 5));
+      shop.root.call("starling.user.delete", "shop", "one").join();
+      shop.root.call("starling.realm.update", "shop", levels).join();
+
+      shop.root.call("starling.user.add", "shop", Map.of("username", "one")).join();
+      shop.root.call("starling.user.add", "shop", Map.of("username", "two")).join();
+
+      assertThat(TestNode.outcome(shop.root, "starling.realm.export", "shop"))
+          .contains("trust_levels_by_authid={two=5}");
+    }
+  }
+
+  @Test
   void aBodyMayRepeatTheUserOfItsPath() {
     HttpAdmin http = httpAdministrator();
     Map<String, ?> eve = Map.of("username", "eve");

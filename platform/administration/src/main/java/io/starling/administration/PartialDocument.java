@@ -5,6 +5,7 @@ import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.RoutingKeys;
 import io.starling.security.model.Group;
+import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -186,14 +187,39 @@ final class PartialDocument {
    * or groups of the document are in.
    */
   Map<String, @Nullable Object> alone() {
-    Map<String, @Nullable Object> all =
-        new LinkedHashMap<>(RoutingKeys.write(present.definition().routing()));
+    RealmDefinition staying =
+        present
+            .definition()
+            .withTrustLevels(levels -> levels.without(pruned(levels.authids().keySet())));
+    Map<String, @Nullable Object> all = new LinkedHashMap<>(RoutingKeys.write(staying.routing()));
     all.putAll(said());
     if (document.get("users") instanceof List<?> users) {
       all.put("users", users.stream().map(this::withoutReturn).toList());
     }
     addNeededGroups(all);
     return all;
+  }
+
+  /** Returns a warning about pruned users whose trust level the document sets; null for none. */
+  @Nullable DocumentProblem keptTrustLevels() {
+    Set<String> names = pruned(dict(document.get("trust_levels_by_authid")).keySet());
+    return names.isEmpty()
+        ? null
+        : new DocumentProblem(
+            present.uri().text(),
+            "trust_levels_by_authid still lists "
+                + some(names)
+                + ", so a new user with such a name can get that level; remove it from the"
+                + " document");
+  }
+
+  /** Returns those of the names that belong to users whom the document does not list. */
+  private Set<String> pruned(Set<String> names) {
+    Set<String> pruned = new TreeSet<>(names);
+    pruned.removeIf(name -> present.user(name) == null);
+    items(document.get("users"))
+        .forEach(user -> pruned.remove(String.valueOf(dict(user).get("username"))));
+    return pruned;
   }
 
   private void addNeededGroups(Map<String, @Nullable Object> all) {

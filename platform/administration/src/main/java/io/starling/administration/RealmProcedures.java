@@ -12,7 +12,6 @@ import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
-import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.PasswordMaker;
 import io.starling.security.document.RealmDocuments;
@@ -28,8 +27,10 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.realm.*}. */
@@ -390,14 +391,9 @@ final class RealmProcedures {
   private static Map<String, ? extends @Nullable Object> whole(
       AdminCall call, PartialDocument document, boolean prune) {
     Map<String, ? extends @Nullable Object> whole = prune ? document.alone() : document.overAll();
-    DocumentProblem kept = document.kept();
-    if (kept != null) {
-      call.remark(kept);
-    }
-    DocumentProblem routing = document.keptRouting();
-    if (routing != null) {
-      call.remark(routing);
-    }
+    Stream.of(document.kept(), document.keptRouting(), prune ? document.keptTrustLevels() : null)
+        .filter(Objects::nonNull)
+        .forEach(call::remark);
     return whole;
   }
 

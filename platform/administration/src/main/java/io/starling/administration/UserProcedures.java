@@ -142,24 +142,18 @@ final class UserProcedures extends MemberProcedures<User> {
 
   @Override
   void put(SecurityDirectory draft, Uri realm, User user) {
+    Realm in = draft.realm(realm);
+    String name = user.username();
+    if (in != null && in.user(name) == null && context.directory().createdMillis(realm, name) > 0) {
+      // A deletion on an older node, or concurrent with an edit of the realm, leaves the level.
+      draft.define(in.definition().withTrustLevels(levels -> levels.without(Set.of(name))));
+    }
     draft.putUser(realm, user);
   }
 
   @Override
   void remove(SecurityDirectory draft, Uri realm, String name) {
     draft.removeUser(realm, name);
-  }
-
-  @Override
-  @Nullable Object delete(AdminCall call) {
-    String name = named(call).username();
-    if (call.realm().effectiveRouting().routing().trustLevels().authids().containsKey(name)) {
-      call.warn(
-          "trust_levels_by_authid still lists "
-              + name
-              + ", so a new user with this name gets that trust level");
-    }
-    return super.delete(call);
   }
 
   private @Nullable Object enable(AdminCall call, boolean enabled) {

@@ -300,7 +300,27 @@ class PartialDocumentTest {
   }
 
   @Test
-  void aTrustLevelThatOutlivesItsUserIsReported() {
+  void aTrustLevelIsDeletedWithItsUser() {
+    applyWithTrustedUsers();
+
+    call("user.delete", Map.of(), "com.new", "ann");
+    assertThat(trustLevels()).containsOnlyKeys("bob", "external");
+
+    call("realm.apply", Map.of("prune", true), Map.of("uri", "com.new"));
+    assertThat(trustLevels()).containsOnlyKeys("external");
+  }
+
+  @Test
+  void aTrustLevelThatADocumentKeepsForAPrunedUserIsReported() {
+    applyWithTrustedUsers();
+    Map<String, ?> document = Map.of("uri", "com.new", "trust_levels_by_authid", Map.of("ann", 9));
+
+    assertThat(call("realm.apply", Map.of("prune", true), document).remarks().toString())
+        .contains("trust_levels_by_authid still lists ann");
+    assertThat(trustLevels()).containsOnlyKeys("ann");
+  }
+
+  private void applyWithTrustedUsers() {
     call(
         "realm.apply",
         Map.of(),
@@ -308,12 +328,13 @@ class PartialDocumentTest {
             "uri",
             "com.new",
             "trust_levels_by_authid",
-            Map.of("ann", 9),
+            Map.of("ann", 9, "bob", 5, "external", 1),
             "users",
-            List.of(Map.of("username", "ann"))));
+            List.of(Map.of("username", "ann"), Map.of("username", "bob"))));
+  }
 
-    assertThat(call("user.delete", Map.of(), "com.new", "ann").remarks().toString())
-        .contains("trust_levels_by_authid still lists ann");
+  private Map<String, Integer> trustLevels() {
+    return Objects.requireNonNull(directory.find(Uri.of("com.new"))).trustLevels().authids();
   }
 
   @Test

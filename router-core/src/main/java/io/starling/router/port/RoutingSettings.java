@@ -242,6 +242,23 @@ public record RoutingSettings(
         compatibility);
   }
 
+  /** Returns the same settings with other trust levels. */
+  public RoutingSettings withTrustLevels(TrustLevels others) {
+    return new RoutingSettings(
+        conformance,
+        requestIds,
+        roleCheck,
+        uriStrictness,
+        disclosure,
+        relayCustomAttributes,
+        callTimeoutMaximum,
+        others,
+        eventHistory,
+        deduplicateByTransactionHash,
+        circuitBreakers,
+        compatibility);
+  }
+
   /** Returns the same settings, imitating another router. */
   public RoutingSettings withCompatibility(Compatibility other) {
     return new RoutingSettings(

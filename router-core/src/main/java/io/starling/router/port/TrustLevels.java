@@ -5,6 +5,7 @@ import io.starling.settings.ConfigException;
 import io.starling.settings.DocumentKeys;
 import io.starling.settings.DocumentKeys.Unknown;
 import io.starling.settings.Key;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,8 +27,8 @@ public record TrustLevels(
             fallback = "{}",
             doc =
                 "Trust level (0 or higher) by authid. Callees and subscribers receive the"
-                    + " sender's level as `trustlevel`. An entry outlives its user, and applies"
-                    + " to a new user with the same name.")
+                    + " sender's level as `trustlevel`. Deleting a user removes their entry. If you"
+                    + " reuse a name, set its level after you add the user.")
         Map<String, Integer> authids,
     @Key(
             name = "trust-levels-by-authrole",
@@ -60,6 +61,20 @@ public record TrustLevels(
                 key + ".\"" + name + "\"", level + " is not a trust level; expected 0 or more");
           }
         });
+  }
+
+  /** Returns these levels without those of some authids. */
+  public TrustLevels without(Collection<String> removed) {
+    Map<String, Integer> left = new LinkedHashMap<>(authids);
+    removed.forEach(left::remove);
+    return new TrustLevels(left, authroles);
+  }
+
+  /** Returns these levels, plus those that {@code source} has for some authids. */
+  public TrustLevels with(TrustLevels source, Collection<String> added) {
+    Map<String, Integer> all = new LinkedHashMap<>(authids);
+    added.forEach(authid -> all.computeIfAbsent(authid, source.authids::get));
+    return new TrustLevels(all, authroles);
   }
 
   /** Returns the level of a principal, -1 when it has none. */

@@ -2,6 +2,7 @@ package io.starling.security.directory;
 
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
+import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
@@ -10,19 +11,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a realm has only because of users and groups: their grants and sources, and memberships in
- * the groups. It goes with them. Who is new has none of it: what was given to somebody of the same
- * name, on another node while the user was removed, is not theirs.
+ * What a realm has only because of users and groups: their grants, sources and trust levels, and
+ * memberships in the groups. It goes with them. Who is new has none of it: what was given to
+ * somebody of the same name, on another node while the user was removed, is not theirs.
  */
 record Cascade(
-    List<Grant> grants, List<Source> sources, List<User> members, List<Group> parts, Set<Role> of) {
-
-  private static final Cascade NONE =
-      new Cascade(List.of(), List.of(), List.of(), List.of(), Set.of());
+    RealmDefinition definition,
+    List<Grant> grants,
+    List<Source> sources,
+    List<User> members,
+    List<Group> parts,
+    Set<Role> of) {
 
   static Cascade of(Realm in, Set<Role> roles) {
     if (roles.isEmpty()) {
-      return NONE;
+      return new Cascade(in.definition(), List.of(), List.of(), List.of(), List.of(), roles);
     }
     Set<String> groups = new HashSet<>();
     for (Role role : roles) {
@@ -31,6 +34,7 @@ record Cascade(
       }
     }
     return new Cascade(
+        in.definition(),
         in.rules().grants().stream().filter(grant -> roles.contains(grant.role())).toList(),
         in.sources().stream()
             .filter(source -> roles.contains(source.who()) || groups.contains(source.role()))
@@ -70,11 +74,12 @@ record Cascade(
 
   /** Returns the same, but memberships stay: there is another group of the name. */
   Cascade withoutMemberships() {
-    return new Cascade(grants, sources, List.of(), List.of(), of);
+    return new Cascade(definition, grants, sources, List.of(), List.of(), of);
   }
 
   /** Removes all but what the update itself has put. */
   void removeBy(RealmUpdate update) {
+    removeTrustLevels(update);
     for (Grant grant : grants) {
       if (!update.grants().containsKey(grant)) {
         update.remove(grant);
@@ -94,6 +99,15 @@ record Cascade(
       if (!update.groups().containsKey(part.name())) {
         update.put(new Group(part.name(), left(part.groups()), part.meta()));
       }
+    }
+  }
+
+  /** Only a deletion removes a level, because a level can be set before its user exists. */
+  private void removeTrustLevels(RealmUpdate update) {
+    List<String> deleted =
+        update.users().keySet().stream().filter(name -> update.users().get(name) == null).toList();
+    if (!deleted.isEmpty() && update.definition() == null) {
+      update.define(definition.withTrustLevels(levels -> levels.without(deleted)));
     }
   }
 

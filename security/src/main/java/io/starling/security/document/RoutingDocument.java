@@ -79,7 +79,19 @@ public final class RoutingDocument {
     all(before).forEach(edits::remove);
     Map<String, Object> merged = all(present);
     merged.putAll(edits);
+    merged.put(
+        AUTHIDS, editedLevels(present.trustLevels(), before.trustLevels(), after.trustLevels()));
     return read(merged);
+  }
+
+  /** An edit of one user's level must not bring back the level of a deleted user. */
+  private static Map<String, Integer> editedLevels(
+      TrustLevels present, TrustLevels before, TrustLevels after) {
+    List<String> edited =
+        Stream.concat(before.authids().keySet().stream(), after.authids().keySet().stream())
+            .filter(name -> !Objects.equals(before.authids().get(name), after.authids().get(name)))
+            .toList();
+    return present.without(edited).with(after, edited).authids();
   }
 
   private static Map<String, Object> all(RoutingSettings settings) {

@@ -2,6 +2,7 @@ package io.starling.security.durable;
 
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RoutingSettings;
+import io.starling.router.port.TrustLevels;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RoutingDocument;
@@ -392,7 +393,9 @@ final class Declarations {
         realm,
         realm.users(),
         wanted,
-        (said, some) -> new RealmContent(said, some, List.of(), List.of(), List.of()));
+        (said, some) ->
+            new RealmContent(
+                withLevelsOfNewUsers(said, realm, some), some, List.of(), List.of(), List.of()));
     putAll(
         realm,
         realm.grants(),
@@ -425,6 +428,16 @@ final class Declarations {
             wanted.contains(routing)
                 ? StoredHistories.laid(store, routing, said.histories(), now.histories())
                 : now.histories());
+  }
+
+  /** A declared user's trust level was deleted with them, and returns with them. */
+  private RealmDefinition withLevelsOfNewUsers(
+      RealmDefinition definition, DeclaredRealm realm, List<User> users) {
+    Realm there = durable.call(draft -> present(draft, realm.uri()));
+    List<String> added =
+        users.stream().map(User::username).filter(name -> there.user(name) == null).toList();
+    TrustLevels declared = realm.definition().object().routing().trustLevels();
+    return definition.withTrustLevels(levels -> levels.with(declared, added));
   }
 
   /** An edit of one key must not reset another one that an administrator has set. */

@@ -5,9 +5,11 @@ import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.RealmSettings;
+import io.starling.router.port.TrustLevels;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,6 +133,16 @@ public record RealmDefinition(
   /** Returns this realm, with {@link #histories} set. */
   public RealmDefinition withHistories(List<HistorySettings> others) {
     return withRouting(routing.withHistories(others));
+  }
+
+  /** Returns this realm, with edited trust levels. */
+  public RealmDefinition withTrustLevels(UnaryOperator<TrustLevels> edit) {
+    TrustLevels edited = edit.apply(routing.trustLevels());
+    return edited.equals(routing.trustLevels())
+        ? this
+        : withRouting(
+            new RealmSettings(
+                routing.uri(), routing.routing().withTrustLevels(edited), routing.quotas()));
   }
 
   /** Returns this realm, with {@link #limits} set. */

@@ -429,6 +429,20 @@ class DeclarationsTest {
   }
 
   @Test
+  void aDeletedUsersTrustLevelReturnsOnlyWithTheDeclaredUser() {
+    String levels = "'trust_levels_by_authid': {'ada': %d, 'bob': 9}, 'users'";
+    Node node = new Node().declare(FILE.replace("'users'", levels.formatted(1)));
+    node.durable.run(draft -> draft.removeUser(SHOP, "bob"));
+
+    node.startWith(FILE.replace("'users'", levels.formatted(2)));
+    assertThat(node.shop().effectiveRouting().trustLevels().authids()).isEqualTo(Map.of("ada", 2));
+
+    node.startWith(EDITED.replace("'users'", levels.formatted(2)));
+    assertThat(node.shop().effectiveRouting().trustLevels().authids())
+        .isEqualTo(Map.of("ada", 2, "bob", 9));
+  }
+
+  @Test
   void anEditedRoutingSettingLeavesTheOthersAsAnAdministratorHasSetThem() {
     Node node = new Node().declare(FILE);
     node.durable.run(
