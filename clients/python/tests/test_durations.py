@@ -5,13 +5,20 @@ import datetime
 
 import pytest
 
-from starling_wamp import Limits, Procedure, WampError
+from starling_wamp import Limits, Procedure, TaskRequest, WampError
 from starling_wamp._durations import to_seconds
 
 
 def test_a_bare_number_is_seconds():
     written = ['500ms', '5s', '2m', '1h', '1d', 1.5, datetime.timedelta(minutes=1), None]
     assert [to_seconds(each) for each in written] == [0.5, 5, 120, 3600, 86_400, 1.5, 60, None]
+
+
+def test_options_are_read_back_as_seconds():
+    times = ['queue_age', 'attempt_timeout', 'reconnect_delay', 'silence', 'drain_timeout']
+    assert Limits(**dict.fromkeys(times, '2m')) == Limits(**dict.fromkeys(times, 120))
+    assert Procedure('a', timeout='500ms').timeout == 0.5
+    assert TaskRequest('a', delay='1m', start_timeout='5s') == TaskRequest('a', delay=60, start_timeout=5)
 
 
 @pytest.mark.parametrize('text', ['', '5', '-5s', '1.5s', '1h30m', '5M', '0s'])

@@ -12,6 +12,7 @@ import type {
   CallOptions,
   ClientOptions,
   Dictionary,
+  Duration,
   Login,
   Procedure,
   PublishOptions,
@@ -34,7 +35,7 @@ export class Client {
   #publications = 0
 
   /** @internal */
-  constructor(options: ClientOptions, environment: Environment) {
+  constructor(options: ClientOptions<Duration>, environment: Environment) {
     const randomDigits = () => Math.floor(environment.random() * 2 ** 52).toString(36)
     this.#peer = new Peer(new Settings(options, environment), loginOf(options))
     this.#idPrefix = `${randomDigits()}${randomDigits()}-`
@@ -71,7 +72,11 @@ export class Client {
   }
 
   /** Calls a procedure, and resolves to its first result. */
-  call<T = Value>(procedure: string, args?: readonly unknown[], options: CallOptions = {}): Promise<T> {
+  call<T = Value>(
+    procedure: string,
+    args?: readonly unknown[],
+    options: CallOptions<Duration> = {},
+  ): Promise<T> {
     return new Promise((resolve, reject) => {
       startCall(this.#peer, procedure, args, options, false, (answer) => resolve(answer[3]?.[0]), reject)
     })
@@ -81,7 +86,7 @@ export class Client {
   callForResult<Args extends readonly unknown[] = Value[]>(
     procedure: string,
     args?: readonly unknown[],
-    options: CallOptions = {},
+    options: CallOptions<Duration> = {},
   ): Promise<Result<Args>> {
     return new Promise((resolve, reject) => {
       const answered = (answer: Message) => resolve(new Result(answer[3] ?? [], answer[4]))
@@ -96,7 +101,7 @@ export class Client {
   stream<T = Value>(
     procedure: string,
     args?: readonly unknown[],
-    options: CallOptions = {},
+    options: CallOptions<Duration> = {},
   ): AsyncIterableIterator<T> {
     let fail: ((uri: string, problem: string) => void) | undefined
     const results = new Handoff<T>(() => fail?.(CANCELED, 'The results are no longer read'))
@@ -212,7 +217,7 @@ export class Client {
   }
 }
 
-function loginOf({ login, token, authid }: ClientOptions): Login | undefined {
+function loginOf({ login, token, authid }: ClientOptions<Duration>): Login | undefined {
   if (login && (token !== undefined || authid !== undefined)) {
     throw new TypeError('login cannot be combined with token or authid')
   }

@@ -1,7 +1,7 @@
 import { Client } from './client.js'
 import { createEnvironment } from './platform/environment.js'
 import { webSockets } from './platform/web-socket.js'
-import type { ClientOptions } from './types.js'
+import type { ClientOptions, Duration } from './types.js'
 
 export { type Dispatched, RequestError, reject, retryAfter, WampError } from './errors.js'
 export { type HistoryOptions, type HistoryPage, readHistory } from './history.js'
@@ -25,13 +25,13 @@ export type { Client }
  * Connects to a router, and resolves when the first session is open. It keeps trying while the router is
  * unreachable, and rejects if the login is refused or `signal` is aborted.
  */
-export async function connect(options: ClientOptions): Promise<Client> {
+export async function connect(options: ClientOptions<Duration>): Promise<Client> {
   const client = createClient(options)
   await client.ready()
   return client
 }
 
 /** Returns a client that connects when it is first used. Until then it holds no socket and no timer. */
-export function createClient(options: ClientOptions): Client {
+export function createClient(options: ClientOptions<Duration>): Client {
   return new Client(options, createEnvironment(webSockets(options)))
 }

@@ -20,11 +20,11 @@ export interface MapSource<T, Sent = T> {
   publish?(this: never, client: never, payload: Sent): unknown
 }
 
-export interface WriteOptions {
+export interface WriteOptions<Time extends Duration = number> {
   /** A lower revision never replaces a higher one. */
   revision?: number | undefined
   /** Seconds after which the value expires. */
-  ttl?: Duration | undefined
+  ttl?: Time | undefined
   /** Whether to wait until two nodes have the change on disk. True by default. */
   stored?: boolean | undefined
   signal?: AbortSignal | undefined
@@ -38,7 +38,7 @@ export interface LiveMap<T = Value, Sent = T> {
   /** The topic that was written last. Its value may have been removed since. */
   readonly newest: string | undefined
   get(key: MapKey): T | undefined
-  set(key: MapKey, value: Sent, options?: WriteOptions): Promise<void>
+  set(key: MapKey, value: Sent, options?: WriteOptions<Duration>): Promise<void>
   delete(key: MapKey, options?: Omit<WriteOptions, 'ttl'>): Promise<void>
   /** Reports all topics or only one, now and after each change, until the returned function is called. */
   onChange(listener: (topics: readonly string[]) => unknown, only?: string): () => void
@@ -95,7 +95,7 @@ class MapHandle<T, Sent> extends Handle implements LiveMap<T, Sent> {
     return this.values.get(typeof key === 'string' ? key : key.uri)
   }
 
-  set(key: MapKey, value: Sent, options: WriteOptions = {}): Promise<void> {
+  set(key: MapKey, value: Sent, options: WriteOptions<Duration> = {}): Promise<void> {
     return this.#write(key, [value], options)
   }
 
@@ -128,7 +128,7 @@ class MapHandle<T, Sent> extends Handle implements LiveMap<T, Sent> {
   async #write(
     key: MapKey,
     args: [Sent] | undefined,
-    { revision, ttl, stored = true, signal }: WriteOptions,
+    { revision, ttl, stored = true, signal }: WriteOptions<Duration>,
   ) {
     const topic = typeof key === 'string' ? key : key.uri
     if (!matches(this.#source, topic)) {

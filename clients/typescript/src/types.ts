@@ -34,7 +34,7 @@ export interface Serializer {
   decode(data: string | Uint8Array): unknown
 }
 
-export interface ClientOptions {
+export interface ClientOptions<Time extends Duration = number> {
   /** One `ws:` or `wss:` URL, or several that are tried in turn. */
   url: string | readonly string[]
   realm: string
@@ -48,18 +48,18 @@ export interface ClientOptions {
   /** Whether to ask for a session that survives a lost connection. True by default. */
   resume?: boolean | undefined
   /** Limits of the calls and publications that wait for a connection. */
-  queue?: Partial<QueueLimits> | undefined
+  queue?: Partial<QueueLimits<Time>> | undefined
   /**
    * Bytes of requests that can wait for their turn while the client is connected, free of the limits of `queue`.
    * 128 MiB by default, or 0 if `queue` is set.
    */
   backlog?: number | undefined
   /** The delay between connection attempts is random, up to a limit that doubles from `initial` to `max`. */
-  backoff?: Partial<Backoff> | undefined
+  backoff?: Partial<Backoff<Time>> | undefined
   /** Milliseconds for opening a connection and logging in. 10,000 by default. */
-  connectTimeout?: Duration | undefined
+  connectTimeout?: Time | undefined
   /** Milliseconds after which a silent connection is replaced. 18,000 by default. */
-  silenceTimeout?: Duration | undefined
+  silenceTimeout?: Time | undefined
   /** Certificates, headers and a proxy. Only Node.js supports them. */
   socket?: SocketOptions | undefined
   /** Replaces the platform's WebSocket. */
@@ -86,20 +86,20 @@ export interface SocketOptions {
   agent?: object | undefined
 }
 
-export interface QueueLimits {
+export interface QueueLimits<Time extends Duration = number> {
   /** 1,000 requests by default. */
   count: number
   /** 8 MiB by default. */
   bytes: number
   /** 30,000 milliseconds by default. */
-  age: Duration
+  age: Time
 }
 
-export interface Backoff {
+export interface Backoff<Time extends Duration = number> {
   /** 250 milliseconds by default. */
-  initial: Duration
+  initial: Time
   /** 10,000 milliseconds by default. */
-  max: Duration
+  max: Time
 }
 
 /** `closed` and `failed` are final. `failed` means that the router has refused the login. */
@@ -125,9 +125,9 @@ export interface RequestOptions {
   options?: Dictionary | undefined
 }
 
-export interface CallOptions extends RequestOptions {
+export interface CallOptions<Time extends Duration = number> extends RequestOptions {
   /** Milliseconds to wait for the result, or for each progressive result. */
-  timeout?: Duration | undefined
+  timeout?: Time | undefined
   /** The call is safe to run twice, so it is repeated if its connection or its callee is lost. */
   idempotent?: boolean | undefined
 }

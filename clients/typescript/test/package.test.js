@@ -45,7 +45,7 @@ after(async () => {
 
 test('a Node.js project compiles with strict TypeScript and without the DOM types, and runs', async () => {
   const types = ['--lib', 'es2022', '--typeRoots', here('../node_modules/@types'), '--types', 'node']
-  await compile('--module', 'nodenext', ...types, 'service.ts')
+  await compile('--module', 'nodenext', ...types, 'service.ts', 'options.ts')
   const { stdout } = await run(process.execPath, 'service.js', node.url)
   assert.equal(stdout, '5 tea\n')
 })

@@ -11,7 +11,6 @@ from typing import Any, Generic, Self, TypeVar
 from . import _tracing
 from ._core.messages import CALL, PUBLISH, Message, payload
 from ._core.requests import Outcome, Request
-from ._durations import to_seconds
 from ._errors import WampError, request_error
 from ._host import Signal
 from ._runtime import Runtime
@@ -193,7 +192,7 @@ def _submit_call(
 ) -> Request:
     timeout, idempotent = None, False
     if isinstance(procedure, Procedure):
-        timeout, idempotent = to_seconds(procedure.timeout), procedure.idempotent
+        timeout, idempotent = procedure.timeout, procedure.idempotent
         milliseconds = None if timeout is None else max(1, round(timeout * 1000))
         options |= given(
             timeout=milliseconds, x_idempotent=idempotent or None, disclose_me=procedure.disclose_me or None

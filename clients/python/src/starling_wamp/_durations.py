@@ -23,3 +23,9 @@ def to_seconds(duration: Duration | None) -> float | None:
     if not (parts := _FORM.fullmatch(duration)):
         raise ValueError(f'{duration!r} is not a duration; write it like 500ms, 10s, 2m or 1h')
     return int(parts[1]) * _MILLISECONDS[parts[2]] / 1000
+
+
+def store_as_seconds(options: object, *fields: str) -> None:
+    """Converts fields of a new frozen dataclass, whose constructor accepts every form of a duration."""
+    for field in fields:
+        object.__setattr__(options, field, to_seconds(getattr(options, field)))

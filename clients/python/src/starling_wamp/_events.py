@@ -9,7 +9,6 @@ from typing import Any, Self
 from . import _tracing
 from ._calls import when_dropped
 from ._core.ports import backoff
-from ._durations import to_seconds
 from ._errors import ClientClosed, WampError
 from ._host import Signal
 from ._runtime import Runtime
@@ -62,7 +61,7 @@ class Inbox:
                 return
             except Exception as error:
                 runtime.report(f'could not load the state of {reader.feed.topic}, and will try again', error)
-            await asyncio.sleep(backoff(runtime.host, failures, to_seconds(runtime.limits.reconnect_delay)))
+            await asyncio.sleep(backoff(runtime.host, failures, runtime.limits.reconnect_delay))
             failures += 1
         reader.close()  # The waiting events have no state to apply to.
 

@@ -14,7 +14,6 @@ from typing import Any, Literal
 from ._core.engine import Engine
 from ._core.intents import Intent
 from ._core.subscriptions import Reader
-from ._durations import to_seconds
 from ._errors import ClientClosed, WampError
 from ._host import AsyncioHost
 from ._serializers import Serializer
@@ -95,7 +94,7 @@ class Runtime:
         if not self.is_closing:
             self.is_closing = True
             self._closing_since = self.host.time()
-            delay_exit(to_seconds(self.limits.drain_timeout))
+            delay_exit(self.limits.drain_timeout)
             for reader in self.handled_readers:
                 reader.is_sealed = True
             self.host.spawn(self._drain_and_leave())
@@ -106,7 +105,7 @@ class Runtime:
             self.close()
             await self.host.changed.until(lambda: self.has_stopped)
             if self._last_notification is not None:
-                await asyncio.wait([self._last_notification], timeout=to_seconds(self.limits.drain_timeout))
+                await asyncio.wait([self._last_notification], timeout=self.limits.drain_timeout)
         finally:
             self.engine.connection.close()
             await self.host.stop()
@@ -125,7 +124,7 @@ class Runtime:
 
     def has_time_for_an_event(self) -> bool:
         """A backlog gets half of the drain timeout, so that its last handler need not be canceled midway."""
-        return not self.is_closing or self.host.time() - self._closing_since < to_seconds(self.limits.drain_timeout) / 2
+        return not self.is_closing or self.host.time() - self._closing_since < self.limits.drain_timeout / 2
 
     def work_started(self, kind: Work) -> None:
         self._unfinished[kind] += 1
@@ -154,7 +153,7 @@ class Runtime:
             return self.has_stopped or not (may_be_invoked or self._unfinished['handler'] or any(backlogs))
 
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(to_seconds(self.limits.drain_timeout)):
+            async with asyncio.timeout(self.limits.drain_timeout):
                 await self.host.changed.until(is_drained)
                 self.engine.requests.refuse_more()
                 await self.host.changed.until(lambda: not self._unfinished['publication'])

@@ -7,12 +7,12 @@ import datetime
 import math
 import secrets
 from collections.abc import Callable, Sequence
-from typing import Any, Generic, Literal, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, Literal, Self, TypeVar
 
 from . import _calls
 from ._core.ports import backoff
 from ._core.session import encode
-from ._durations import Duration, to_seconds
+from ._durations import Duration, store_as_seconds
 from ._errors import ClientClosed, WampError, request_error
 from ._runtime import Runtime
 from ._values import Procedure, Result
@@ -44,10 +44,19 @@ class TaskRequest:
     _: dataclasses.KW_ONLY
     key: str | None = None
     """Starts with the same user, procedure and key return the same task. The default is random."""
-    delay: Duration | None = None
+    delay: float | None = None
     """Seconds before the first attempt."""
-    start_timeout: Duration | None = None
+    start_timeout: float | None = None
     """Seconds after which the start raises TimeoutError. The task may then exist. By default it keeps trying."""
+
+    if TYPE_CHECKING:
+
+        def __init__(
+            self, uri: str, *, key: str | None = ..., delay: Duration | None = ..., start_timeout: Duration | None = ...
+        ) -> None: ...
+
+    def __post_init__(self) -> None:
+        store_as_seconds(self, 'delay', 'start_timeout')
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -162,8 +171,8 @@ async def start(runtime: Runtime, request: TaskRequest, arguments: Result) -> st
     # A retry must send the same arguments, even if the application has changed its objects.
     call = runtime.serializer.decode(encode(runtime.serializer, [request.uri, arguments.args, arguments.kwargs]))
     key = secrets.token_hex(16) if request.key is None else request.key
-    delay = None if request.delay is None else math.ceil(to_seconds(request.delay) * 1000)
-    async with asyncio.timeout(to_seconds(request.start_timeout)):
+    delay = None if request.delay is None else math.ceil(request.delay * 1000)
+    async with asyncio.timeout(request.start_timeout):
         started: dict[str, str] = await _persist(runtime, _TEMPORARY, 'start', *call, key=key, delay=delay)
     return started['id']
 
@@ -185,7 +194,7 @@ async def _persist(runtime: Runtime, temporary: set[str], verb: str, *args: obje
                     error.dispatched = 'unknown'  # An earlier request may have had an effect.
                 raise
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(backoff(runtime.host, failures, to_seconds(runtime.limits.reconnect_delay))):
+            async with asyncio.timeout(backoff(runtime.host, failures, runtime.limits.reconnect_delay)):
                 await runtime.host.changed.until(lambda: runtime.has_stopped)
         failures += 1
 

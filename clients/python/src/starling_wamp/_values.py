@@ -3,9 +3,9 @@
 import dataclasses
 import threading
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from typing import Any, Generic, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, Literal, TypeVar
 
-from ._durations import Duration, to_seconds
+from ._durations import Duration, store_as_seconds
 from ._errors import WampError
 
 T = TypeVar('T')
@@ -22,13 +22,29 @@ class Procedure(Generic[T]):
     _: dataclasses.KW_ONLY
     returns: type[T] | None = None
     """The type to which the result is converted."""
-    timeout: Duration | None = None
+    timeout: float | None = None
     """Seconds to wait for the result, or for the next progressive result."""
     idempotent: bool = False
     """Whether the call is safe to run twice. It is then repeated if its callee or session is lost."""
     disclose_me: bool = False
     options: Mapping[str, Any] = dataclasses.field(default_factory=dict)
     """Further options of the CALL message."""
+
+    if TYPE_CHECKING:
+
+        def __init__(
+            self,
+            uri: str,
+            *,
+            returns: type[T] | None = ...,
+            timeout: Duration | None = ...,
+            idempotent: bool = ...,
+            disclose_me: bool = ...,
+            options: Mapping[str, Any] = ...,
+        ) -> None: ...
+
+    def __post_init__(self) -> None:
+        store_as_seconds(self, 'timeout')
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -147,24 +163,40 @@ class Limits:
     queue_count: int = 1000
     """Requests that wait for a connection."""
     queue_bytes: int = 8 << 20
-    queue_age: Duration = 30
+    queue_age: float = 30
     backlog_count: int = 10_000
     """Events that wait for one handler, or progressive results that wait for one reader."""
     backlog_bytes: int = 16 << 20
     threads: int | None = None
     """Threads that all plain handlers share. By default, only each handler's own concurrency limits them."""
-    attempt_timeout: Duration = 10
+    attempt_timeout: float = 10
     """Time for one attempt to connect and log in."""
-    reconnect_delay: Duration = 10
+    reconnect_delay: float = 10
     """Longest delay between two attempts."""
-    silence: Duration = 20
+    silence: float = 20
     """Time within which a silent connection is given up."""
-    drain_timeout: Duration = 20
+    drain_timeout: float = 20
     """Time for which closing waits for handlers and open publications."""
 
+    if TYPE_CHECKING:
+
+        def __init__(
+            self,
+            queue_count: int = ...,
+            queue_bytes: int = ...,
+            queue_age: Duration = ...,
+            backlog_count: int = ...,
+            backlog_bytes: int = ...,
+            threads: int | None = ...,
+            attempt_timeout: Duration = ...,
+            reconnect_delay: Duration = ...,
+            silence: Duration = ...,
+            drain_timeout: Duration = ...,
+        ) -> None: ...
+
     def __post_init__(self) -> None:
+        store_as_seconds(self, 'queue_age', 'attempt_timeout', 'reconnect_delay', 'silence', 'drain_timeout')
         for field in dataclasses.fields(self):
             value = getattr(self, field.name)
-            amount = to_seconds(value) if field.type is Duration else value
-            if value is not field.default and not amount > 0:
+            if value is not field.default and not value > 0:
                 raise ValueError(f'{field.name} must be positive, but is {value}')

@@ -49,18 +49,31 @@ class RawArguments(TypedDict, total=False):
     kwargs: Mapping[str, Any]
 
 
-class CallOptions(TypedDict, total=False):
-    """The options of `starling_wamp.Procedure`."""
-
-    timeout: Duration | None
+class _CallSettings(TypedDict, total=False):
     idempotent: bool
     disclose_me: bool
     options: Mapping[str, Any]
 
 
-class TaskOptions(TypedDict, total=False):
-    """The options of `starling_wamp.TaskRequest`."""
+class CallOptions(_CallSettings, total=False):
+    """The options of `starling_wamp.Procedure`, with times in seconds."""
 
+    timeout: float | None
+
+
+class _CallKeywords(_CallSettings, total=False):
+    timeout: Duration | None
+
+
+class TaskOptions(TypedDict, total=False):
+    """The options of `starling_wamp.TaskRequest`, with times in seconds."""
+
+    key: str | None
+    delay: float | None
+    start_timeout: float | None
+
+
+class _TaskKeywords(TypedDict, total=False):
     key: str | None
     delay: Duration | None
     start_timeout: Duration | None
@@ -117,7 +130,7 @@ class TypedProcedure(Generic[Arguments, Value, Progress]):
         arguments: Arguments,
         *,
         on_progress: Callable[[Progress], object] | None = None,
-        **options: Unpack[CallOptions],
+        **options: Unpack[_CallKeywords],
     ) -> Value:
         """Calls the procedure, and returns its result. Raises WampError.
 
@@ -136,12 +149,12 @@ class TypedProcedure(Generic[Arguments, Value, Progress]):
             raise self._typed(error) from None
         return cast(Value, _single_value(result))
 
-    def call_blocking(self, client: blocking.Client, arguments: Arguments, **options: Unpack[CallOptions]) -> Value:
+    def call_blocking(self, client: blocking.Client, arguments: Arguments, **options: Unpack[_CallKeywords]) -> Value:
         """Like `call`, for the blocking client."""
         return client._background.run(lambda: self.call(client._inner, arguments, **options))
 
     async def start(
-        self, client: Client, arguments: Arguments, **options: Unpack[TaskOptions]
+        self, client: Client, arguments: Arguments, **options: Unpack[_TaskKeywords]
     ) -> Task[Value, Progress]:
         """Starts the procedure as a task, as `Client.start_task` does."""
         request = TaskRequest(self.uri, **options)
@@ -152,7 +165,7 @@ class TypedProcedure(Generic[Arguments, Value, Progress]):
         return Task(client._runtime, id, _single_value, _single_value, self._typed)
 
     def start_blocking(
-        self, client: blocking.Client, arguments: Arguments, **options: Unpack[TaskOptions]
+        self, client: blocking.Client, arguments: Arguments, **options: Unpack[_TaskKeywords]
     ) -> blocking.Task[Value, Progress]:
         """Like `start`, for the blocking client."""
         task = client._background.run(lambda: self.start(client._inner, arguments, **options))

@@ -7,9 +7,10 @@ import { ticket } from '../logins.js'
 import type { ClientOptions, Duration, Login } from '../types.js'
 import { useLatest } from './handle.js'
 
-export interface LoginHookOptions extends Omit<ClientOptions, 'login' | 'token' | 'authid' | 'signal'> {
+export interface LoginHookOptions<Time extends Duration = number>
+  extends Omit<ClientOptions<Time>, 'login' | 'token' | 'authid' | 'signal'> {
   /** Milliseconds for which the login survives a reload. 12 hours by default. */
-  lifetime?: Duration | undefined
+  lifetime?: Time | undefined
 }
 
 export interface LoginState {
@@ -38,7 +39,7 @@ interface Ticket {
 }
 
 /** Logs a user in, and keeps a ticket in `sessionStorage`, so that the login survives a reload. */
-export function useLogin(options: LoginHookOptions): LoginState {
+export function useLogin(options: LoginHookOptions<Duration>): LoginState {
   const latest = useLatest(options)
   const key = `starling.login ${options.realm} ${options.url}`
   const [request, setRequest] = useState<Request>({ key })

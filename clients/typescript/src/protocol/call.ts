@@ -1,4 +1,4 @@
-import type { CallOptions, Dictionary } from '../types.js'
+import type { CallOptions, Dictionary, Duration } from '../types.js'
 import { CALL, type Message, withPayload } from './messages.js'
 import type { Submission } from './outbox.js'
 import type { Peer } from './peer.js'
@@ -9,7 +9,7 @@ export function startCall(
   peer: Peer,
   procedure: string,
   args: readonly unknown[] | undefined,
-  options: CallOptions,
+  options: CallOptions<Duration>,
   wantsProgress: boolean,
   resolve: (answer: Message) => void,
   reject: Submission['reject'],

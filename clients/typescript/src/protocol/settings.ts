@@ -11,15 +11,15 @@ export class Settings {
   readonly realm: string
   readonly serializer: Serializer
   readonly resume: boolean
-  readonly queue: Record<keyof QueueLimits, number>
+  readonly queue: QueueLimits
   readonly backlog: number
   readonly connectTimeout: number
   readonly silenceTimeout: number
   readonly onGap: (gap: Gap) => unknown
-  readonly #backoff: Record<keyof Backoff, number>
+  readonly #backoff: Backoff
   readonly #onError: (error: Error) => void
 
-  constructor(options: ClientOptions, environment: Environment) {
+  constructor(options: ClientOptions<Duration>, environment: Environment) {
     this.environment = environment
     this.urls = [options.url].flat()
     this.realm = options.realm

@@ -11,12 +11,12 @@ import { Task, type TaskOptions, type TaskState, type TaskStatus } from './task.
 export type { TaskUpdate } from './task.js'
 export type { Task, TaskOptions, TaskState, TaskStatus, WithCheckpoint }
 
-export interface StartTaskOptions extends TaskOptions {
+export interface StartTaskOptions<Time extends Duration = number> extends TaskOptions {
   kwargs?: Dictionary | undefined
   /** Starts with the same user, procedure and key return the same task. The default is random. */
   key?: string | undefined
   /** Milliseconds before the first attempt. */
-  delay?: Duration | undefined
+  delay?: Time | undefined
 }
 
 export interface ListTasksOptions extends TaskOptions {
@@ -41,7 +41,7 @@ export async function startTask<Result = Value, Progress = Value>(
   client: Client,
   procedure: string,
   args: readonly unknown[] = [],
-  { kwargs = {}, key = randomKey(), delay, signal }: StartTaskOptions = {},
+  { kwargs = {}, key = randomKey(), delay, signal }: StartTaskOptions<Duration> = {},
 ): Promise<Task<Result, Progress>> {
   const { serializer } = Client.peerOf(client).leases.settings
   // A retry must send the same arguments, even if the application has changed its objects.

@@ -12,7 +12,7 @@ import type { Duration } from '../types.js'
 import { NodeProcess } from './process.js'
 import { FaultProxy } from './proxy.js'
 
-export interface TestNodeOptions {
+export interface TestNodeOptions<Time extends Duration = number> {
   /** The folder of the Starling distribution. By default `STARLING_HOME`, or else `starling` on the PATH. */
   home?: string | undefined
   /** The contents of the configuration file. By default there is one realm, `test`, without security. */
@@ -22,7 +22,7 @@ export interface TestNodeOptions {
   /** A data directory that outlives the node. By default, the node has a temporary one. */
   dataDir?: string | undefined
   /** Milliseconds for starting the node. 120,000 by default. */
-  startTimeout?: Duration | undefined
+  startTimeout?: Time | undefined
 }
 
 export interface TestNode {
@@ -35,7 +35,7 @@ export interface TestNode {
   /** The end of the node's log. */
   readonly log: string
   /** Connects a client that is closed when the node stops. */
-  connect(options?: Partial<ClientOptions>): Promise<Client>
+  connect(options?: Partial<ClientOptions<Duration>>): Promise<Client>
   /** Runs an administrative command of `starling` against the node, and resolves to its output. */
   run(...args: string[]): Promise<{ stdout: string; stderr: string }>
   /** Breaks all connections. Clients can reconnect at once. */
@@ -52,7 +52,7 @@ export interface TestNode {
 }
 
 /** Starts a node on free loopback ports. */
-export async function startNode(options: TestNodeOptions = {}): Promise<TestNode> {
+export async function startNode(options: TestNodeOptions<Duration> = {}): Promise<TestNode> {
   const { home = process.env.STARLING_HOME } = options
   const startTimeout = milliseconds('startTimeout', options.startTimeout ?? 120_000)
   const config = configOf(options)
@@ -122,7 +122,7 @@ export async function startNode(options: TestNodeOptions = {}): Promise<TestNode
   }
 }
 
-function configOf({ config, durable }: TestNodeOptions): Dictionary {
+function configOf({ config, durable }: TestNodeOptions<Duration>): Dictionary {
   if (config?.realms && durable) {
     throw new TypeError('durable applies only to the default realm. Add event_history to your own realms.')
   }

@@ -4,7 +4,15 @@ import { startCall } from '../protocol/call.js'
 import { CANCELED, INVALID_ARGUMENT, type Message } from '../protocol/messages.js'
 import { type StartTaskOptions, startTask, type WithCheckpoint } from '../tasks/index.js'
 import { Task } from '../tasks/task.js'
-import type { CallOptions, Dictionary, Invocation, RegisterOptions, Registration, Value } from '../types.js'
+import type {
+  CallOptions,
+  Dictionary,
+  Duration,
+  Invocation,
+  RegisterOptions,
+  Registration,
+  Value,
+} from '../types.js'
 import type { TypedError } from './error.js'
 import {
   defined,
@@ -40,7 +48,8 @@ export interface ProcedureDefinition<
   hints?: { read_only?: boolean; destructive?: boolean; idempotent?: boolean; open_world?: boolean }
 }
 
-export interface TypedCallOptions<Progress> extends Omit<CallOptions, 'kwargs'> {
+export interface TypedCallOptions<Progress, Time extends Duration = number>
+  extends Omit<CallOptions<Time>, 'kwargs'> {
   /** Receives each progressive result, in order and before the final one. If it throws, the call is canceled. */
   onProgress?: ((progress: Progress) => void) | undefined
 }
@@ -71,7 +80,7 @@ export class TypedProcedure<Arguments extends Schema, Result extends Schema, Pro
   /** Calls the procedure, and resolves to its result. */
   call(
     client: Client,
-    ...[named, options = {}]: CallParameters<Input<Arguments>, TypedCallOptions<Output<Progress>>>
+    ...[named, options = {}]: CallParameters<Input<Arguments>, TypedCallOptions<Output<Progress>, Duration>>
   ): Promise<Output<Result>> {
     const { result, progress, hints } = this.#definition
     const { onProgress, idempotent = hints?.idempotent } = options
@@ -109,7 +118,7 @@ export class TypedProcedure<Arguments extends Schema, Result extends Schema, Pro
   /** Starts the procedure as a task, as `startTask` does. */
   async start(
     client: Client,
-    ...[named, options]: CallParameters<Input<Arguments>, Omit<StartTaskOptions, 'kwargs'>>
+    ...[named, options]: CallParameters<Input<Arguments>, Omit<StartTaskOptions<Duration>, 'kwargs'>>
   ): Promise<Task<Output<Result>, Output<Progress>>> {
     const { args, kwargs } = this.#split(named ?? {})
     return this.attach(client, (await startTask(client, this.uri, args, { ...options, kwargs })).id)

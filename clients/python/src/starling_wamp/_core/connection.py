@@ -4,7 +4,6 @@ import logging
 from collections.abc import Sequence
 from typing import Any, Protocol
 
-from .._durations import to_seconds
 from .._errors import ConnectionLost, LoginRefused, WampError, request_error
 from .._serializers import Serializer
 from .._values import Limits, SessionInfo, State
@@ -101,11 +100,11 @@ class Connection:
         """The next attempt, or the timeout of the running attempt or of GOODBYE."""
         self._credential = Slot()
         self._resume_deadline = Slot()
-        self._heartbeat = Heartbeat(host, to_seconds(limits.silence), self._on_silence)
+        self._heartbeat = Heartbeat(host, limits.silence, self._on_silence)
         self._renewal: Renewal | None = None
 
     def start(self) -> None:
-        timeout = to_seconds(self._limits.attempt_timeout)
+        timeout = self._limits.attempt_timeout
         self._deadline.set(self._host.call_later(timeout, lambda: self.link_lost(f'no session within {timeout:g} s')))
         self._link = self._host.open(self._url, self)
 
@@ -295,7 +294,7 @@ class Connection:
             self._url_index += 1
         elif self._host.time() - self._connected_at >= _STABLE_AFTER:
             self._failures = 0
-        delay = backoff(self._host, self._failures // len(self._urls), to_seconds(self._limits.reconnect_delay))
+        delay = backoff(self._host, self._failures // len(self._urls), self._limits.reconnect_delay)
         self._failures += 1
         self._deadline.set(self._host.call_later(delay, self.start))
         if was_connected:

@@ -4,7 +4,6 @@ import functools
 from collections.abc import Callable
 from typing import Protocol
 
-from .._durations import to_seconds
 from .._errors import ClientClosed, ConnectionLost, Dispatched, WampError, request_error
 from .._serializers import Serializer
 from .._values import Limits
@@ -190,7 +189,7 @@ class Requests:
     def _enqueue(self, request: Request) -> None:
         self._queue[request] = None
         self._queued_bytes += len(request.data)
-        age = to_seconds(self._limits.queue_age)
+        age = self._limits.queue_age
         request.queue_timer.set(self._host.call_later(age, lambda: self._expire(request, 'connection', age)))
 
     def _dequeue(self, request: Request) -> None:
