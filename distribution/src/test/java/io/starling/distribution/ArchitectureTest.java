@@ -18,6 +18,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.starling.kit.Feature;
+import io.starling.kit.FeatureContext;
+import io.starling.kit.FeatureProvider;
 import io.starling.kit.delivery.DeliveryWindow;
 import io.starling.router.heap.Account;
 import io.starling.router.heap.NodeMemory;
@@ -187,6 +190,20 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAnyPackage(forbidden))
             .because("what two features need belongs in the kit"));
+  }
+
+  @Test
+  void onlyAProviderAndItsFeatureSeeTheWholeContext() {
+    assertThat(
+            classes.get(FeatureContext.class).getDirectDependenciesToSelf().stream()
+                .map(dependency -> dependency.getOriginClass().getName().split("\\$", 2)[0])
+                .distinct()
+                .map(classes::get)
+                .filter(type -> !type.isAssignableTo(Feature.class))
+                .filter(type -> !type.isAssignableTo(FeatureProvider.class))
+                .map(JavaClass::getSimpleName))
+        .as("pass a class only the parts of the FeatureContext that it uses")
+        .containsExactlyInAnyOrder("Node", "NodeContext", "FeatureSettings");
   }
 
   @Test

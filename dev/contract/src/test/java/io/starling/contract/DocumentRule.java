@@ -284,6 +284,7 @@ enum DocumentRule {
     try {
       site.a
           .context()
+          .realms()
           .secrets()
           .change(
               writing -> {
@@ -298,6 +299,7 @@ enum DocumentRule {
     } finally {
       site.a
           .context()
+          .realms()
           .secrets()
           .change(
               writing -> {

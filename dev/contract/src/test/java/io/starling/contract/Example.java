@@ -89,6 +89,7 @@ record Example(Site site, FeatureProvider<?> provider, DocumentKind<?> kind, Str
     for (Document<?> document : stored(site.a)) {
       site.a
           .context()
+          .realms()
           .secrets()
           .change(
               writing -> {

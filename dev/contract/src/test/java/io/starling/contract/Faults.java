@@ -32,7 +32,11 @@ final class Faults implements Outlet, Validator.Check {
   @SuppressWarnings("unchecked") // The type of the field.
   void validateFor(Member node) throws ReflectiveOperationException {
     Validator validator =
-        node.context().extensions().get(Descriptions.class, Descriptions.NONE).validator();
+        node.context()
+            .features()
+            .extensions()
+            .get(Descriptions.class, Descriptions.NONE)
+            .validator();
     Field checks = validator.getClass().getDeclaredField("checks");
     checks.setAccessible(true);
     ((Map<Uri, Validator.Checks>) checks.get(validator))

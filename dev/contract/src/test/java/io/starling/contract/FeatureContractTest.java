@@ -155,7 +155,7 @@ class FeatureContractTest {
   @Test
   @QuickTier
   void everyDocumentIsChargedUntilItIsDeleted() {
-    BuiltMemory memory = site.a.context().secrets().builtMemory();
+    BuiltMemory memory = site.a.context().realms().secrets().builtMemory();
     Uri realm = Uri.of(Site.REALM);
     long room = memory.roomForStored(realm);
     for (FeatureProvider<?> provider : features().toList()) {
@@ -367,6 +367,7 @@ class FeatureContractTest {
 
     site.b
         .context()
+        .realms()
         .losses()
         .count(subject, LossCause.durable("bounced", "it bounced", "fix it"), 7);
 
@@ -384,7 +385,7 @@ class FeatureContractTest {
       assertThat(stranger.call("starling.why.dropped").join().args().toString())
           .doesNotContain("invoices");
     }
-    site.a.context().losses().forget(subject);
-    await().until(() -> site.b.context().losses().byCause(subject).isEmpty());
+    site.a.context().realms().losses().forget(subject);
+    await().until(() -> site.b.context().realms().losses().byCause(subject).isEmpty());
   }
 }

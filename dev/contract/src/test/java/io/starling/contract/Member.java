@@ -95,7 +95,7 @@ record Member(String name, Node node, WampClient root) implements AutoCloseable 
 
   @SuppressWarnings("unchecked") // It is the class of a provider.
   Feature feature(FeatureProvider<?> provider) {
-    return context().feature((Class<? extends FeatureProvider<?>>) provider.getClass());
+    return context().features().feature((Class<? extends FeatureProvider<?>>) provider.getClass());
   }
 
   @Override

@@ -28,7 +28,7 @@ public final class Probe implements FeatureProvider<Probe.Settings> {
   @Override
   public Feature open(Settings settings, FeatureContext node) {
     if (settings.enabled()) {
-      NODES.put(node.name(), node);
+      NODES.put(node.cluster().nodeName(), node);
     }
     return new Feature() {
       @Override

@@ -86,7 +86,11 @@ final class Site implements AutoCloseable {
             "cluster.join=" + a.node().listeners().get("cluster").getFirst());
     createRealm(REALM);
     createRealm(OTHER_REALM);
-    await().until(() -> a.context().nodes().size() == 2 && b.context().nodes().size() == 2);
+    await()
+        .until(
+            () ->
+                a.context().cluster().nodes().size() == 2
+                    && b.context().cluster().nodes().size() == 2);
   }
 
   private static String dumpThreads(Path file) throws IOException {

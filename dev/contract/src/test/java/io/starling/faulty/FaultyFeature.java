@@ -32,9 +32,11 @@ final class FaultyFeature implements Feature {
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   FaultyFeature(FeatureContext context) {
-    this.node = context.name();
+    this.node = context.cluster().nodeName();
     for (FaultyKind fault : FaultyKind.values()) {
-      stores.put(fault, new DocumentStore<>(fault.kind(), context.documents(), new Handler(fault)));
+      stores.put(
+          fault,
+          new DocumentStore<>(fault.kind(), context.realms().documents(), new Handler(fault)));
       stores.get(fault).open();
     }
   }

@@ -1,6 +1,7 @@
 package io.starling.example;
 
 import io.starling.example.HeartbeatKind.Heartbeat;
+import io.starling.kit.ClusterReports;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
@@ -61,9 +62,14 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   Heartbeats(HeartbeatSettings settings, FeatureContext node) {
     this.settings = settings;
     this.node = node;
-    this.store = new DocumentStore<>(new HeartbeatKind(), node.documents(), this);
+    this.store = new DocumentStore<>(new HeartbeatKind(), node.realms().documents(), this);
     this.timers =
-        new JobRunner<>(node, "heartbeat", (_, nodes) -> Collections.min(nodes), this::startTimer);
+        new JobRunner<>(
+            node.cluster(),
+            node.realms(),
+            "heartbeat",
+            (_, nodes) -> Collections.min(nodes),
+            this::startTimer);
     store.open();
   }
 
@@ -100,7 +106,8 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   private Timer startTimer(Document<Heartbeat> document, Map<String, String> checkpoint) {
     Duration interval = document.content().interval();
     return new Timer(
-        Periodic.on(node.loop(), "heartbeat", interval, interval, () -> beat(document)));
+        Periodic.on(
+            node.messaging().loop(), "heartbeat", interval, interval, () -> beat(document)));
   }
 
   private void beat(Document<Heartbeat> document) {
@@ -111,10 +118,10 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
         .publish(
             document.realm(),
             TOPIC,
-            new ValuePayload(List.of(document.id(), node.name()), Map.of()));
+            new ValuePayload(List.of(document.id(), node.cluster().nodeName()), Map.of()));
   }
 
-  /** Every node computes the same owner, so this needs no {@link FeatureContext#ask}. */
+  /** Every node computes the same owner, so this needs no {@link ClusterReports#ask}. */
   @Override
   public Map<String, @Nullable Object> status(Document<Heartbeat> document) {
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
@@ -130,7 +137,7 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   @Override
   public List<Status> statuses() {
     return store.all().stream()
-        .filter(document -> timers.owner(document).equals(node.name()))
+        .filter(document -> timers.owner(document).equals(node.cluster().nodeName()))
         .map(Heartbeats::stateOf)
         .toList();
   }

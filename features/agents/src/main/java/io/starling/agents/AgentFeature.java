@@ -83,16 +83,18 @@ public final class AgentFeature implements Feature {
     this.endpoint =
         new AgentEndpoint(
             new AgentEndpoint.Surroundings(
-                node.directory(),
+                node.realms().directory(),
                 door,
                 descriptions,
                 this::offers,
                 (realm, procedure) ->
-                    node.extensions()
+                    node.features()
+                        .extensions()
                         .get(CallPolicies.class, NO_POLICIES)
                         .isDurable(realm, procedure),
                 data ->
-                    node.loginSecret()
+                    node.credentials()
+                        .loginSecret()
                         .hmac("state of an agent " + Base64.getEncoder().encodeToString(data)),
                 node.version(),
                 tracer),
@@ -104,12 +106,12 @@ public final class AgentFeature implements Feature {
     try {
       return new ToolServers(
           new ToolServers.Surroundings(
-              node::connect,
-              node::loop,
-              node.outbound(),
-              node.origin(),
-              node.messageSize(),
-              node.values(),
+              node.messaging()::connect,
+              node.messaging()::loop,
+              node.messaging().outbound(),
+              node.messaging().origin(),
+              node.messaging().messageSize(),
+              node.messaging().values(),
               node.version()),
           settings.servers());
     } catch (IllegalArgumentException unsound) {

@@ -22,8 +22,10 @@ public final class AgentProvider implements FeatureProvider<AgentSettings> {
 
   @Override
   public Feature open(AgentSettings settings, FeatureContext node) {
-    Descriptions descriptions = node.extensions().get(Descriptions.class, Descriptions.NONE);
-    return new AgentFeature(settings, node, node.newDoor(), node.tracer(), descriptions);
+    Descriptions descriptions =
+        node.features().extensions().get(Descriptions.class, Descriptions.NONE);
+    return new AgentFeature(
+        settings, node, node.endpoints().newDoor(), node.messaging().tracer(), descriptions);
   }
 
   @Override

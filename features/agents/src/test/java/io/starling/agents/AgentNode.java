@@ -30,7 +30,7 @@ public final class AgentNode {
               new AgentFeature(
                   written.section("agents").as(AgentSettings.class),
                   node,
-                  node.newDoor(),
+                  node.endpoints().newDoor(),
                   Tracer.NONE,
                   contracts.extensions().get(Descriptions.class, Descriptions.NONE)),
               contracts);

@@ -4,7 +4,8 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.connectors.document.Connector;
 import io.starling.connectors.document.Procedure;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.OtherFeatures;
+import io.starling.kit.RealmStore;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.Edit;
 import io.starling.router.port.Authorizer;
@@ -25,14 +26,14 @@ final class ConnectorEdits {
   private final Uri masterRealm;
   private final Authorizer grants;
   private final SecretStore store;
-  private final FeatureContext node;
+  private final OtherFeatures features;
 
-  ConnectorEdits(ConnectorSettings settings, FeatureContext node) {
+  ConnectorEdits(ConnectorSettings settings, RealmStore realms, OtherFeatures features) {
     this.settings = settings;
-    this.masterRealm = node.masterRealm();
-    this.grants = new DirectoryAuthorizer(node.directory());
-    this.store = node.secrets();
-    this.node = node;
+    this.masterRealm = realms.masterRealm();
+    this.grants = new DirectoryAuthorizer(realms.directory());
+    this.store = realms.secrets();
+    this.features = features;
   }
 
   /**
@@ -62,7 +63,7 @@ final class ConnectorEdits {
           "this webhook's consumer; use starling webhook remove to delete the connector and the"
               + " consumer together");
     } else if (edit.action() == Edit.Action.DELETE && call != null) {
-      for (String caller : node.callersOf(edit.document().realm(), connector.uris())) {
+      for (String caller : features.callersOf(edit.document().realm(), connector.uris())) {
         call.warn(caller + " calls this connector, and needs another callee now");
       }
     }

@@ -46,11 +46,13 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
 
   ConnectorFeature(ConnectorSettings settings, FeatureContext node) {
     this.node = node;
-    this.table = new ConnectorTable(node);
+    this.table =
+        new ConnectorTable(
+            node.realms().losses(), node.credentials().loginSecret(), node.messaging());
     this.reports = new ConnectorReports(table);
-    this.edits = new ConnectorEdits(settings, node);
-    this.store = new DocumentStore<>(new ConnectorKind(), node.documents(), this);
-    this.webhooks = new WebhookProcedures(node, table, edits);
+    this.edits = new ConnectorEdits(settings, node.realms(), node.features());
+    this.store = new DocumentStore<>(new ConnectorKind(), node.realms().documents(), this);
+    this.webhooks = new WebhookProcedures(node.reports(), table, edits);
     store.open();
   }
 
@@ -85,7 +87,7 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
     for (Change<Connector> change : changes) {
       Document<Connector> after = change.after();
       if (change.before() != null && after != null && !after.isPaused()) {
-        node.calleesChanged(after.realm(), after.content().uris());
+        node.features().calleesChanged(after.realm(), after.content().uris());
       }
     }
   }
@@ -109,19 +111,19 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
   }
 
   private Object clusterStatus(AdminCall call) {
-    NodeAnswers answers = node.ask(REPORT);
+    NodeAnswers answers = node.reports().ask(REPORT);
     answers.warnings().forEach(call::warn);
     List<Map<String, @Nullable Object>> rows = store.status(Request.of(call));
     for (Map<String, @Nullable Object> row : rows) {
       Subject subject =
           new Subject(call.realm().uri(), "connector", String.valueOf(row.get("name")));
       row.putAll(ConnectorReports.combined(answers, subject));
-      row.put("refused", node.losses().byCause(subject));
+      row.put("refused", node.realms().losses().byCause(subject));
       if (Status.State.BLOCKED.label().equals(row.get("state"))
           && !"".equals(row.get("last_error"))) {
         row.putIfAbsent("problem", row.get("last_error"));
       }
-      JobStatus.complete(row, "in_flight", node.losses().total(subject));
+      JobStatus.complete(row, "in_flight", node.realms().losses().total(subject));
     }
     return rows;
   }
@@ -135,7 +137,8 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
       for (SigningKey key : procedure.signingKeys()) {
         if (key instanceof SigningKey.Generated) {
           keys.add(
-              WebhookSignature.formatKey(key.bytes(node.loginSecret(), document, procedure.uri())));
+              WebhookSignature.formatKey(
+                  key.bytes(node.credentials().loginSecret(), document, procedure.uri())));
         }
       }
     }

@@ -5,11 +5,13 @@ import io.starling.connectors.call.RequestShare;
 import io.starling.connectors.call.RunningConnector;
 import io.starling.connectors.document.Connector;
 import io.starling.connectors.document.Procedure;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.Messaging;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler.Change;
+import io.starling.kit.report.Losses;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Services;
+import io.starling.security.authentication.LoginSecret;
 import io.starling.wamp.uri.Uri;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,12 +39,16 @@ final class ConnectorTable implements Services {
 
   private static final Snapshot EMPTY = new Snapshot(new TreeMap<>(), Map.of());
 
-  private final FeatureContext node;
+  private final Losses losses;
+  private final LoginSecret loginSecret;
+  private final Messaging messaging;
   private final Map<Uri, Snapshot> realms = new ConcurrentHashMap<>();
   private final AtomicLong version = new AtomicLong();
 
-  ConnectorTable(FeatureContext node) {
-    this.node = node;
+  ConnectorTable(Losses losses, LoginSecret loginSecret, Messaging messaging) {
+    this.losses = losses;
+    this.loginSecret = loginSecret;
+    this.messaging = messaging;
   }
 
   void apply(List<Change<Connector>> changes) {
@@ -58,9 +64,11 @@ final class ConnectorTable implements Services {
       if (change.after() != null) {
         CallCounts counts = before == null ? new CallCounts() : before.counts();
         RequestShare share = before == null ? newShare(connectors.values()) : before.share();
-        connectors.put(document.id(), new RunningConnector(document, node, counts, share));
+        connectors.put(
+            document.id(),
+            new RunningConnector(document, losses, loginSecret, messaging, counts, share));
       } else if (before != null) {
-        node.losses().forget(before.subject());
+        losses.forget(before.subject());
       }
     }
     edited.forEach((realm, connectors) -> realms.compute(realm, (_, _) -> snapshot(connectors)));
@@ -69,7 +77,7 @@ final class ConnectorTable implements Services {
 
   private RequestShare newShare(Collection<RunningConnector> others) {
     return others.isEmpty()
-        ? new RequestShare(node.budget().limit(MemoryHolder.CONNECTORS))
+        ? new RequestShare(messaging.budget().limit(MemoryHolder.CONNECTORS))
         : others.iterator().next().share().sibling();
   }
 

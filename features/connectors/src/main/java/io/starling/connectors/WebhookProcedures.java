@@ -14,7 +14,7 @@ import io.starling.connectors.document.Webhooks;
 import io.starling.connectors.webhook.Procedures;
 import io.starling.connectors.webhook.WebhookEditor;
 import io.starling.connectors.webhook.Wording;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterReports;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.WebhookName;
@@ -62,11 +62,11 @@ final class WebhookProcedures {
   private final Function<Map<String, Object>, NodeAnswers> attemptsOfAllNodes;
   private final CompletableFuture<Router> router = new CompletableFuture<>();
 
-  WebhookProcedures(FeatureContext node, ConnectorTable table, ConnectorEdits edits) {
+  WebhookProcedures(ClusterReports reports, ConnectorTable table, ConnectorEdits edits) {
     this.table = table;
     this.edits = edits;
     this.attemptsOfAllNodes =
-        node.addQuery("webhook.attempts", query -> localAttempts(table, query));
+        reports.addQuery("webhook.attempts", query -> localAttempts(table, query));
   }
 
   void start(Router started) {

@@ -70,22 +70,23 @@ final class ContractFeature implements Feature {
 
   ContractFeature(ContractSettings settings, FeatureContext node) {
     this.node = node;
-    this.validator = new ContractValidator(node.budget(), settings.checkMax());
+    this.validator = new ContractValidator(node.messaging().budget(), settings.checkMax());
     this.descriptions = new WrittenDescriptions(validator);
-    this.violations = new ViolationReports(validator, node::ask);
+    this.violations = new ViolationReports(validator, node.reports()::ask);
     this.unchecked =
-        new UncheckedNodes(() -> node.ask(UncheckedNodes.REPORT), Thread::startVirtualThread);
-    this.tools = new DocumentStore<>(new ToolKind(), node.documents(), this::changed);
+        new UncheckedNodes(
+            () -> node.reports().ask(UncheckedNodes.REPORT), Thread::startVirtualThread);
+    this.tools = new DocumentStore<>(new ToolKind(), node.realms().documents(), this::changed);
     this.contracts =
         new DocumentStore<>(
             new ContractKind(),
-            node.documents(),
+            node.realms().documents(),
             new ContractEdits(
                 this::changed, this::index, this::contractsOf, this::rulesOf, this::clients));
     this.rules =
         new DocumentStore<>(
             new ValidationKind(),
-            node.documents(),
+            node.realms().documents(),
             new ValidationEdits(this::changed, realm -> contents(contracts, realm), unchecked));
     documents().forEach(DocumentStore::open);
   }
@@ -101,7 +102,7 @@ final class ContractFeature implements Feature {
 
   private synchronized void index(Uri realm) {
     List<Contract> ofRealm = contents(contracts, realm);
-    if (node.directory().realm(realm) == null && ofRealm.isEmpty()) {
+    if (node.realms().directory().realm(realm) == null && ofRealm.isEmpty()) {
       validator.realmRemoved(realm); // A realm's documents can go after the realm.
     }
     descriptions.index(realm, ofRealm, contents(tools, realm));
@@ -124,7 +125,7 @@ final class ContractFeature implements Feature {
   @Override
   public void start(Router started) {
     router = started;
-    node.followNodes(_ -> unchecked.nodesChanged());
+    node.cluster().followNodes(_ -> unchecked.nodesChanged());
   }
 
   private static <T> List<T> contents(DocumentStore<T> store, Uri realm) {

@@ -79,24 +79,24 @@ public final class EventFeature implements Feature, StoredData {
       Path folder,
       Function<Name, List<Place>> readers) {
     this.node = node;
-    this.directory = node.directory();
-    this.eraser = new Eraser(node.secrets());
-    HistoryRemovals removals = new HistoryRemovals(node.secrets());
+    this.directory = node.realms().directory();
+    this.eraser = new Eraser(node.realms().secrets());
+    HistoryRemovals removals = new HistoryRemovals(node.realms().secrets());
     this.storage =
         new EventStorage(
             folder,
             settings,
-            node.journalKeys(),
+            node.folders().journalKeys(),
             Clock.systemUTC(),
             new HistoryContext() {
               @Override
               public int incarnation(Uri realm) {
-                return node.secrets().incarnation(realm);
+                return node.realms().secrets().incarnation(realm);
               }
 
               @Override
               public MemoryAccount indexMemory(Uri realm) {
-                return node.budget().account(realm, MemoryHolder.HISTORY_INDEXES);
+                return node.messaging().budget().account(realm, MemoryHolder.HISTORY_INDEXES);
               }
 
               @Override
@@ -126,7 +126,7 @@ public final class EventFeature implements Feature, StoredData {
 
               @Override
               public boolean isOnlyMember() {
-                return node.awaitedMembers().size() == 1;
+                return node.cluster().awaitedMembers().size() == 1;
               }
 
               @Override
@@ -140,16 +140,16 @@ public final class EventFeature implements Feature, StoredData {
               }
             });
     this.logs = new StoredLogs(storage, started::join);
-    this.losses = new HistoryLosses(node, storage);
+    this.losses = new HistoryLosses(node.realms(), node.features(), storage);
     directory.onChange(losses::changed); // The router registers its listener later.
     this.folder = folder.toString();
     this.checks =
         new HistoryChecks(
             directory,
-            () -> node.nodes().size(),
+            () -> node.cluster().nodes().size(),
             EventDisk.of(folder, Objects.requireNonNull(folder.getParent())),
             settings.spaceLeft());
-    HistoryGeneration.follow(node.secrets(), storage.removed()::setGeneration);
+    HistoryGeneration.follow(node.realms().secrets(), storage.removed()::setGeneration);
     storage.readRetained(directory.realms().stream().map(Realm::uri).toList());
   }
 
@@ -180,8 +180,9 @@ public final class EventFeature implements Feature, StoredData {
   @Override
   public List<AdminProcedure> procedures() {
     return List.of(
-        new ReadProcedure(started::join, node.values()).declaration(),
-        new EraseProcedure(node, started::join).declaration());
+        new ReadProcedure(started::join, node.messaging().values()).declaration(),
+        new EraseProcedure(node.reports(), node.realms().secrets(), node.features(), started::join)
+            .declaration());
   }
 
   @Override
@@ -206,7 +207,7 @@ public final class EventFeature implements Feature, StoredData {
     losses.start();
     started.complete(router);
     eraser.start(logs);
-    node.followNodes(_ -> eraser.nodesChanged());
+    node.cluster().followNodes(_ -> eraser.nodesChanged());
   }
 
   private List<Name> named() {

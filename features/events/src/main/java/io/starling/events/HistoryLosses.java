@@ -2,7 +2,8 @@ package io.starling.events;
 
 import io.starling.administration.HistoryReader;
 import io.starling.events.EventStorage.Name;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.OtherFeatures;
+import io.starling.kit.RealmStore;
 import io.starling.kit.log.LocalLog;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
@@ -57,7 +58,8 @@ final class HistoryLosses {
   /** The stranded readers of one topic or pattern. */
   private record Stranded(MatchPolicy match, Uri topic, List<Subject> readers) {}
 
-  private final FeatureContext node;
+  private final RealmStore realms;
+  private final OtherFeatures features;
   private final EventStorage storage;
 
   private final AbandonedPositions abandoned;
@@ -69,11 +71,12 @@ final class HistoryLosses {
   private boolean hasStarted;
   private boolean isRefreshScheduled;
 
-  HistoryLosses(FeatureContext node, EventStorage storage) {
-    this.node = node;
+  HistoryLosses(RealmStore realms, OtherFeatures features, EventStorage storage) {
+    this.realms = realms;
+    this.features = features;
     this.storage = storage;
 
-    this.abandoned = new AbandonedPositions(node.secrets());
+    this.abandoned = new AbandonedPositions(realms.secrets());
   }
 
   /** Takes up the changes made while the node was down, before any reader runs; waits. */
@@ -85,9 +88,9 @@ final class HistoryLosses {
   private synchronized List<Runnable> compareAll() {
     hasStarted = true;
     List<Runnable> saves = new ArrayList<>();
-    for (Realm realm : node.directory().realms()) {
+    for (Realm realm : realms.directory().realms()) {
       List<HistorySettings> present = record(realm.uri()).durable();
-      List<HistoryReader> readers = node.historyReaders(realm.uri());
+      List<HistoryReader> readers = features.historyReaders(realm.uri());
       findStranded(realm.uri(), readers);
       List<Path> removed = storage.removed().storedExcept(realm.uri(), names(realm.uri(), present));
       countBacklog(realm.uri(), removed, readers, present);
@@ -98,8 +101,8 @@ final class HistoryLosses {
 
   /** A reader that is loaded without any history is stranded from the beginning. */
   synchronized void readersChanged(Uri realm) {
-    if (hasStarted && node.directory().realm(realm) != null) {
-      findStranded(realm, node.historyReaders(realm));
+    if (hasStarted && realms.directory().realm(realm) != null) {
+      findStranded(realm, features.historyReaders(realm));
     }
   }
 
@@ -117,7 +120,7 @@ final class HistoryLosses {
     Uri realm = change.realm();
     HistoryList before = histories.getOrDefault(realm, HistoryList.EMPTY);
     HistoryList after = record(realm);
-    if (node.directory().realm(realm) == null) {
+    if (realms.directory().realm(realm) == null) {
       stranded.remove(realm);
 
       return;
@@ -136,7 +139,7 @@ final class HistoryLosses {
     if (!hasRemoved && !mayRelieve && !(change instanceof Change.RealmAdded)) {
       return;
     }
-    List<HistoryReader> readers = node.historyReaders(realm);
+    List<HistoryReader> readers = features.historyReaders(realm);
     findStranded(realm, readers);
     if (hasRemoved) {
       countBacklog(realm, storage.removed().stored(names(realm, ended)), readers, after.durable());
@@ -148,8 +151,8 @@ final class HistoryLosses {
 
   /** Readers flush the losses before they save a position, so no later position is saved first. */
   private void savePositions(Uri realm, List<HistoryReader> readers, List<HistorySettings> left) {
-    node.losses().beforeNextFlush(() -> abandoned.save(realm, readers, left));
-    storage.soon(node.losses()::flush);
+    realms.losses().beforeNextFlush(() -> abandoned.save(realm, readers, left));
+    storage.soon(realms.losses()::flush);
   }
 
   private static List<Name> names(Uri realm, List<HistorySettings> histories) {
@@ -157,7 +160,7 @@ final class HistoryLosses {
   }
 
   private HistoryList record(Uri uri) {
-    Realm realm = node.directory().realm(uri);
+    Realm realm = realms.directory().realm(uri);
     HistoryList present = realm == null ? HistoryList.EMPTY : realm.definition().histories();
     histories.compute(uri, (_, _) -> present.isEmpty() ? null : present);
     return present;
@@ -172,7 +175,7 @@ final class HistoryLosses {
     AbandonedBacklog backlog =
         new AbandonedBacklog(
             history -> readersOf(realm, history, readers, left), lost -> countRemoved(realm, lost));
-    Runnable awaitStore = () -> node.secrets().change(_ -> true);
+    Runnable awaitStore = () -> realms.secrets().change(_ -> true);
     storage.removed().countBacklog(removed, realm, backlog, awaitStore);
   }
 
@@ -187,7 +190,7 @@ final class HistoryLosses {
       return List.of();
     }
     Set<String> names = known.stream().map(AbandonedPositions::name).collect(Collectors.toSet());
-    List<HistoryReader> all = new ArrayList<>(node.historyReaders(realm));
+    List<HistoryReader> all = new ArrayList<>(features.historyReaders(realm));
     all.removeIf(reader -> names.contains(AbandonedPositions.name(reader)));
     all.addAll(known);
     List<AbandonedBacklog.Reader> readers = new ArrayList<>();
@@ -206,9 +209,9 @@ final class HistoryLosses {
 
   private void countRemoved(Uri realm, List<AbandonedBacklog.Unread> lost) {
     for (AbandonedBacklog.Unread unread : lost) {
-      node.losses().count(subject(realm, unread.reader()), REMOVED, unread.events().get());
+      realms.losses().count(subject(realm, unread.reader()), REMOVED, unread.events().get());
     }
-    node.losses().flush();
+    realms.losses().flush();
   }
 
   private Collection<LocalLog> successorLogs(
@@ -249,7 +252,7 @@ final class HistoryLosses {
   private synchronized void refresh() {
     isRefreshScheduled = false;
     List.copyOf(stranded.keySet())
-        .forEach(realm -> findStranded(realm, node.historyReaders(realm)));
+        .forEach(realm -> findStranded(realm, features.historyReaders(realm)));
   }
 
   private static Subject subject(Name history) {
@@ -273,23 +276,24 @@ final class HistoryLosses {
     for (int i = 0; i < matches.size(); i++) {
       Stranded same = matches.get(i);
       if (TopicMatch.closest(onDisk, same.match, same.topic) == null) {
-        same.readers.forEach(reader -> node.losses().count(reader, NOT_STORED, 1));
+        same.readers.forEach(reader -> realms.losses().count(reader, NOT_STORED, 1));
       }
     }
   }
 
   /** Counts events that were acknowledged after the deletion of their history had begun. */
   void deletedLate(Name history, long events) {
-    node.losses().count(subject(history), DELETED, events);
+    realms.losses().count(subject(history), DELETED, events);
   }
 
   /** See {@link HistoryContext#saveDeletedLate}. A deleted realm has no counts. */
   void saveDeletedLate(Name history, long events) {
-    node.secrets()
+    realms
+        .secrets()
         .change(
             _ -> {
-              if (node.directory().realm(history.realm()) != null) {
-                node.losses().countAtCommit(subject(history), DELETED, events, null);
+              if (realms.directory().realm(history.realm()) != null) {
+                realms.losses().countAtCommit(subject(history), DELETED, events, null);
               }
               return true;
             });

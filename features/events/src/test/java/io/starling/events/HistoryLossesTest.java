@@ -43,7 +43,7 @@ class HistoryLossesTest {
     try (SmallNode node = SmallNode.start(REALMS, (_, _) -> new Readers());
         EventStorage storage =
             new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, Clock.systemUTC())) {
-      HistoryLosses losses = new HistoryLosses(node, storage);
+      HistoryLosses losses = new HistoryLosses(node.context().realms(), node, storage);
 
       losses.saveDeletedLate(new EventStorage.Name(SHOP, MatchPolicy.EXACT, TOPIC), 2);
       losses.saveDeletedLate(new EventStorage.Name(Uri.of("gone"), MatchPolicy.EXACT, TOPIC), 3);
@@ -64,7 +64,7 @@ class HistoryLossesTest {
               .asReader("bridge centre", true, _ -> {}));
       EventStorage storage =
           new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, Clock.systemUTC());
-      HistoryLosses losses = new HistoryLosses(node, storage);
+      HistoryLosses losses = new HistoryLosses(node.context().realms(), node, storage);
       node.directory().onChange(losses::changed);
       losses.start();
       storage.close(); // Its background tasks never run, as in a node that is about to crash.

@@ -42,7 +42,7 @@ final class Endpoints implements DocumentHandler<SchemaKind.Stored> {
     this.settings = settings;
     this.aliases = settings.targets();
     this.gateway = gateway;
-    this.store = new DocumentStore<>(new SchemaKind(), gateway.node().documents(), this);
+    this.store = new DocumentStore<>(new SchemaKind(), gateway.realms().documents(), this);
     store.open();
   }
 

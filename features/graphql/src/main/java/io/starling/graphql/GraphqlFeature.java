@@ -86,12 +86,13 @@ final class GraphqlFeature implements Feature {
   GraphqlFeature(GraphqlSettings settings, FeatureContext node) {
     this.settings = settings;
     this.node = node;
-    this.door = node.newDoor();
+    this.door = node.endpoints().newDoor();
     this.endpoints =
         new Endpoints(
             settings,
             new Gateway(
-                node,
+                node.realms(),
+                node.messaging(),
                 door,
                 new QueryLimits(settings.depth(), settings.fields(), settings.calls()),
                 settings.requestSize().toIntBytes(),
@@ -163,7 +164,7 @@ final class GraphqlFeature implements Feature {
 
   /** Adds the counts of all nodes to the standard rows. */
   private Object status(AdminCall call) {
-    NodeAnswers answers = node.ask(REPORT);
+    NodeAnswers answers = node.reports().ask(REPORT);
     answers.warnings().forEach(call::warn);
     var rows = endpoints.store().status(DocumentEditor.Request.of(call));
     for (Map<String, @Nullable Object> row : rows) {
@@ -184,7 +185,7 @@ final class GraphqlFeature implements Feature {
                 .sum());
       }
 
-      long lost = node.losses().total(subject);
+      long lost = node.realms().losses().total(subject);
       row.put("dropped", lost);
       row.put(
           LAST_ERROR,

@@ -83,8 +83,8 @@ final class MqttFeature implements Feature {
   public void start(Router router) {
     sessions.start(router);
     if (sessions.canHaveSessions()) {
-      node.followNodes(live -> nodesChanged(router, live));
-      node.secrets().follow(SecurityDirectory.DELETED_USER, this::usersDeleted);
+      node.cluster().followNodes(live -> nodesChanged(router, live));
+      node.realms().secrets().follow(SecurityDirectory.DELETED_USER, this::usersDeleted);
     }
   }
 
@@ -92,7 +92,7 @@ final class MqttFeature implements Feature {
     service.olderNodes().setNodes(live);
     if (live.hasLegacyNodes() && !isUpdateScheduled) {
       isUpdateScheduled = true;
-      node.loop().execute(() -> updateRoutes(router));
+      node.messaging().loop().execute(() -> updateRoutes(router));
     }
   }
 
@@ -102,7 +102,9 @@ final class MqttFeature implements Feature {
         () -> isUpdateScheduled = service.olderNodes().update(router, System.nanoTime()));
     if (isUpdateScheduled) {
       var _ =
-          node.loop().schedule(() -> updateRoutes(router), UPDATE_MILLIS, TimeUnit.MILLISECONDS);
+          node.messaging()
+              .loop()
+              .schedule(() -> updateRoutes(router), UPDATE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -28,9 +28,18 @@ public final class MqttProvider implements FeatureProvider<MqttSettings> {
 
   @Override
   public Feature open(MqttSettings settings, FeatureContext node) {
-    StoreThread sessions = StoreThread.open(settings.sessions(), node);
+    StoreThread sessions =
+        StoreThread.open(
+            settings.sessions(),
+            node.cluster(),
+            node.realms(),
+            node.folders(),
+            node.messaging(),
+            node.endpoints());
     return new MqttFeature(
-        node, sessions, new MqttService(settings, node.version(), sessions, node.operatorEvents()));
+        node,
+        sessions,
+        new MqttService(settings, node.version(), sessions, node.messaging().operatorEvents()));
   }
 
   @Override

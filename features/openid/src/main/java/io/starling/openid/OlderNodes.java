@@ -1,6 +1,8 @@
 package io.starling.openid;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.ClusterReports;
+import io.starling.kit.RealmStore;
 import io.starling.kit.member.ConfirmedMembers;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.wamp.text.FailureText;
@@ -37,7 +39,8 @@ final class OlderNodes {
   /** The first cluster protocol version whose nodes keep login cookies from applications. */
   private static final int SAFE_PROTOCOL = 6;
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final ClusterReports reports;
   private final LoginTable table;
   private final ConfirmedMembers confirmed;
 
@@ -57,17 +60,18 @@ final class OlderNodes {
 
   private volatile boolean areRuledOut;
 
-  OlderNodes(FeatureContext node, LoginTable table) {
-    this.node = node;
+  OlderNodes(ClusterNodes cluster, ClusterReports reports, RealmStore realms, LoginTable table) {
+    this.cluster = cluster;
+    this.reports = reports;
     this.table = table;
-    this.confirmed = new ConfirmedMembers(node, "login_node");
+    this.confirmed = new ConfirmedMembers(realms.secrets(), realms.masterRealm(), "login_node");
   }
 
   /** Reads the stored confirmations, and follows their changes and the node's links. */
   void open(LoginTable.Listener sessions) {
     // Another node may have met an older member that this one has missed.
     confirmed.open(this::invalidate);
-    node.onLink(
+    cluster.onLink(
         (name, protocol) -> {
           if (protocol < SAFE_PROTOCOL) {
             meet(name);
@@ -187,7 +191,7 @@ final class OlderNodes {
   private boolean check() {
     long changesBefore = changes();
     recordMeetings();
-    NodeAnswers answers = node.ask(REPORT);
+    NodeAnswers answers = reports.ask(REPORT);
     endLogins(answers.outdated()); // Logins can arrive after the link, when a partition heals.
     confirm(answers.byNode().keySet(), changesBefore);
     return settle(answers, changesBefore);

@@ -83,43 +83,51 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
   OpenIdFeature(OpenIdSettings settings, FeatureContext node, InstantSource clock) {
     this.settings = settings;
     this.node = node;
-    this.providers = new Providers(node, clock);
+    this.providers = new Providers(node.credentials(), node.messaging(), clock);
     this.table =
         new LoginTable(
-            node.secrets(),
+            node.realms().secrets(),
             settings.loginsPerUser(),
-            node.tickets().revoked(),
+            node.credentials().tickets().revoked(),
             providers::settings);
-    this.olderNodes = new OlderNodes(node, table);
+    this.olderNodes = new OlderNodes(node.cluster(), node.reports(), node.realms(), table);
     this.validity =
         new LoginValidity(
-            table, node.directory(), providers::settings, settings.remember(), olderNodes, clock);
+            table,
+            node.realms().directory(),
+            providers::settings,
+            settings.remember(),
+            olderNodes,
+            clock);
     this.sessions = new SessionKeeper(validity);
     this.remembered = new RememberedLogins(validity);
     this.ended = new EndedLogins(validity);
     Logouts logouts = new Logouts(table, providers);
     this.logins = new BrowserLogins(validity, sessions, remembered, logouts::logOut);
-    Verification verification = new Verification(logins, node.newDoor().sessions(), clock);
+    Verification verification =
+        new Verification(logins, node.endpoints().newDoor().sessions(), clock);
     this.routes =
         new LoginRoutes(
             providers,
-            new LoginFlow(validity, logins, node.loginSecret()),
+            new LoginFlow(validity, logins, node.credentials().loginSecret()),
             new LogoutFlow(validity, logins, logouts),
             logouts,
             verification,
             new OwnLogins(verification, validity));
     this.refreshers =
         new JobRunner<>(
-            node,
+            node.cluster(),
+            node.realms(),
             "openid",
             null,
-            (document, _) -> new Refresher(providers.running(document), validity, node::isFenced));
-    this.store = new DocumentStore<>(new ProviderKind(), node.documents(), this);
+            (document, _) ->
+                new Refresher(providers.running(document), validity, node.cluster()::isFenced));
+    this.store = new DocumentStore<>(new ProviderKind(), node.realms().documents(), this);
     table.open(sessions);
     olderNodes.open(sessions);
     store.open();
-    node.secrets().alongWith(remembered::follow);
-    node.secrets().alongWith(ended::follow);
+    node.realms().secrets().alongWith(remembered::follow);
+    node.realms().secrets().alongWith(ended::follow);
   }
 
   @Override
@@ -153,9 +161,10 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
         HttpMethod.GET,
         LoginRoutes.ROOT + "console",
         exchange -> {
-          List<String> names = store.in(node.masterRealm()).stream().map(Document::id).toList();
+          List<String> names =
+              store.in(node.realms().masterRealm()).stream().map(Document::id).toList();
           Map<String, Object> offer =
-              Map.of("realm", node.masterRealm().text(), "providers", names);
+              Map.of("realm", node.realms().masterRealm().text(), "providers", names);
           exchange.respond(
               new Answer(200, names.isEmpty() ? Map.of("providers", names) : offer, Map.of())
                   .response());
@@ -166,7 +175,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
 
   @Override
   public void prepare(Edit<ProviderSettings> edit) {
-    Realm realm = node.directory().realm(edit.document().realm());
+    Realm realm = node.realms().directory().realm(edit.document().realm());
     if (endsLogins(edit)) {
       long valid = loginsAt(edit.document()).filter(validity::isValid).count();
       if (valid > 0) {
@@ -245,13 +254,14 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     endUnrememberedLogins();
     sessions.start(router);
     refreshers.start();
-    node.followNodes(
-        live -> {
-          olderNodes.liveNodesChanged(live.all());
-          if (olderNodes.wereEverChecked() || !realmsWithLogins().isEmpty()) {
-            olderNodes.ruleOutSoon();
-          }
-        });
+    node.cluster()
+        .followNodes(
+            live -> {
+              olderNodes.liveNodesChanged(live.all());
+              if (olderNodes.wereEverChecked() || !realmsWithLogins().isEmpty()) {
+                olderNodes.ruleOutSoon();
+              }
+            });
     synchronized (this) {
       isStarted = true;
     }
@@ -272,7 +282,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
   private synchronized void scheduleSweeps() {
     if (isStarted && sweeps == null && !realmsWithLogins().isEmpty()) {
       Duration pause = Duration.ofSeconds(SWEEP_SECONDS);
-      sweeps = Periodic.on(node.loop(), "openid-sweep", pause, pause, this::sweep);
+      sweeps = Periodic.on(node.messaging().loop(), "openid-sweep", pause, pause, this::sweep);
     }
   }
 
@@ -320,7 +330,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     row.put("node", refreshers.owner(document));
     row.put("logins", grants.size());
     row.put("overdue", grants.stream().filter(grant -> grant.expires().isBefore(now)).count());
-    Collection<?> reports = node.ask(FAILURES_REPORT).byNode().values();
+    Collection<?> reports = node.reports().ask(FAILURES_REPORT).byNode().values();
     row.put("error", reported(reports, key));
     for (Refusal kind : Refusal.values()) {
       row.put(kind.column(), reported(reports, key + " " + kind.column()));
@@ -357,7 +367,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
         this::failuresAndRefusals,
         OlderNodes.REPORT,
         () -> {
-          DowngradeLock.set(node.scratch(DowngradeLock.FOLDER));
+          DowngradeLock.set(node.folders().scratch(DowngradeLock.FOLDER));
           return true;
         });
   }

@@ -1,7 +1,8 @@
 package io.starling.openid;
 
-import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureLibrary;
+import io.starling.kit.Messaging;
+import io.starling.kit.NodeCredentials;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentId;
@@ -26,13 +27,15 @@ final class Providers implements AutoCloseable {
   private static final int THREADS = 8;
   private static final int QUEUE = 256;
 
-  private final FeatureContext node;
+  private final NodeCredentials credentials;
+  private final Messaging messaging;
   private final InstantSource clock;
   private final Map<DocumentId, RunningProvider> running = new ConcurrentHashMap<>();
   private ProviderClient.@Nullable Shared shared;
 
-  Providers(FeatureContext node, InstantSource clock) {
-    this.node = node;
+  Providers(NodeCredentials credentials, Messaging messaging, InstantSource clock) {
+    this.credentials = credentials;
+    this.messaging = messaging;
     this.clock = clock;
   }
 
@@ -75,8 +78,8 @@ final class Providers implements AutoCloseable {
       shared =
           new ProviderClient.Shared(
               FeatureLibrary.load("oauth2", Messages.class, "OpenID logins"),
-              new ProviderHttp(node.outbound(), node.issuerSettings()),
-              node.tickets().verifier(),
+              new ProviderHttp(messaging.outbound(), credentials.issuerSettings()),
+              credentials.tickets().verifier(),
               clock);
     }
     return shared;

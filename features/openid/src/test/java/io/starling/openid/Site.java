@@ -8,12 +8,13 @@ import io.starling.documents.json.Json;
 import io.starling.gateway.api.GatewayFeature;
 import io.starling.gateway.api.GatewaySettings;
 import io.starling.gateway.testing.HttpApi;
+import io.starling.gateway.testing.PlainFolders;
 import io.starling.gateway.testing.Section;
 import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.ClusterReports;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
-import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.router.Router;
 import io.starling.router.port.Tracer;
@@ -33,10 +34,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,8 +88,6 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
   OpenIdSettings.Remember remember = remember(Duration.ofDays(7), "com.home");
 
   private volatile NodeAnswers cluster = new NodeAnswers(Map.of(), List.of(), List.of(), List.of());
-  private final List<Consumer<LiveNodes>> followers = new CopyOnWriteArrayList<>();
-  private final List<ObjIntConsumer<String>> linkListeners = new CopyOnWriteArrayList<>();
 
   private final AtomicReference<Instant> now = new AtomicReference<>();
   private Path secret;
@@ -118,8 +115,6 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
   }
 
   void restart() {
-    followers.clear();
-    linkListeners.clear();
     node = node.restart();
     root = node.joinAsRoot();
   }
@@ -130,7 +125,7 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
   }
 
   private Feature features(Section written, FeatureContext context) {
-    revoked = context.tickets().revoked();
+    revoked = context.credentials().tickets().revoked();
     OpenIdSettings limits = written.section("openid").as(OpenIdSettings.class);
     feature =
         new OpenIdFeature(
@@ -148,20 +143,7 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
   private FeatureContext inCluster(FeatureContext context) {
     InvocationHandler handler =
         (_, method, args) -> {
-          if (method.getName().equals("scratch")) {
-            return data.resolve((String) args[0]);
-          }
-          if (method.getName().equals("followNodes")) {
-            @SuppressWarnings("unchecked")
-            Consumer<LiveNodes> follower = (Consumer<LiveNodes>) args[0];
-            followers.add(follower);
-          }
-          if (method.getName().equals("onLink")) {
-            @SuppressWarnings("unchecked")
-            ObjIntConsumer<String> listener = (ObjIntConsumer<String>) args[0];
-            linkListeners.add(listener);
-          }
-          Object result = method.invoke(context, args);
+          Object result = method.invoke(context.reports(), args);
           NodeAnswers others = cluster;
           if (!(result instanceof NodeAnswers own)) {
             return result;
@@ -170,9 +152,22 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
           answers.putAll(own.byNode());
           return new NodeAnswers(answers, others.silent(), others.outdated(), others.offline());
         };
-    return (FeatureContext)
-        Proxy.newProxyInstance(
-            FeatureContext.class.getClassLoader(), new Class<?>[] {FeatureContext.class}, handler);
+    var reports =
+        (ClusterReports)
+            Proxy.newProxyInstance(
+                ClusterReports.class.getClassLoader(),
+                new Class<?>[] {ClusterReports.class},
+                handler);
+    return new FeatureContext(
+        context.cluster(),
+        reports,
+        context.realms(),
+        context.credentials(),
+        new PlainFolders(data),
+        context.messaging(),
+        context.endpoints(),
+        context.features(),
+        context.version());
   }
 
   /** Sets the other members, and how each answers a report. All but the offline ones are up. */
@@ -184,14 +179,14 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
             silent,
             outdated,
             offline);
-    Set<String> live = new HashSet<>(node.nodes());
+    Set<String> live = new HashSet<>(Set.of(node.name()));
     Stream.of(current, outdated, silent).forEach(live::addAll);
-    followers.forEach(follower -> follower.accept(LiveNodes.of(live)));
+    node.cluster().setNodes(live);
   }
 
   /** Reports a new link to a member that speaks some version of the cluster protocol. */
   void link(String member, int protocol) {
-    linkListeners.forEach(listener -> listener.accept(member, protocol));
+    node.cluster().link(member, protocol);
   }
 
   /** Loads the provider's document, with some keys added or replaced. */

@@ -57,8 +57,8 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
   PolicyFeature(PolicySettings settings, FeatureContext node) {
     this.settings = settings;
     this.node = node;
-    this.taskSections = new TaskSections(node.documents().store());
-    this.store = new DocumentStore<>(new PolicyKind(taskSections), node.documents(), this);
+    this.taskSections = new TaskSections(node.realms().documents().store());
+    this.store = new DocumentStore<>(new PolicyKind(taskSections), node.realms().documents(), this);
     store.open();
     taskSections.applyChangesTo(store);
   }
@@ -75,7 +75,7 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
 
   @Override
   public Explainer explainer() {
-    return new PolicyExplainer(policies, node.directory());
+    return new PolicyExplainer(policies, node.realms().directory());
   }
 
   @Override
@@ -147,7 +147,7 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
   }
 
   private Object clusterStatus(AdminCall call) {
-    NodeAnswers answers = node.ask(REPORT);
+    NodeAnswers answers = node.reports().ask(REPORT);
     answers.warnings().forEach(call::warn);
     Map<String, List<Map<?, ?>>> reports = reportsByName(answers, call.realm().uri());
     List<Map<String, @Nullable Object>> rows = new ArrayList<>(store.status(Request.of(call)));

@@ -4,11 +4,12 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.report.JobStatus;
+import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -43,15 +44,17 @@ final class OutboxProcedures {
     Object run(Table table) throws IOException;
   }
 
-  private final FeatureContext node;
+  private final ClusterReports reports;
+  private final Losses losses;
   private final Databases databases;
   private final Outboxes outboxes;
 
   /** Each realm gets one connection at a time, so that it cannot use up those of the database. */
   private final Set<Uri> connected = ConcurrentHashMap.newKeySet();
 
-  OutboxProcedures(FeatureContext node, Databases databases, Outboxes outboxes) {
-    this.node = node;
+  OutboxProcedures(ClusterReports reports, Losses losses, Databases databases, Outboxes outboxes) {
+    this.reports = reports;
+    this.losses = losses;
     this.databases = databases;
     this.outboxes = outboxes;
   }
@@ -99,7 +102,7 @@ final class OutboxProcedures {
   }
 
   private Object status(AdminCall call) {
-    NodeAnswers answers = node.ask(REPORT);
+    NodeAnswers answers = reports.ask(REPORT);
     List<Map<String, @Nullable Object>> rows =
         outboxes.documents.status(DocumentEditor.Request.of(call));
     for (Map<String, @Nullable Object> row : rows) {
@@ -114,7 +117,7 @@ final class OutboxProcedures {
               Uri.of(String.valueOf(row.get("realm"))),
               OutboxKind.NAME,
               String.valueOf(row.get("name")));
-      JobStatus.complete(row, "pending", node.losses().total(subject));
+      JobStatus.complete(row, "pending", losses.total(subject));
     }
     return rows;
   }

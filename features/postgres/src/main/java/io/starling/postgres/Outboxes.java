@@ -1,7 +1,9 @@
 package io.starling.postgres;
 
 import io.starling.administration.AdminException;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.Messaging;
+import io.starling.kit.RealmStore;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
@@ -35,19 +37,24 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
   final DocumentStore<OutboxKeys> documents;
   final JobRunner<OutboxKeys, Relay> runner;
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realms;
+  private final Messaging messaging;
   private final Databases databases;
   private final Map<Subject, Relay.Totals> totals = new ConcurrentHashMap<>();
   private volatile boolean hasMetMember;
 
-  Outboxes(FeatureContext node, Databases databases) {
-    this.node = node;
+  Outboxes(ClusterNodes cluster, RealmStore realms, Messaging messaging, Databases databases) {
+    this.cluster = cluster;
+    this.realms = realms;
+    this.messaging = messaging;
     this.databases = databases;
-    this.documents = new DocumentStore<>(new OutboxKind(), node.documents(), this);
-    this.runner = new JobRunner<>(node, OutboxKind.NAME, null, (outbox, _) -> run(outbox));
+    this.documents = new DocumentStore<>(new OutboxKind(), realms.documents(), this);
+    this.runner =
+        new JobRunner<>(cluster, realms, OutboxKind.NAME, null, (outbox, _) -> run(outbox));
     runner.requireProtocol(PROTOCOL);
     runner.includePaused(); // A paused outbox reserves its table.
-    node.onLink((_, _) -> hasMetMember = true);
+    cluster.onLink((_, _) -> hasMetMember = true);
     documents.open();
   }
 
@@ -56,14 +63,25 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
   }
 
   private Relay run(Document<OutboxKeys> outbox) {
-    Relay relay = new Relay(node, databases, outbox, documents, totals(outbox), () -> hasMetMember);
+    Relay relay =
+        new Relay(
+            cluster,
+            realms,
+            messaging,
+            databases,
+            outbox,
+            documents,
+            totals(outbox),
+            () -> hasMetMember);
     relay.start();
     return relay;
   }
 
   /** Returns the outboxes that this node runs, or would run if they were not paused. */
   List<Document<OutboxKeys>> owned() {
-    return documents.all().stream().filter(it -> runner.owner(it).equals(node.name())).toList();
+    return documents.all().stream()
+        .filter(it -> runner.owner(it).equals(cluster.nodeName()))
+        .toList();
   }
 
   Relay.Totals totals(Document<OutboxKeys> outbox) {
@@ -127,7 +145,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
     Document<OutboxKeys> outbox = edit.document();
     Document<OutboxKeys> before = edit.before();
     if (edit.call() != null) {
-      Realm realm = node.directory().realm(outbox.realm());
+      Realm realm = realms.directory().realm(outbox.realm());
       if (realm == null || realm.user(user) == null) {
         throw AdminException.invalid("run_as: " + outbox.realm() + " has no user " + user);
       }
@@ -155,7 +173,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
             all.forEach(other -> refuseConflict(edit.document().content(), other.content()));
         case DELETE -> {
           runner.forget(edit.document(), writing);
-          StoredRole.remove(node, edit.document(), writing);
+          StoredRole.remove(cluster, edit.document(), writing);
         }
         case PAUSE, RESUME -> {}
       }

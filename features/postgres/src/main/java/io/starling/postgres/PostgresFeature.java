@@ -39,8 +39,9 @@ final class PostgresFeature implements Feature {
   private final OutboxProcedures procedures;
 
   PostgresFeature(FeatureContext node, Databases databases) {
-    this.outboxes = new Outboxes(node, databases);
-    this.procedures = new OutboxProcedures(node, databases, outboxes);
+    this.outboxes = new Outboxes(node.cluster(), node.realms(), node.messaging(), databases);
+    this.procedures =
+        new OutboxProcedures(node.reports(), node.realms().losses(), databases, outboxes);
   }
 
   @Override

@@ -22,7 +22,7 @@ public final class PostgresProvider implements FeatureProvider<PostgresSettings>
 
   @Override
   public Feature open(PostgresSettings settings, FeatureContext node) {
-    return new PostgresFeature(node, new Databases(settings, node.outbound()));
+    return new PostgresFeature(node, new Databases(settings, node.messaging().outbound()));
   }
 
   @Override

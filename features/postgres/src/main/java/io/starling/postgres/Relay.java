@@ -1,6 +1,8 @@
 package io.starling.postgres;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.Messaging;
+import io.starling.kit.RealmStore;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.job.Job;
@@ -46,7 +48,9 @@ final class Relay implements Job {
     volatile boolean hasRead;
   }
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realms;
+  private final Messaging messaging;
   private final Databases databases;
   private final Document<OutboxKeys> document;
   private final DocumentStore<OutboxKeys> documents;
@@ -69,13 +73,17 @@ final class Relay implements Job {
   private volatile Table.@Nullable Counts counts;
 
   Relay(
-      FeatureContext node,
+      ClusterNodes cluster,
+      RealmStore realms,
+      Messaging messaging,
       Databases databases,
       Document<OutboxKeys> document,
       DocumentStore<OutboxKeys> documents,
       Totals totals,
       BooleanSupplier hasMetMember) {
-    this.node = node;
+    this.cluster = cluster;
+    this.realms = realms;
+    this.messaging = messaging;
     this.databases = databases;
     this.document = document;
     this.documents = documents;
@@ -83,7 +91,8 @@ final class Relay implements Job {
     this.ownership =
         new Ownership(
             new StoredRole(
-                node,
+                cluster,
+                realms.secrets(),
                 document,
                 this::isWanted,
                 () -> !totals.hasRead && !hasMetMember.getAsBoolean()),
@@ -91,7 +100,7 @@ final class Relay implements Job {
             databases.pollInterval(document.content()),
             System::nanoTime);
     this.connection = new RelayConnection(databases, document.content());
-    this.memory = node.budget().account(document.realm(), MemoryHolder.BRIDGES);
+    this.memory = messaging.budget().account(document.realm(), MemoryHolder.BRIDGES);
   }
 
   void start() {
@@ -153,7 +162,8 @@ final class Relay implements Job {
     isIdle = false;
     try (connection) {
       ownership.connected(connectAndCount());
-      try (RowPublisher publisher = new RowPublisher(node, document)) {
+      try (RowPublisher publisher =
+          new RowPublisher(cluster, realms.directory(), messaging, document)) {
         while (isWanted()) {
           pause(poll(connection.table(), publisher));
         }
@@ -189,7 +199,7 @@ final class Relay implements Job {
   private void leaveTable() {
     Document<OutboxKeys> next = documents.find(document.realm(), document.id());
     boolean isPaused = next != null && next.isPaused();
-    boolean isLast = next == null || (next.equals(document) && node.memberNames().size() == 1);
+    boolean isLast = next == null || (next.equals(document) && cluster.memberNames().size() == 1);
     if (isPaused ? !document.isPaused() : isLast) {
       try (Table table = databases.open(document.content())) {
         if (isPaused) {
@@ -268,7 +278,7 @@ final class Relay implements Job {
       return blocked("another node or outbox is reading the table");
     }
     long start = System.nanoTime();
-    Batch batch = new Batch(table.peek(rowsMax), node.messageSize(), memory.itemLimit());
+    Batch batch = new Batch(table.peek(rowsMax), messaging.messageSize(), memory.itemLimit());
     Duration idlePause = idlePause(start);
     if (!batch.ids.isEmpty()) {
       try (Reservation _ = memory.reserve(batch.memory)) {

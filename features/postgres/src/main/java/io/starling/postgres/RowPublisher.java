@@ -1,6 +1,7 @@
 package io.starling.postgres;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.Messaging;
 import io.starling.kit.document.Document;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.outbox.Outbox.Entry;
@@ -10,6 +11,7 @@ import io.starling.router.port.CallOutcome;
 import io.starling.router.port.RefusalKind;
 import io.starling.router.port.TaskUris;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.User;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
@@ -51,7 +53,8 @@ final class RowPublisher implements AutoCloseable {
 
   private static final Duration SUBSCRIBER_PATIENCE = Duration.ofSeconds(10);
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final SecurityDirectory directory;
   private final Document<OutboxKeys> document;
   private final UserSession session;
   private final Serializer json = new Serializers().of(SerializerFormat.JSON);
@@ -61,11 +64,16 @@ final class RowPublisher implements AutoCloseable {
   /** How many more rows may repeat a batch of an earlier session, on this node or another. */
   private int rowsInDoubt = 10 * Batch.ROWS_MAX;
 
-  RowPublisher(FeatureContext node, Document<OutboxKeys> document)
+  RowPublisher(
+      ClusterNodes cluster,
+      SecurityDirectory directory,
+      Messaging messaging,
+      Document<OutboxKeys> document)
       throws IOException, InterruptedException {
-    this.node = node;
+    this.cluster = cluster;
+    this.directory = directory;
     this.document = document;
-    CompletableFuture<UserSession> opening = open(node, document);
+    CompletableFuture<UserSession> opening = open(directory, messaging, document);
     try {
       this.session = await(opening, System.nanoTime());
     } catch (IOException | InterruptedException e) {
@@ -75,17 +83,22 @@ final class RowPublisher implements AutoCloseable {
   }
 
   private static CompletableFuture<UserSession> open(
-      FeatureContext node, Document<OutboxKeys> document) throws IOException {
-    UserSession.Identity user = identity(node, document);
+      SecurityDirectory directory, Messaging messaging, Document<OutboxKeys> document)
+      throws IOException {
+    UserSession.Identity user = identity(directory, document);
     return user == null
         ? UserSession.openAsBridge(
-            node::connect, node.origin(), document.realm(), "postgres." + document.id(), _ -> {})
-        : UserSession.open(node::connect, node.origin(), user, _ -> {});
+            messaging::connect,
+            messaging.origin(),
+            document.realm(),
+            "postgres." + document.id(),
+            _ -> {})
+        : UserSession.open(messaging::connect, messaging.origin(), user, _ -> {});
   }
 
   /** Returns the user of {@code run_as}, or null if the outbox has none. */
   private static UserSession.@Nullable Identity identity(
-      FeatureContext node, Document<OutboxKeys> document) throws IOException {
+      SecurityDirectory directory, Document<OutboxKeys> document) throws IOException {
     String name = document.content().runAs();
     if (name == null) {
       return null;
@@ -96,21 +109,21 @@ final class RowPublisher implements AutoCloseable {
               + name
               + " was deleted, or is newer than the outbox; load the outbox again");
     }
-    Realm realm = node.directory().realm(document.realm());
+    Realm realm = directory.realm(document.realm());
     User user = realm == null ? null : realm.user(name);
     if (realm == null || user == null || !realm.isEnabled(user)) {
       throw new IOException("run_as: the user " + name + " is missing or disabled");
     }
-    return new UserSession.Identity(realm, name, node.directory().createdMillis(realm.uri(), name));
+    return new UserSession.Identity(realm, name, directory.createdMillis(realm.uri(), name));
   }
 
   /** Fails if the session cannot publish any row, so that no row is set aside for that reason. */
   void verify() throws IOException {
-    identity(node, document);
+    identity(directory, document);
     if (session.interrupted().isDone()) {
       throw new IOException(session.interrupted().join());
     }
-    if (node.isFenced()) {
+    if (cluster.isFenced()) {
       throw new IOException("this node waits for the other members, which may have taken over");
     }
     if (isIsolated()) {
@@ -125,7 +138,7 @@ final class RowPublisher implements AutoCloseable {
    * subscribers. With only one other member, that member could do no better.
    */
   private boolean isIsolated() {
-    return node.nodes().size() == 1 && node.awaitedMembers().size() > 2;
+    return cluster.nodes().size() == 1 && cluster.awaitedMembers().size() > 2;
   }
 
   /** Publishes rows in order until one has to wait, and notes their outcomes in the batch. */

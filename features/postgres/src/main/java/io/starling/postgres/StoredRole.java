@@ -1,7 +1,7 @@
 package io.starling.postgres;
 
 import io.starling.documents.json.Json;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
 import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.ClusterIdentity;
 import io.starling.kit.document.Document;
@@ -26,7 +26,8 @@ final class StoredRole implements Ownership.Cluster {
   private static final Logger LOG = LoggerFactory.getLogger(StoredRole.class);
   private static final String KIND = SecretStore.UNARCHIVED + "postgres_role";
 
-  private final FeatureContext node;
+  private final ClusterNodes clusterNodes;
+  private final SecretStore secrets;
   private final Document<OutboxKeys> outbox;
   private final BooleanSupplier isCurrent;
   private final BooleanSupplier mayBeCopy;
@@ -36,30 +37,33 @@ final class StoredRole implements Ownership.Cluster {
   private SecretStore.@Nullable Entry lastSeen;
 
   StoredRole(
-      FeatureContext node,
+      ClusterNodes clusterNodes,
+      SecretStore secrets,
       Document<OutboxKeys> outbox,
       BooleanSupplier isCurrent,
       BooleanSupplier mayBeCopy) {
-    this.node = node;
+    this.clusterNodes = clusterNodes;
+    this.secrets = secrets;
     this.outbox = outbox;
     this.isCurrent = isCurrent;
     this.mayBeCopy = mayBeCopy;
-    this.lastSeen = find(node.identity().id());
+    this.lastSeen = find(clusterNodes.identity().id());
   }
 
   /** Removes the role, in the transaction that deletes its outbox. */
   static void remove(
-      FeatureContext node, Document<OutboxKeys> outbox, SecretStore.Writing writing) {
-    writing.remove(outbox.realm(), KIND, key(node, outbox, node.identity().id()));
+      ClusterNodes cluster, Document<OutboxKeys> outbox, SecretStore.Writing writing) {
+    writing.remove(outbox.realm(), KIND, key(cluster, outbox, cluster.identity().id()));
   }
 
-  private static String key(FeatureContext node, Document<OutboxKeys> outbox, String cluster) {
-    return outbox.id() + " " + node.identity().generation() + " " + cluster;
+  private static String key(
+      ClusterNodes clusterNodes, Document<OutboxKeys> outbox, String cluster) {
+    return outbox.id() + " " + clusterNodes.identity().generation() + " " + cluster;
   }
 
   @Override
   public ClusterIdentity identity() {
-    return node.identity();
+    return clusterNodes.identity();
   }
 
   @Override
@@ -74,12 +78,12 @@ final class StoredRole implements Ownership.Cluster {
 
   @Override
   public boolean hasOtherMembers() {
-    return node.memberNames().size() > 1;
+    return clusterNodes.memberNames().size() > 1;
   }
 
   @Override
   public boolean isForming() {
-    return node.clusterContact() != ClusterContact.SETTLED;
+    return clusterNodes.clusterContact() != ClusterContact.SETTLED;
   }
 
   @Override
@@ -98,17 +102,16 @@ final class StoredRole implements Ownership.Cluster {
   public void setRole(Ownership.Role role) {
     SecretStore.Entry entry =
         new SecretStore.Entry(
-            outbox.realm(), KIND, key(node, outbox, identity().id()), json(role), null);
+            outbox.realm(), KIND, key(clusterNodes, outbox, identity().id()), json(role), null);
     lastSeen = entry;
     try {
-      node.secrets()
-          .change(
-              writing -> {
-                if (isCurrent.getAsBoolean()) {
-                  writing.putUnmetered(entry);
-                }
-                return true;
-              });
+      secrets.change(
+          writing -> {
+            if (isCurrent.getAsBoolean()) {
+              writing.putUnmetered(entry);
+            }
+            return true;
+          });
       unsaved = null;
     } catch (RuntimeException notSaved) { // A full disk must not stop the outbox.
       unsaved = role;
@@ -122,14 +125,16 @@ final class StoredRole implements Ownership.Cluster {
   private SecretStore.@Nullable Entry findOwn() {
     String cluster = identity().id();
     SecretStore.Entry saved = find(cluster);
-    if (saved != null || lastSeen == null || !lastSeen.id().equals(key(node, outbox, cluster))) {
+    if (saved != null
+        || lastSeen == null
+        || !lastSeen.id().equals(key(clusterNodes, outbox, cluster))) {
       lastSeen = saved;
     }
     return lastSeen;
   }
 
   private SecretStore.@Nullable Entry find(String cluster) {
-    return node.secrets().find(outbox.realm(), KIND, key(node, outbox, cluster));
+    return secrets.find(outbox.realm(), KIND, key(clusterNodes, outbox, cluster));
   }
 
   /** Includes the table, so that the role ends when the outbox is moved to another one. */

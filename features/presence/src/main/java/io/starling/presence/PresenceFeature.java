@@ -37,7 +37,7 @@ final class PresenceFeature implements Feature {
 
   PresenceFeature(PresenceSettings settings, FeatureContext node) {
     this.node = node;
-    this.host = new TrackerHost(new Tracker(settings, node.budget()));
+    this.host = new TrackerHost(new Tracker(settings, node.messaging().budget()));
     this.procedures = new PresenceProcedures(host, settings.stateSize(), host::executeAfterIo);
   }
 
@@ -48,7 +48,7 @@ final class PresenceFeature implements Feature {
 
   @Override
   public void start(Router router) {
-    host.start(router, node.loop());
+    host.start(router, node.messaging().loop());
     PeerChannel.open(router, host);
   }
 
@@ -81,7 +81,7 @@ final class PresenceFeature implements Feature {
                             Locale.ROOT,
                             "node %s has no memory for some presence members from node %s, so its"
                                 + " watchers do not see those members;",
-                            node.name(),
+                            node.cluster().nodeName(),
                             other)
                         + " give all nodes the same limits.memory-budget, or raise it"));
   }

@@ -93,7 +93,12 @@ abstract sealed class Link permits Sender, Receiver {
 
   /** Returns the name of the connection in RabbitMQ's management interface. */
   final String connectionName() {
-    return "starling " + rule.node().name() + ": rule " + rule.subject().name() + ", " + label;
+    return "starling "
+        + rule.cluster().nodeName()
+        + ": rule "
+        + rule.subject().name()
+        + ", "
+        + label;
   }
 
   final void connected() {

@@ -1,11 +1,13 @@
 package io.starling.rabbitmq;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.Messaging;
 import io.starling.kit.document.Document;
 import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Losses;
 import io.starling.kit.report.Subject;
 import io.starling.rabbitmq.LiveSubscription.RuleTopic;
 import io.starling.router.memory.KeptEvent;
+import io.starling.security.authentication.LoginSecret;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,16 +29,21 @@ final class LiveEvents {
   /** How many entries want a topic, and why an entry that is not running loses its events. */
   private record Demand(int entries, LossCause cause) {}
 
-  private final FeatureContext node;
+  private final Losses losses;
+  private final LoginSecret loginSecret;
+  private final Messaging messaging;
   private final Consumer<Subject> echoes;
   private final Map<RuleTopic, LiveSubscription> subscriptions = new ConcurrentHashMap<>();
   private final Map<RuleTopic, List<Reader>> readers = new ConcurrentHashMap<>();
   private volatile Map<RuleTopic, Demand> demands = Map.of();
 
   /** {@code echoes} counts an event that a rule skips because it came from RabbitMQ. */
-  LiveEvents(FeatureContext node, Consumer<Subject> echoes) {
+  LiveEvents(
+      Losses losses, LoginSecret loginSecret, Messaging messaging, Consumer<Subject> echoes) {
     this.echoes = echoes;
-    this.node = node;
+    this.losses = losses;
+    this.loginSecret = loginSecret;
+    this.messaging = messaging;
   }
 
   /** Subscribes to the live topics of these rules, and to no others. */
@@ -62,7 +69,12 @@ final class LiveEvents {
 
   private void open(RuleTopic key) {
     LiveSubscription subscription =
-        new LiveSubscription(node, key, event -> pass(key, event), () -> echoes.accept(key.rule()));
+        new LiveSubscription(
+            loginSecret,
+            messaging,
+            key,
+            event -> pass(key, event),
+            () -> echoes.accept(key.rule()));
     subscriptions.put(key, subscription);
     subscription.open();
   }
@@ -73,7 +85,7 @@ final class LiveEvents {
       List<Reader> running = readers.getOrDefault(key, List.of());
       running.forEach(reader -> reader.events.accept(event));
       if (running.size() < demand.entries()) {
-        node.losses().count(key.rule(), demand.cause(), demand.entries() - running.size());
+        losses.count(key.rule(), demand.cause(), demand.entries() - running.size());
       }
     }
   }

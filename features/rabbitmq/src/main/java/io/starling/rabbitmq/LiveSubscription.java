@@ -1,10 +1,11 @@
 package io.starling.rabbitmq;
 
 import io.starling.client.session.ClientRoles;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.Messaging;
 import io.starling.kit.report.Subject;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.EventReceivers;
+import io.starling.security.authentication.LoginSecret;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.message.Abort;
 import io.starling.wamp.message.Error;
@@ -41,7 +42,7 @@ final class LiveSubscription implements LocalClient.Receiver {
   /** A topic or pattern of a rule's live entries. */
   record RuleTopic(Subject rule, MatchPolicy match, Uri topic) {}
 
-  private final FeatureContext node;
+  private final Messaging messaging;
   private final RuleTopic key;
   private final RealmMark mark;
   private final Consumer<KeptEvent> events;
@@ -52,10 +53,14 @@ final class LiveSubscription implements LocalClient.Receiver {
   private boolean isClosed;
 
   LiveSubscription(
-      FeatureContext node, RuleTopic key, Consumer<KeptEvent> events, Runnable onEcho) {
-    this.node = node;
+      LoginSecret loginSecret,
+      Messaging messaging,
+      RuleTopic key,
+      Consumer<KeptEvent> events,
+      Runnable onEcho) {
+    this.messaging = messaging;
     this.key = key;
-    this.mark = RealmMark.of(node, key.rule().realm());
+    this.mark = RealmMark.of(loginSecret, key.rule().realm());
     this.events = events;
     this.onEcho = onEcho;
   }
@@ -66,7 +71,7 @@ final class LiveSubscription implements LocalClient.Receiver {
           HelloDetails.anonymous(ClientRoles.ANNOUNCED)
               .withAuthMethods(List.of("anonymous"))
               .withAuthid(RuleKind.authid(key.rule()));
-      LocalClient connected = node.connect(node.origin(), this);
+      LocalClient connected = messaging.connect(messaging.origin(), this);
       client = connected;
       connected.execute(() -> connected.send(new Hello(key.rule().realm(), details)));
     }
@@ -122,7 +127,7 @@ final class LiveSubscription implements LocalClient.Receiver {
     client = null;
     if (!isClosed) {
       problem = problem == null ? ENDED : problem;
-      Future<?> _ = node.loop().schedule(this::open, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      Future<?> _ = messaging.loop().schedule(this::open, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

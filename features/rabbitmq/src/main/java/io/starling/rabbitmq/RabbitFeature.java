@@ -64,11 +64,20 @@ final class RabbitFeature implements Feature {
       AmqpClient client = library.get();
       settings
           .connections()
-          .forEach((name, it) -> brokers.put(name, new Broker(client, it, node.outbound())));
+          .forEach(
+              (name, it) -> brokers.put(name, new Broker(client, it, node.messaging().outbound())));
     }
     this.node = node;
-    this.rules = new Rules(settings, node, Map.copyOf(brokers));
-    this.status = new RuleStatus(rules, node);
+    this.rules =
+        new Rules(
+            settings,
+            node.cluster(),
+            node.realms(),
+            node.credentials().loginSecret(),
+            node.messaging(),
+            node.features(),
+            Map.copyOf(brokers));
+    this.status = new RuleStatus(rules, node.reports(), node.realms().losses());
   }
 
   @Override
@@ -168,9 +177,9 @@ final class RabbitFeature implements Feature {
   private void countDeleted(Document<Rule> rule, HistoryReader.Deleted deleted) {
     Subject subject =
         deleted.remainder() == HistoryReader.Remainder.NO_REALM
-            ? BacklogLosses.afterRealmDeletion(Rules.subject(rule), node.masterRealm())
+            ? BacklogLosses.afterRealmDeletion(Rules.subject(rule), node.realms().masterRealm())
             : Rules.subject(rule);
-    node.losses().countAtCommit(subject, BacklogLosses.DISCARDED, deleted.events(), null);
+    node.realms().losses().countAtCommit(subject, BacklogLosses.DISCARDED, deleted.events(), null);
   }
 
   @Override

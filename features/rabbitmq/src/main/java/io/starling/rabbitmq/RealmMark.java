@@ -1,6 +1,6 @@
 package io.starling.rabbitmq;
 
-import io.starling.kit.FeatureContext;
+import io.starling.security.authentication.LoginSecret;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -22,8 +22,8 @@ record RealmMark(String text) {
   private static final int LENGTH = PREFIX.length() + 2 * HASH_BYTES;
 
   /** Returns a mark that is the same on all nodes of a cluster, and differs between clusters. */
-  static RealmMark of(FeatureContext node, Uri realm) {
-    byte[] hash = node.loginSecret().hmac("rabbitmq " + realm);
+  static RealmMark of(LoginSecret loginSecret, Uri realm) {
+    byte[] hash = loginSecret.hmac("rabbitmq " + realm);
     return new RealmMark(PREFIX + HexFormat.of().formatHex(hash, 0, HASH_BYTES));
   }
 

@@ -192,7 +192,7 @@ final class Receiver extends Link {
   }
 
   private long bodyMax() {
-    return Math.min(rule.node().messageSize(), rule.memory().itemLimit());
+    return Math.min(rule.messaging().messageSize(), rule.memory().itemLimit());
   }
 
   private int weight(Delivered delivery) {

@@ -1,6 +1,8 @@
 package io.starling.rabbitmq;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.Messaging;
+import io.starling.kit.RealmStore;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.history.Clearings;
 import io.starling.kit.report.LossCause;
@@ -24,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param buffer the bytes that each entry may hold
  */
 record RuleContext(
-    FeatureContext node,
+    ClusterNodes cluster,
+    RealmStore realms,
+    Messaging messaging,
     Router router,
     DocumentStore<Rule> documents,
     LiveEvents liveEvents,
@@ -50,12 +54,12 @@ record RuleContext(
   }
 
   MemoryAccount memory() {
-    return node.budget().account(realm(), MemoryHolder.BRIDGES);
+    return messaging.budget().account(realm(), MemoryHolder.BRIDGES);
   }
 
   void lost(LossCause cause, long messages, String detail) {
     counts.failed(detail);
-    node.losses().count(subject, cause, messages);
+    realms.losses().count(subject, cause, messages);
   }
 
   /**
@@ -77,7 +81,7 @@ record RuleContext(
       return null;
     }
     String operation = kind == Span.Kind.PRODUCER ? "send" : "process";
-    Span span = node.tracer().begin(kind, operation + " " + destination, parent);
+    Span span = messaging.tracer().begin(kind, operation + " " + destination, parent);
     span.with("messaging.system", "rabbitmq")
         .with("messaging.operation.name", operation)
         .with("messaging.destination.name", destination)

@@ -114,7 +114,7 @@ final class RuleJob implements Job {
   @Nullable String problem() {
     if (links.isEmpty()) {
       return "node "
-          + context.node().name()
+          + context.cluster().nodeName()
           + " has no rabbitmq.connections."
           + rule.connection()
           + " in its configuration";
@@ -142,7 +142,7 @@ final class RuleJob implements Job {
     Status status = status();
     RuleCounts counts = context.counts();
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
-    row.put("node", context.node().name());
+    row.put("node", context.cluster().nodeName());
     row.put("state", status.state().label());
     row.put("problem", status.detail().isEmpty() ? null : status.detail());
     row.put("sent", counts.sent.sum());

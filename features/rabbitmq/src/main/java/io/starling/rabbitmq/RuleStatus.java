@@ -1,11 +1,12 @@
 package io.starling.rabbitmq;
 
 import io.starling.administration.AdminCall;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.history.BacklogGauge;
 import io.starling.kit.report.JobStatus;
+import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The procedure {@code starling.rabbitmq.status}, which covers the whole cluster. */
-record RuleStatus(Rules rules, FeatureContext node) {
+record RuleStatus(Rules rules, ClusterReports reports, Losses losses) {
 
   static final String REPORT = "rabbitmq.status";
   static final String CHECKPOINT = "checkpoint";
@@ -47,7 +48,7 @@ record RuleStatus(Rules rules, FeatureContext node) {
 
   /** Returns a row for each rule that the caller can see. Backlogs are counted concurrently. */
   List<Map<String, @Nullable Object>> rows(AdminCall call) {
-    NodeAnswers answers = node.ask(REPORT);
+    NodeAnswers answers = reports.ask(REPORT);
     answers.warnings().forEach(call::warn);
     Predicate<Uri> realms = rules.documents().editor().realmsOf(DocumentEditor.Request.of(call));
     List<CompletableFuture<Map<String, @Nullable Object>>> rows = new ArrayList<>();
@@ -97,7 +98,7 @@ record RuleStatus(Rules rules, FeatureContext node) {
     if (row.remove(CHECKPOINT) instanceof Map<?, ?> latest) {
       latest.forEach((entry, position) -> checkpoint.put((String) entry, (String) position));
     }
-    Map<String, Long> lost = node.losses().byCause(Rules.subject(rule));
+    Map<String, Long> lost = losses.byCause(Rules.subject(rule));
     JobStatus.complete(row, "pending", lost.values().stream().mapToLong(Long::longValue).sum());
     row.put("lost_by_cause", lost);
     return BacklogGauge.sum(rules.backlogs(rule.content(), checkpoint))

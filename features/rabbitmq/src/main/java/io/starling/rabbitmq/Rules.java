@@ -2,7 +2,10 @@ package io.starling.rabbitmq;
 
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.Messaging;
+import io.starling.kit.OtherFeatures;
+import io.starling.kit.RealmStore;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
@@ -16,6 +19,7 @@ import io.starling.kit.history.Pending;
 import io.starling.kit.job.JobRunner;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
+import io.starling.security.authentication.LoginSecret;
 import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
@@ -38,7 +42,11 @@ final class Rules implements DocumentHandler<Rule> {
   private static final long TLS_BYTES = 64 << 10;
 
   private final RabbitSettings settings;
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realms;
+  private final LoginSecret loginSecret;
+  private final Messaging messaging;
+  private final OtherFeatures features;
   private final Map<String, Broker> brokers;
   private final JobRunner<Rule, RuleJob> runner;
   private final DocumentStore<Rule> documents;
@@ -49,15 +57,27 @@ final class Rules implements DocumentHandler<Rule> {
   private final CompletableFuture<Router> router = new CompletableFuture<>();
   private boolean isRunning; // Guarded by this.
 
-  Rules(RabbitSettings settings, FeatureContext node, Map<String, Broker> brokers) {
+  Rules(
+      RabbitSettings settings,
+      ClusterNodes cluster,
+      RealmStore realms,
+      LoginSecret loginSecret,
+      Messaging messaging,
+      OtherFeatures features,
+      Map<String, Broker> brokers) {
     this.settings = settings;
-    this.node = node;
+    this.cluster = cluster;
+    this.realms = realms;
+    this.loginSecret = loginSecret;
+    this.messaging = messaging;
+    this.features = features;
     this.brokers = brokers;
-    this.bindings = new RealmBindings<>(RuleKind.NAME, node.documents(), it -> List.of(it.realm()));
-    this.liveEvents = new LiveEvents(node, this::countEcho);
-    this.clearings = new Clearings(node);
-    this.runner = new JobRunner<>(node, RuleKind.NAME, null, this::run);
-    this.documents = new DocumentStore<>(new RuleKind(), node.documents(), this);
+    this.bindings =
+        new RealmBindings<>(RuleKind.NAME, realms.documents(), it -> List.of(it.realm()));
+    this.liveEvents = new LiveEvents(realms.losses(), loginSecret, messaging, this::countEcho);
+    this.clearings = new Clearings(realms);
+    this.runner = new JobRunner<>(cluster, realms, RuleKind.NAME, null, this::run);
+    this.documents = new DocumentStore<>(new RuleKind(), realms.documents(), this);
     documents.open();
   }
 
@@ -69,7 +89,7 @@ final class Rules implements DocumentHandler<Rule> {
     router.complete(started);
     settings.files().loadInto(documents);
     setRunning(true);
-    node.followNodes(_ -> updateSubscriptions());
+    cluster.followNodes(_ -> updateSubscriptions());
     runner.start();
   }
 
@@ -89,20 +109,24 @@ final class Rules implements DocumentHandler<Rule> {
 
   /** Returns the rules that this node runs, or would run if they were not paused. */
   List<Document<Rule>> owned() {
-    return documents.all().stream().filter(it -> runner.owner(it).equals(node.name())).toList();
+    return documents.all().stream()
+        .filter(it -> runner.owner(it).equals(cluster.nodeName()))
+        .toList();
   }
 
   private RuleJob run(Document<Rule> document, Map<String, String> checkpoint) {
     Rule rule = document.content();
     RuleContext context =
         new RuleContext(
-            node,
+            cluster,
+            realms,
+            messaging,
             router.join(),
             documents,
             liveEvents,
             clearings,
             subject(document),
-            RealmMark.of(node, rule.realm()),
+            RealmMark.of(loginSecret, rule.realm()),
             counts(document),
             settings.buffer().toIntBytes());
     return new RuleJob(rule, context, brokers.get(rule.connection()), checkpoint);
@@ -143,14 +167,14 @@ final class Rules implements DocumentHandler<Rule> {
 
   private boolean hasHistory(Rule rule, Rule.Out entry) {
     return DurableHistories.isDurable(
-        node.directory().realm(rule.realm()), entry.match(), entry.topic().text());
+        realms.directory().realm(rule.realm()), entry.match(), entry.topic().text());
   }
 
   @Override
   public void changed(List<Change<Rule>> changes) {
     for (Change<Rule> change : changes) {
       if (change.after() != null) {
-        node.historyReadersChanged(change.after().realm());
+        features.historyReadersChanged(change.after().realm());
       } else if (change.before() != null) {
         counts.remove(subject(change.before()));
       }
@@ -190,14 +214,14 @@ final class Rules implements DocumentHandler<Rule> {
     for (Edit<Rule> edit : edits) {
       if (edit.action() == Edit.Action.DELETE) {
         runner.forget(edit.document(), writing);
-        node.losses().forget(subject(edit.document()));
+        realms.losses().forget(subject(edit.document()));
       }
     }
   }
 
   private void checkAllowed(Edit<Rule> edit) {
     AdminCall call = edit.call();
-    if (call != null && !call.realm().uri().equals(node.masterRealm())) {
+    if (call != null && !call.realm().uri().equals(realms.masterRealm())) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
           "rules use the node's RabbitMQ login, so only the master realm can load them");
@@ -242,7 +266,8 @@ final class Rules implements DocumentHandler<Rule> {
           edit.discards(
               pending.describe(entry.topic().text()),
               () ->
-                  node.losses()
+                  realms
+                      .losses()
                       .countAtCommit(loser, BacklogLosses.DISCARDED, pending.events(), null));
         }
       }
@@ -263,7 +288,7 @@ final class Rules implements DocumentHandler<Rule> {
   }
 
   private String startOf(Rule.Out entry, Edit<Rule> edit) {
-    Realm realm = node.directory().realm(edit.document().realm());
+    Realm realm = realms.directory().realm(edit.document().realm());
     return edit.call() == null
         ? Backlog.declaredStart(router.join(), realm, entry.match(), entry.topic())
         : Backlog.end(router.join(), realm, entry.match(), entry.topic());
@@ -277,7 +302,7 @@ final class Rules implements DocumentHandler<Rule> {
               + rule.connection()
               + " is in the configuration of every node");
     }
-    Realm realm = node.directory().realm(rule.realm());
+    Realm realm = realms.directory().realm(rule.realm());
     for (Rule.Out entry : rule.out()) {
       if (entry.isDurable() && !hasHistory(rule, entry)) {
         edit.warn(

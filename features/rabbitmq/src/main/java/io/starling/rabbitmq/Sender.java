@@ -74,7 +74,7 @@ final class Sender extends Link {
         broker,
         entry,
         backlog,
-        new BacklogWindow(rule.node().budget(), rule.realm(), System::nanoTime));
+        new BacklogWindow(rule.messaging().budget(), rule.realm(), System::nanoTime));
   }
 
   private Sender(
@@ -343,7 +343,7 @@ final class Sender extends Link {
   private @Nullable String deadLetter(KeptEvent event, Uri topic, String reason)
       throws InterruptedException {
     if (!DurableHistories.isDurable(
-        rule.node().directory().realm(rule.realm()), MatchPolicy.EXACT, topic.text())) {
+        rule.realms().directory().realm(rule.realm()), MatchPolicy.EXACT, topic.text())) {
       return "has no durable history";
     }
     Map<String, Object> why =
@@ -357,7 +357,7 @@ final class Sender extends Link {
     Receivers lists =
         EventReceivers.ofDeadLetter(
             event.receivers(),
-            user -> !event.predates(rule.node().directory().createdMillis(rule.realm(), user)));
+            user -> !event.predates(rule.realms().directory().createdMillis(rule.realm(), user)));
     PublishOptions options = PublishOptions.DEFAULT.withReceivers(lists).withAttributes(why);
     Uri refusal =
         rule.publish(0, List.of(new IngressEvent(topic, event.payload(), options))).getFirst();

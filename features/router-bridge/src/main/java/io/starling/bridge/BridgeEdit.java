@@ -1,11 +1,12 @@
 package io.starling.bridge;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.Edit;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.history.Pending;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * What a change of a bridge means for its durable entries: where they start afterwards, and which
  * waiting events it discards.
  */
-record BridgeEdit(Bridges bridges, FeatureContext node, Edit<StoredBridge> edit) {
+record BridgeEdit(
+    Bridges bridges, ClusterReports reports, SecurityDirectory directory, Edit<StoredBridge> edit) {
 
   /** Completes the edit; blocks while it reads backlogs. */
   void prepare() {
@@ -30,7 +32,7 @@ record BridgeEdit(Bridges bridges, FeatureContext node, Edit<StoredBridge> edit)
       case LOAD -> {
         findDiscards();
         edit.store(document.with(withStarts(stored.bridge())).withPaused(isPausedAfterLoad()));
-        BridgeAdvice.about(stored.bridge(), node.directory()).forEach(edit::warn);
+        BridgeAdvice.about(stored.bridge(), directory).forEach(edit::warn);
       }
     }
   }
@@ -80,7 +82,7 @@ record BridgeEdit(Bridges bridges, FeatureContext node, Edit<StoredBridge> edit)
     }
     Map<String, Map<String, String>> starts = new TreeMap<>();
     for (SpanDocument shared : bridge.realms()) {
-      Realm realm = node.directory().realm(shared.realm());
+      Realm realm = directory.realm(shared.realm());
       SpanEdit span =
           before().stream()
               .filter(old -> successor(old).equals(Optional.of(shared)))
@@ -118,7 +120,7 @@ record BridgeEdit(Bridges bridges, FeatureContext node, Edit<StoredBridge> edit)
     if (entry.direction() == Direction.IN) {
       // The remote backlog cannot be read from here. An open bridge is receiving it.
       SpanId id = edit.document().content().id(old);
-      return new BridgeStatus(bridges, node).isOpen(id) ? Pending.NONE : Pending.UNKNOWN;
+      return new BridgeStatus(bridges, reports).isOpen(id) ? Pending.NONE : Pending.UNKNOWN;
     }
     Backlog backlog = bridges.backlogs(old, span.positions()).get(entry);
     return backlog == null

@@ -33,7 +33,14 @@ public final class BridgeFeature implements Feature {
   public BridgeFeature(BridgeSettings settings, FeatureContext node) {
     this.settings = settings;
     this.node = node;
-    this.bridges = new Bridges(settings, node);
+    this.bridges =
+        new Bridges(
+            settings,
+            node.cluster(),
+            node.reports(),
+            node.realms(),
+            node.messaging(),
+            node.features());
   }
 
   @Override
@@ -62,14 +69,14 @@ public final class BridgeFeature implements Feature {
   }
 
   private Object status(AdminCall call) {
-    BridgeStatus status = new BridgeStatus(bridges, node);
+    BridgeStatus status = new BridgeStatus(bridges, node.reports());
     status.warnings().forEach(call::warn);
     return status.rows();
   }
 
   private Object skip(AdminCall call) {
     String name = call.text(0);
-    Document<StoredBridge> bridge = bridges.documents().find(node.masterRealm(), name);
+    Document<StoredBridge> bridge = bridges.documents().find(node.realms().masterRealm(), name);
     if (bridge == null) {
       throw bridges.documents().editor().missing(name);
     }
@@ -94,17 +101,18 @@ public final class BridgeFeature implements Feature {
 
   @Override
   public Explainer explainer() {
-    return new BridgeExplainer(bridges, node);
+    return new BridgeExplainer(bridges, node.reports());
   }
 
   @Override
   public List<Measure> measures() {
-    return BridgeMetrics.of(bridges, node.name());
+    return BridgeMetrics.of(bridges, node.cluster().nodeName());
   }
 
   @Override
   public Map<String, Supplier<Object>> reports() {
-    return Map.of(BridgeStatus.REPORT, () -> BridgeStatus.report(bridges, node.name()));
+    return Map.of(
+        BridgeStatus.REPORT, () -> BridgeStatus.report(bridges, node.cluster().nodeName()));
   }
 
   @Override
@@ -112,7 +120,7 @@ public final class BridgeFeature implements Feature {
     List<Status> all = new ArrayList<>();
     bridges.spans().forEach(span -> all.add(span.status()));
     for (Document<StoredBridge> bridge : bridges.documents().all()) {
-      if (bridge.isPaused() && bridges.owner(bridge).equals(node.name())) {
+      if (bridge.isPaused() && bridges.owner(bridge).equals(node.cluster().nodeName())) {
         for (SpanDocument shared : bridge.content().bridge().realms()) {
           all.add(new Status(bridge.content().id(shared).subject(), Status.State.PAUSED, ""));
         }

@@ -1,6 +1,6 @@
 package io.starling.bridge;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
 import io.starling.kit.history.Pending;
 import io.starling.kit.report.NodeAnswers;
@@ -40,9 +40,9 @@ final class BridgeStatus {
   /** What the nodes have reported, by {@link SpanId}. */
   private final Map<Object, Map<?, ?>> reported = new HashMap<>();
 
-  BridgeStatus(Bridges bridges, FeatureContext node) {
+  BridgeStatus(Bridges bridges, ClusterReports reports) {
     this.bridges = bridges;
-    this.answers = node.ask(REPORT);
+    this.answers = reports.ask(REPORT);
     for (Object answer : answers.byNode().values()) {
       if (answer instanceof Map<?, ?> spans) {
         spans.forEach((span, row) -> reported.put(span, (Map<?, ?>) row));

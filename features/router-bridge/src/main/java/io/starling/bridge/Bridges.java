@@ -1,6 +1,10 @@
 package io.starling.bridge;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.ClusterReports;
+import io.starling.kit.Messaging;
+import io.starling.kit.OtherFeatures;
+import io.starling.kit.RealmStore;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
@@ -60,7 +64,9 @@ final class Bridges implements DocumentHandler<StoredBridge> {
   }
 
   private final BridgeKind kind = new BridgeKind();
-  private final FeatureContext node;
+  private final ClusterReports reports;
+  private final RealmStore realms;
+  private final OtherFeatures features;
   private final Span.Services services;
   private final JobRunner<StoredBridge, Running> runner;
   private final DocumentStore<StoredBridge> documents;
@@ -69,19 +75,29 @@ final class Bridges implements DocumentHandler<StoredBridge> {
   private final Map<String, String> problems = new ConcurrentHashMap<>();
 
   /** Reads the stored bridges, and runs none yet. */
-  Bridges(BridgeSettings settings, FeatureContext node) {
-    this.node = node;
+  Bridges(
+      BridgeSettings settings,
+      ClusterNodes cluster,
+      ClusterReports reports,
+      RealmStore realms,
+      Messaging messaging,
+      OtherFeatures features) {
+    this.reports = reports;
+    this.realms = realms;
+    this.features = features;
     this.services =
         new Span.Services(
-            node,
-            new Dialer(settings, node.outbound()),
-            new RunIds(node),
-            new Places(node),
-            new Clearings(node),
-            new RunAsUsers(node.secrets()),
-            new RealmBindings<>(kind.name(), node.documents(), StoredBridge::realms));
-    this.runner = new JobRunner<>(node, kind.name(), LegacyOwners::owner, (each, _) -> run(each));
-    this.documents = new DocumentStore<>(kind, node.documents(), this);
+            realms.directory(),
+            messaging,
+            new Dialer(settings, messaging.outbound()),
+            new RunIds(cluster, realms),
+            new Places(realms),
+            new Clearings(realms),
+            new RunAsUsers(realms.secrets()),
+            new RealmBindings<>(kind.name(), realms.documents(), StoredBridge::realms));
+    this.runner =
+        new JobRunner<>(cluster, realms, kind.name(), LegacyOwners::owner, (each, _) -> run(each));
+    this.documents = new DocumentStore<>(kind, realms.documents(), this);
     documents.open();
     services.users().follow(documents);
   }
@@ -118,7 +134,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
         problems.compute(change.after().id(), (_, _) -> found.isEmpty() ? null : found);
         change.after().content().bridge().realms().stream()
             .map(SpanDocument::realm)
-            .forEach(node::historyReadersChanged);
+            .forEach(features::historyReadersChanged);
       } else if (change.before() != null) {
         String name = change.before().id();
         problems.remove(name);
@@ -143,7 +159,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
 
   @Override
   public void prepare(Edit<StoredBridge> edit) {
-    new BridgeEdit(this, node, edit).prepare();
+    new BridgeEdit(this, reports, realms.directory(), edit).prepare();
   }
 
   @Override
@@ -151,7 +167,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     services.bindings().commit(edits, writing);
     for (Edit<StoredBridge> edit : edits) {
       services.users().commit(edit, writing);
-      for (SpanId ended : new BridgeEdit(this, node, edit).endedSpans()) {
+      for (SpanId ended : new BridgeEdit(this, reports, realms.directory(), edit).endedSpans()) {
         services.places().forget(ended, writing);
       }
       if (edit.action() == Edit.Action.DELETE) {
@@ -192,7 +208,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
 
   /** Returns the counters of a span, which this node keeps until the bridge is deleted. */
   Ledger ledger(SpanId id) {
-    return ledgers.computeIfAbsent(id, _ -> new Ledger(id, node));
+    return ledgers.computeIfAbsent(id, _ -> new Ledger(id, realms));
   }
 
   /** Returns the latest positions that this node knows for one realm of a bridge. */
@@ -213,7 +229,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
       if (entry.direction() == Direction.OUT && position != null) {
         Backlog.ifStored(
                 router::join,
-                node.directory().realm(shared.realm()),
+                realms.directory().realm(shared.realm()),
                 entry.match(),
                 entry.source(),
                 position)

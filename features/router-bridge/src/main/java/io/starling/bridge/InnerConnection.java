@@ -10,7 +10,7 @@ import io.starling.client.transport.OpaquePayloads;
 import io.starling.client.transport.PayloadReader;
 import io.starling.client.transport.Transport;
 import io.starling.client.transport.TransportListener;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.Messaging;
 import io.starling.kit.delivery.BacklogWindow;
 import io.starling.router.port.PageGate;
 import io.starling.transport.LocalClient;
@@ -58,12 +58,12 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
 
   /** Joins a realm of this node; may be called once. */
   CompletableFuture<WampClient> join(
-      FeatureContext node,
+      Messaging messaging,
       Uri realm,
       LocalLogin login,
       ClientLimits limits,
       SessionListener sessions) {
-    LocalClient connected = node.connect(node.origin(), this);
+    LocalClient connected = messaging.connect(messaging.origin(), this);
     router = connected;
     return WampClient.connect(
         ClientConfig.builder(URL, realm.text())

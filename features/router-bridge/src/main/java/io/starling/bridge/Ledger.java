@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
 import io.starling.administration.HistoryReader;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.RealmStore;
 import io.starling.kit.history.BacklogGauge;
 import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.job.Throughput;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Ledger {
 
-  private final FeatureContext node;
+  private final RealmStore realms;
   private final Subject subject;
 
   /** Holds the losses that a realm's deletion has caused. The realm's own counts go with it. */
@@ -32,12 +32,12 @@ final class Ledger {
   private final BacklogGauge backlog = new BacklogGauge();
   private volatile @Nullable Instant cloneSeenAt;
 
-  Ledger(SpanId span, FeatureContext node) {
-    this.node = node;
+  Ledger(SpanId span, RealmStore realms) {
+    this.realms = realms;
     this.subject = span.subject();
-    this.afterDeletion = BacklogLosses.afterRealmDeletion(subject, node.masterRealm());
-    this.out = new Traffic(node.losses(), subject);
-    this.in = new Traffic(node.losses(), subject);
+    this.afterDeletion = BacklogLosses.afterRealmDeletion(subject, realms.masterRealm());
+    this.out = new Traffic(realms.losses(), subject);
+    this.in = new Traffic(realms.losses(), subject);
   }
 
   /** Returns the counts of what goes to the remote side. */
@@ -66,7 +66,8 @@ final class Ledger {
   /** Counts waiting events, inside the change that deletes their history or their realm. */
   void deleted(String topic, HistoryReader.Deleted deleted) {
     if (deleted.remainder() == HistoryReader.Remainder.NO_REALM) {
-      node.losses()
+      realms
+          .losses()
           .countAtCommit(afterDeletion, BridgeLosses.REALM_DELETED, deleted.events(), null);
     } else {
       discarded(topic, deleted.events(), "deleted with their history");
@@ -75,10 +76,11 @@ final class Ledger {
 
   /** Counts waiting events, inside the forced change that discards them. */
   void discarded(String topic, long events, String reason) {
-    node.secrets()
+    realms
+        .secrets()
         .change(
             writing -> {
-              node.losses().countAtCommit(subject, BacklogLosses.DISCARDED, events, topic);
+              realms.losses().countAtCommit(subject, BacklogLosses.DISCARDED, events, topic);
               writing.afterCommit(() -> out.noteLoss(topic, events, reason));
               return true;
             });
@@ -87,13 +89,13 @@ final class Ledger {
   /** Counts the unknown backlog of a replaced remote realm, and waits until that is saved. */
   void remoteRealmReplaced() {
     in.lost(BridgeLosses.REMOTE_REALM_REPLACED, "the remote realm", 1, "deleted or rebuilt");
-    node.losses().flush();
+    realms.losses().flush();
   }
 
   /** Returns the status fields about losses, which cover all nodes. */
   Map<String, Object> losses() {
     List<Losses.Count> counts =
-        node.losses().all().stream()
+        realms.losses().all().stream()
             .filter(count -> List.of(subject, afterDeletion).contains(count.subject()))
             .toList();
     Map<String, Long> byCause = new TreeMap<>();
@@ -108,8 +110,8 @@ final class Ledger {
   }
 
   void forgetLosses() {
-    node.losses().forget(subject);
-    node.losses().forget(afterDeletion);
+    realms.losses().forget(subject);
+    realms.losses().forget(afterDeletion);
   }
 
   /** Records that another cluster uses the id of the local realm. */

@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
 import io.starling.documents.json.Json;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.RealmStore;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import java.util.Map;
@@ -23,12 +23,12 @@ final class Places {
   /** Names the remote realm that the positions are for. Older nodes omit it. */
   private static final String REMOTE = "remote";
 
-  private final FeatureContext node;
+  private final RealmStore realms;
   private final Map<String, Map<String, String>> saved = new ConcurrentHashMap<>();
 
-  Places(FeatureContext node) {
-    this.node = node;
-    node.secrets().follow(KIND, changes -> changes.forEach(this::apply));
+  Places(RealmStore realms) {
+    this.realms = realms;
+    realms.secrets().follow(KIND, changes -> changes.forEach(this::apply));
   }
 
   private void apply(SecretStore.Kept change) {
@@ -93,7 +93,7 @@ final class Places {
       }
       return offered.equals(stored)
           ? Optional.empty()
-          : Optional.of(new Entry(node.masterRealm(), KIND, id, Json.write(offered), null));
+          : Optional.of(new Entry(realms.masterRealm(), KIND, id, Json.write(offered), null));
     }
 
     /** Returns whether the store has positions that this span has neither read nor written. */
@@ -105,6 +105,6 @@ final class Places {
   }
 
   void forget(SpanId span, SecretStore.Writing writing) {
-    writing.remove(node.masterRealm(), KIND, span.toString());
+    writing.remove(realms.masterRealm(), KIND, span.toString());
   }
 }

@@ -1,7 +1,8 @@
 package io.starling.bridge;
 
 import io.starling.documents.json.Json;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.RealmStore;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import java.security.SecureRandom;
@@ -29,13 +30,15 @@ final class RunIds {
   /** How many runs of each node are remembered. */
   private static final int KEPT = 100;
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realms;
   private final Map<String, List<?>> byNode = new ConcurrentHashMap<>();
   private volatile Optional<String> own = Optional.empty();
 
-  RunIds(FeatureContext node) {
-    this.node = node;
-    node.secrets().follow(KIND, changes -> changes.forEach(this::apply));
+  RunIds(ClusterNodes cluster, RealmStore realms) {
+    this.cluster = cluster;
+    this.realms = realms;
+    realms.secrets().follow(KIND, changes -> changes.forEach(this::apply));
   }
 
   private void apply(SecretStore.Kept change) {
@@ -56,12 +59,13 @@ final class RunIds {
       return;
     }
     String id = PREFIX + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
-    List<Object> ids = new ArrayList<>(byNode.getOrDefault(node.name(), List.of()));
+    List<Object> ids = new ArrayList<>(byNode.getOrDefault(cluster.nodeName(), List.of()));
     ids.add(id);
     String value = Json.write(ids.subList(Math.max(0, ids.size() - KEPT), ids.size()));
-    Entry entry = new Entry(node.masterRealm(), KIND, node.name(), value, null);
+    Entry entry = new Entry(realms.masterRealm(), KIND, cluster.nodeName(), value, null);
     try {
-      node.secrets()
+      realms
+          .secrets()
           .change(
               writing -> {
                 writing.put(entry);

@@ -2,7 +2,7 @@ package io.starling.bridge;
 
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.Messaging;
 import io.starling.kit.delivery.BacklogWindow;
 import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.BacklogLosses;
@@ -14,6 +14,7 @@ import io.starling.kit.secret.SecretMask;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.MemoryHolder;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.settings.UrlSecrets;
 import io.starling.wamp.retry.Backoff;
@@ -59,7 +60,8 @@ final class Span {
 
   /** What all spans of a node use. */
   record Services(
-      FeatureContext node,
+      SecurityDirectory directory,
+      Messaging messaging,
       Dialer dialer,
       RunIds runs,
       Places places,
@@ -69,7 +71,8 @@ final class Span {
 
   private final BridgeDocument bridge;
   private final SpanDocument shared;
-  private final FeatureContext node;
+  private final SecurityDirectory directory;
+  private final Messaging messaging;
   private final Services services;
   private final SpanId id;
   private final Ledger ledger;
@@ -102,10 +105,11 @@ final class Span {
     this.bridge = stored.bridge();
     this.shared = shared;
     this.ledger = ledger;
-    this.node = services.node();
+    this.directory = services.directory();
+    this.messaging = services.messaging();
     this.writer = services.places().writer(id);
     this.positions = new Positions(shared, services.places().of(stored, shared), since);
-    this.window = new BacklogWindow(node.budget(), shared.realm(), System::nanoTime);
+    this.window = new BacklogWindow(messaging.budget(), shared.realm(), System::nanoTime);
     this.outage =
         new OutageCounter(
             shared,
@@ -231,8 +235,8 @@ final class Span {
 
   private CompletableFuture<WampClient> joinLocally(
       InnerConnection inner, SessionListener listener) {
-    LocalLogin login = LocalLogin.of(bridge, shared, node.directory());
-    return inner.join(node, shared.realm(), login, services.dialer().limits(), listener);
+    LocalLogin login = LocalLogin.of(bridge, shared, directory);
+    return inner.join(messaging, shared.realm(), login, services.dialer().limits(), listener);
   }
 
   /** Returns why the span must not connect until an administrator agrees, or null. */
@@ -333,12 +337,11 @@ final class Span {
         here,
         topic,
         () ->
-            DurableHistories.isDurable(
-                node.directory().realm(shared.realm()), MatchPolicy.EXACT, topic));
+            DurableHistories.isDurable(directory.realm(shared.realm()), MatchPolicy.EXACT, topic));
   }
 
   private Crossing calls(Way way) {
-    return new CallCrossing(way, node.budget().account(shared.realm(), MemoryHolder.BRIDGES));
+    return new CallCrossing(way, messaging.budget().account(shared.realm(), MemoryHolder.BRIDGES));
   }
 
   private void connected() {

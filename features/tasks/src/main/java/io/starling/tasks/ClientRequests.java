@@ -1,13 +1,14 @@
 package io.starling.tasks;
 
-import io.starling.kit.FeatureContext;
 import io.starling.router.heap.HeapSize;
 import io.starling.router.heap.Lease;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Privilege;
 import io.starling.router.port.RealmRights;
 import io.starling.router.port.ServiceCall;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.tasks.run.Reply;
 import io.starling.tasks.run.Request;
 import io.starling.tasks.run.TaskIds;
@@ -28,7 +29,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Submits the requests of clients, and charges each one until it is answered. */
-record ClientRequests(FeatureContext node, TaskStorage storage) {
+record ClientRequests(SecurityDirectory directory, MemoryBudget budget, TaskStorage storage) {
 
   private static final int REQUEST_OVERHEAD = 512;
 
@@ -50,7 +51,7 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
     return Caller.of(
         who,
         who.createdMillis() == 0
-            ? node.directory().createdMillis(call.realm(), who.authid())
+            ? directory.createdMillis(call.realm(), who.authid())
             : who.createdMillis());
   }
 
@@ -74,7 +75,7 @@ record ClientRequests(FeatureContext node, TaskStorage storage) {
     MemoryHolder holder = request.waitMillis() > 0 ? MemoryHolder.FOLLOWERS : MemoryHolder.REQUESTS;
     Lease<?> memory =
         Lease.withOverhead(
-            kept, REQUEST_OVERHEAD, node.budget().account(call.realm(), holder).of(userOf(call)));
+            kept, REQUEST_OVERHEAD, budget.account(call.realm(), holder).of(userOf(call)));
     if (memory == null) {
       return false;
     }

@@ -1,6 +1,6 @@
 package io.starling.tasks;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
 import io.starling.kit.member.Attendance;
 import io.starling.kit.member.Peers;
 import io.starling.router.Router;
@@ -22,7 +22,7 @@ final class NodeView {
   /** The loss of a worker can be reported after its node has stopped. */
   private static final long RESTART_MILLIS = 3_000;
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
   private final Router router;
   private final Peers peers;
   private final OlderMembers older;
@@ -32,13 +32,13 @@ final class NodeView {
   private volatile boolean isStopping;
   private volatile long freeSpace = Long.MAX_VALUE;
 
-  NodeView(FeatureContext node, Router router, Peers peers, OlderMembers older) {
-    this.node = node;
+  NodeView(ClusterNodes cluster, Router router, Peers peers, OlderMembers older) {
+    this.cluster = cluster;
     this.router = router;
     this.peers = peers;
     this.older = older;
-    this.attendance = new Attendance(node, peers);
-    node.followNodes(
+    this.attendance = new Attendance(cluster, peers);
+    cluster.followNodes(
         live ->
             restartUntil =
                 live.leaving().isEmpty()
@@ -71,7 +71,7 @@ final class NodeView {
     return new Machine() {
       @Override
       public String name() {
-        return node.name();
+        return cluster.nodeName();
       }
 
       @Override
@@ -111,7 +111,7 @@ final class NodeView {
 
       @Override
       public boolean isFenced() {
-        return node.isFenced();
+        return cluster.isFenced();
       }
 
       @Override

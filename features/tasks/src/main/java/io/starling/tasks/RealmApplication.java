@@ -2,7 +2,7 @@ package io.starling.tasks;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.RealmStore;
 import io.starling.kit.delivery.LastKeyword;
 import io.starling.kit.report.LossCause;
 import io.starling.router.Router;
@@ -21,6 +21,7 @@ import io.starling.router.port.TaskUris;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.Roles;
 import io.starling.security.directory.Realm;
+import io.starling.security.ticket.Tickets;
 import io.starling.tasks.run.Application;
 import io.starling.tasks.run.Signal;
 import io.starling.tasks.run.TaskIds;
@@ -53,7 +54,8 @@ final class RealmApplication implements Application {
   private final Uri clusterName;
   private final Uri realm;
   private final TaskSettings settings;
-  private final FeatureContext node;
+  private final RealmStore realms;
+  private final Tickets tickets;
   private final Router router;
   private final CallPolicies policies;
   private final TaskHolds holds;
@@ -78,14 +80,16 @@ final class RealmApplication implements Application {
   RealmApplication(
       Uri clusterName,
       TaskSettings settings,
-      FeatureContext node,
+      RealmStore realms,
+      Tickets tickets,
       Router router,
       CallPolicies policies,
       TaskHolds holds) {
     this.clusterName = clusterName;
     this.realm = ClusterNames.realm(clusterName);
     this.settings = settings;
-    this.node = node;
+    this.realms = realms;
+    this.tickets = tickets;
     this.router = router;
     this.policies = policies;
     this.holds = holds;
@@ -115,7 +119,8 @@ final class RealmApplication implements Application {
 
   @Override
   public void countLoss(LossCause cause, long tasks, @Nullable Uri procedure) {
-    node.losses()
+    realms
+        .losses()
         .count(
             TaskStorage.subjectOf(realm),
             cause,
@@ -187,16 +192,16 @@ final class RealmApplication implements Application {
   @Override
   public Standing standing(Mandate mandate) {
     Caller caller = mandate.caller();
-    Realm present = node.directory().realm(realm);
+    Realm present = realms.directory().realm(realm);
     if (caller.grantee().kind() == Caller.Kind.USER && present != null) {
-      if (node.directory().isDeleted(realm, caller.authid(), caller.createdMillis())) {
+      if (realms.directory().isDeleted(realm, caller.authid(), caller.createdMillis())) {
         return Standing.USER_DELETED;
       }
       if (present.user(caller.grantee().subject()) == null) {
         return Standing.FORBIDDEN; // A task can reach this node before its user does.
       }
     }
-    if (node.tickets().revoked().contains(realm, principalOf(caller))) {
+    if (tickets.revoked().contains(realm, principalOf(caller))) {
       return Standing.REVOKED;
     }
     if (!mayCall(current(caller), mandate)) {
@@ -207,7 +212,7 @@ final class RealmApplication implements Application {
 
   @Override
   public Consumer<Stream<Caller>> planDeletionOfRevocations() {
-    Consumer<Stream<Principal>> deletion = node.tickets().revoked().planDeletion(realm);
+    Consumer<Stream<Principal>> deletion = tickets.revoked().planDeletion(realm);
     return callers -> deletion.accept(callers.map(this::principalOf));
   }
 
@@ -260,7 +265,7 @@ final class RealmApplication implements Application {
 
   /** Returns whether a credential has at least the roles of another one of its user. */
   private boolean covers(Caller caller, Caller owner) {
-    Realm present = node.directory().realm(realm);
+    Realm present = realms.directory().realm(realm);
     return caller.grantee().kind() == Caller.Kind.USER
         ? present != null
             && Roles.covers(present, principalOf(caller), Roles.limitOf(rightsOf(owner)))
@@ -272,7 +277,7 @@ final class RealmApplication implements Application {
     if (caller.grantee().kind() != Caller.Kind.USER) {
       return !caller.isAnonymous() && !NodeLogins.isOwn(owner.authmethod());
     }
-    Realm present = node.directory().realm(realm);
+    Realm present = realms.directory().realm(realm);
     Rights limited = rightsOf(owner);
     return present != null
         && !Roles.limitOf(limited).isEmpty()

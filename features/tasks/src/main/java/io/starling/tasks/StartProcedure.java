@@ -1,7 +1,7 @@
 package io.starling.tasks;
 
 import io.starling.documents.json.Json;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.OtherFeatures;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.router.policy.TaskPolicy;
 import io.starling.router.port.Authorizer.Action;
@@ -12,6 +12,7 @@ import io.starling.router.port.Services;
 import io.starling.router.port.TaskUris;
 import io.starling.router.port.Validator;
 import io.starling.router.port.ValueMemory;
+import io.starling.security.authentication.LoginSecret;
 import io.starling.tasks.run.Request;
 import io.starling.tasks.run.TaskIds;
 import io.starling.tasks.run.TaskSettings;
@@ -44,15 +45,21 @@ final class StartProcedure implements Services.Service {
           + " an optional dict";
 
   private final TaskSettings settings;
-  private final FeatureContext node;
+  private final LoginSecret loginSecret;
+  private final OtherFeatures features;
   private final ClientRequests requests;
   private final KeyScopes scopes;
 
-  StartProcedure(TaskSettings settings, ClientRequests requests) {
+  StartProcedure(
+      LoginSecret loginSecret,
+      OtherFeatures features,
+      TaskSettings settings,
+      ClientRequests requests) {
     this.settings = settings;
-    this.node = requests.node();
+    this.loginSecret = loginSecret;
+    this.features = features;
     this.requests = requests;
-    this.scopes = new KeyScopes(node.loginSecret(), requests.storage().olderMembers());
+    this.scopes = new KeyScopes(loginSecret, requests.storage().olderMembers());
   }
 
   @Override
@@ -196,12 +203,16 @@ final class StartProcedure implements Services.Service {
             caller.createdMillis(),
             mandate.procedure().text(),
             text);
-    return TaskIds.of(node.loginSecret().hmac(Json.write(name)));
+    return TaskIds.of(loginSecret.hmac(Json.write(name)));
   }
 
   private void validate(ServiceCall call, Uri procedure, Payload payload, Runnable ifValid) {
     Validator.Checks checks =
-        node.extensions().get(Descriptions.class, Descriptions.NONE).validator().of(call.realm());
+        features
+            .extensions()
+            .get(Descriptions.class, Descriptions.NONE)
+            .validator()
+            .of(call.realm());
     Validator.Check check =
         checks == null ? null : checks.find(Validator.Part.ARGUMENTS, procedure, null);
     Consumer<Validator.Verdict> apply =

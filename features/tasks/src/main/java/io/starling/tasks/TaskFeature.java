@@ -23,7 +23,14 @@ final class TaskFeature implements Feature {
   TaskFeature(TaskSettings settings, FeatureContext node, TaskStorage storage) {
     this.node = node;
     this.storage = storage;
-    this.procedures = new TaskProcedures(settings, node, storage);
+    this.procedures =
+        new TaskProcedures(
+            settings,
+            node.realms().directory(),
+            node.credentials().loginSecret(),
+            node.messaging().budget(),
+            node.features(),
+            storage);
     this.reports = new TaskReports(storage);
   }
 
@@ -40,7 +47,7 @@ final class TaskFeature implements Feature {
   @Override
   public void start(Router router) {
     storage.start(router);
-    node.tickets().revoked().recordIn(storage::openIfUsed);
+    node.credentials().tickets().revoked().recordIn(storage::openIfUsed);
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.starling.tasks;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.OtherFeatures;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
 import io.starling.router.port.Services.Service;
 import io.starling.router.port.TaskUris;
+import io.starling.security.authentication.LoginSecret;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.tasks.run.Request;
 import io.starling.tasks.run.TaskIds;
 import io.starling.tasks.run.TaskSettings;
@@ -24,11 +27,17 @@ final class TaskProcedures implements Services {
   private final ClientRequests requests;
   private final Map<Uri, Service> procedures;
 
-  TaskProcedures(TaskSettings settings, FeatureContext node, TaskStorage storage) {
-    this.requests = new ClientRequests(node, storage);
+  TaskProcedures(
+      TaskSettings settings,
+      SecurityDirectory directory,
+      LoginSecret loginSecret,
+      MemoryBudget budget,
+      OtherFeatures features,
+      TaskStorage storage) {
+    this.requests = new ClientRequests(directory, budget, storage);
     this.procedures =
         Map.of(
-            TaskUris.START, new StartProcedure(settings, requests),
+            TaskUris.START, new StartProcedure(loginSecret, features, settings, requests),
             TaskUris.GET, procedure(this::get),
             TaskUris.FOLLOW, procedure(this::follow, "after", "wait"),
             TaskUris.CANCEL, procedure(this::cancel),

@@ -30,7 +30,19 @@ public final class TaskProvider implements FeatureProvider<TaskSettings> {
     return new TaskFeature(
         settings,
         node,
-        node.keep(TaskStorage.FOLDER, folder -> new TaskStorage(settings, node, folder)));
+        node.folders()
+            .keep(
+                TaskStorage.FOLDER,
+                folder ->
+                    new TaskStorage(
+                        settings,
+                        node.cluster(),
+                        node.realms(),
+                        node.credentials().tickets(),
+                        node.folders(),
+                        node.messaging().budget(),
+                        node.features(),
+                        folder)));
   }
 
   @Override

@@ -1,8 +1,11 @@
 package io.starling.tasks;
 
 import io.starling.administration.backup.EventArchive;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.DataFolders;
 import io.starling.kit.LogThreads;
+import io.starling.kit.OtherFeatures;
+import io.starling.kit.RealmStore;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.StoredData;
 import io.starling.kit.log.LogFiles;
@@ -13,10 +16,12 @@ import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.policy.CallPolicies;
 import io.starling.router.port.ClusterNames;
+import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.NodeChannel;
 import io.starling.router.port.RealmRights;
 import io.starling.router.port.RemoteNode;
 import io.starling.security.directory.Realm;
+import io.starling.security.ticket.Tickets;
 import io.starling.store.disk.FileFolder;
 import io.starling.store.disk.OpenFiles;
 import io.starling.tasks.run.RealmTasks;
@@ -71,7 +76,12 @@ final class TaskStorage implements StoredData {
   private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
 
   private final TaskSettings settings;
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realmStore;
+  private final Tickets tickets;
+  private final DataFolders dataFolders;
+  private final MemoryBudget budget;
+  private final OtherFeatures features;
   private final OlderMembers olderMembers;
   private final TaskHolds holds;
   private final Path folder;
@@ -91,22 +101,35 @@ final class TaskStorage implements StoredData {
   private boolean isTicking;
   private boolean isStopping;
 
-  TaskStorage(TaskSettings settings, FeatureContext node, Path folder) {
+  TaskStorage(
+      TaskSettings settings,
+      ClusterNodes cluster,
+      RealmStore realmStore,
+      Tickets tickets,
+      DataFolders dataFolders,
+      MemoryBudget budget,
+      OtherFeatures features,
+      Path folder) {
     this.settings = settings;
-    this.node = node;
+    this.cluster = cluster;
+    this.realmStore = realmStore;
+    this.tickets = tickets;
+    this.dataFolders = dataFolders;
+    this.budget = budget;
+    this.features = features;
     this.folder = folder;
     this.files = new OpenFiles(folder, OPEN_FILES);
-    this.olderMembers = new OlderMembers(node::awaitedMembers);
+    this.olderMembers = new OlderMembers(cluster::awaitedMembers);
     this.holds =
         new TaskHolds(
-            node.secrets(),
+            realmStore.secrets(),
             olderMembers,
             (realm, procedure) -> policies().tasks(realm, procedure) != null);
-    node.onLink(olderMembers::linked);
+    cluster.onLink(olderMembers::linked);
   }
 
   long lost(Uri realm) {
-    return node.losses().total(subjectOf(realm));
+    return realmStore.losses().total(subjectOf(realm));
   }
 
   static Subject subjectOf(Uri realm) {
@@ -123,15 +146,15 @@ final class TaskStorage implements StoredData {
   }
 
   private Path folderOf(Uri realm) {
-    return folder.resolve(folderName(realm, node.secrets().incarnation(realm)));
+    return folder.resolve(folderName(realm, realmStore.secrets().incarnation(realm)));
   }
 
   Uri clusterName(Uri realm) {
-    return ClusterNames.of(realm, node.secrets().incarnation(realm));
+    return ClusterNames.of(realm, realmStore.secrets().incarnation(realm));
   }
 
   CallPolicies policies() {
-    return node.extensions().get(CallPolicies.class, NO_POLICIES);
+    return features.extensions().get(CallPolicies.class, NO_POLICIES);
   }
 
   OlderMembers olderMembers() {
@@ -153,10 +176,10 @@ final class TaskStorage implements StoredData {
   synchronized void start(Router router) {
     NodeChannel channel = router.channel(CHANNEL);
     Peers peers = new Peers(channel, RemoteNode::runsTasks, this::serve);
-    view = new NodeView(node, router, peers, olderMembers);
+    view = new NodeView(cluster, router, peers, olderMembers);
     channel.listen(peers);
     boolean hasFiles = Files.exists(folder);
-    for (Realm realm : node.directory().realms()) {
+    for (Realm realm : realmStore.directory().realms()) {
       if (policies().hasDurable(realm.uri()) || (hasFiles && Files.exists(folderOf(realm.uri())))) {
         open(clusterName(realm.uri()));
       }
@@ -214,16 +237,17 @@ final class TaskStorage implements StoredData {
         || isStopping
         || host.isLeaving()
         || realms.containsKey(name)
-        || node.directory().realm(realm) == null
+        || realmStore.directory().realm(realm) == null
         || !clusterName(realm).equals(name)) {
       return realms.get(name);
     }
-    LogFiles where = new LogFiles(new FileFolder(files, folderOf(realm)), node.journalKeys());
+    LogFiles where =
+        new LogFiles(new FileFolder(files, folderOf(realm)), dataFolders.journalKeys());
     RealmTasks.Resources resources =
         new RealmTasks.Resources(
             host,
             where,
-            node.budget(),
+            budget,
             new RealmThread(pool),
             new SplittableRandom(threads.random().nextLong()));
     RealmTasks tasks =
@@ -231,7 +255,8 @@ final class TaskStorage implements StoredData {
             realm,
             settings,
             started.of(name),
-            new RealmApplication(name, settings, node, started.router(), policies(), holds),
+            new RealmApplication(
+                name, settings, realmStore, tickets, started.router(), policies(), holds),
             resources);
     realms.put(name, tasks);
     resources.thread().execute(() -> started.router().takeUp(realm, System.nanoTime()));
@@ -309,7 +334,7 @@ final class TaskStorage implements StoredData {
   @Override
   public void handOver() throws IOException {
     try {
-      Duration patience = node.handOverPatience();
+      Duration patience = dataFolders.handOverPatience();
       forEach(all(), tasks -> tasks.resign(patience))
           .orTimeout(patience.plusMinutes(1).toMillis(), TimeUnit.MILLISECONDS)
           .join();

@@ -49,9 +49,9 @@ public final class TelemetryProvider implements FeatureProvider<TelemetrySetting
                 settings.otlp(),
                 settings.headers(),
                 settings.sample(),
-                node.name(),
+                node.cluster().nodeName(),
                 node.version(),
-                node.outbound().unrestricted(),
+                node.messaging().outbound().unrestricted(),
                 variables));
   }
 

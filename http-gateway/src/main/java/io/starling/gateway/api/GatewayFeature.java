@@ -63,38 +63,38 @@ public final class GatewayFeature implements Feature {
     served.removeAll(shared);
     settings.files().stream().filter(it -> !it.isRoot()).forEach(it -> served.add(it.path()));
     this.settings = settings;
-    this.privateFiles = node.privateFiles();
-    this.door = node.newDoor();
+    this.privateFiles = node.endpoints().privateFiles();
+    this.door = node.endpoints().newDoor();
     this.tokens = tokens(settings.oauth2(), node);
     this.gateway =
         new HttpGateway(
             new HttpGateway.Surroundings(
-                node.directory(),
+                node.realms().directory(),
                 path ->
                     served.stream().anyMatch(own -> path.equals(own) || path.startsWith(own + "/")),
                 path -> shared.stream().anyMatch(path::startsWith),
-                node.outbound().allowing(settings.forward().allow()),
-                node::description,
-                node.documents(),
+                node.messaging().outbound().allowing(settings.forward().allow()),
+                node.endpoints()::description,
+                node.realms().documents(),
                 realm ->
-                    realm.equals(node.masterRealm())
-                        ? node.namedSecrets()
-                        : node.namedSecrets().usableBy(realm),
+                    realm.equals(node.realms().masterRealm())
+                        ? node.credentials().namedSecrets()
+                        : node.credentials().namedSecrets().usableBy(realm),
                 tokens,
                 door,
                 settings.bodySize().toIntBytes(),
                 settings.answerSize().toIntBytes(),
                 tracer,
-                node.losses()));
+                node.realms().losses()));
   }
 
   private static TokenIssuer tokens(OAuthTokenSettings settings, FeatureContext node) {
     return new TokenIssuer(
-        node.directory(),
-        node.tickets().keys(),
-        node.tickets().verifier(),
-        node.revokedTokens(),
-        node.secrets(),
+        node.realms().directory(),
+        node.credentials().tickets().keys(),
+        node.credentials().tickets().verifier(),
+        node.credentials().revokedTokens(),
+        node.realms().secrets(),
         settings,
         Clock.systemUTC());
   }

@@ -22,7 +22,8 @@ public final class GatewayProvider implements FeatureProvider<GatewaySettings> {
 
   @Override
   public Feature open(GatewaySettings settings, FeatureContext node) {
-    return new GatewayFeature(settings, node, node.reservedPaths(), node.tracer());
+    return new GatewayFeature(
+        settings, node, node.endpoints().reservedPaths(), node.messaging().tracer());
   }
 
   @Override

@@ -13,12 +13,19 @@ import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.gateway.api.GatewayFeature;
 import io.starling.gateway.api.GatewaySettings;
+import io.starling.kit.ClusterReports;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
+import io.starling.kit.Messaging;
+import io.starling.kit.NodeCredentials;
+import io.starling.kit.NodeEndpoints;
+import io.starling.kit.OtherFeatures;
+import io.starling.kit.RealmStore;
 import io.starling.kit.admin.AdminApi;
 import io.starling.kit.admin.ConsoleLogins;
-import io.starling.kit.data.StoredData;
+import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.http.OutboundSettings;
 import io.starling.kit.report.Losses;
@@ -32,6 +39,7 @@ import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Limits;
+import io.starling.router.port.OperatorEvents;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmSettings;
@@ -69,7 +77,6 @@ import io.starling.security.token.TokenVerifier;
 import io.starling.store.Store;
 import io.starling.store.StoreSettings;
 import io.starling.store.disk.SimulatedDisk;
-import io.starling.store.log.JournalKeys;
 import io.starling.transport.Listener;
 import io.starling.transport.LocalClient;
 import io.starling.transport.NettyTransport;
@@ -116,7 +123,8 @@ import java.util.stream.IntStream;
  * <p>The configuration has {@code realms}, {@code limits} of the router, {@code transport.loops},
  * and what the feature reads.
  */
-public final class SmallNode implements FeatureContext, AutoCloseable {
+public final class SmallNode
+    implements ClusterReports, Messaging, NodeEndpoints, OtherFeatures, AutoCloseable {
 
   /** Makes the feature of a node. */
   @FunctionalInterface
@@ -147,6 +155,7 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final NodeLogins logins = new NodeLogins();
   private final SecurityDirectory directory = new SecurityDirectory();
+  private final FakeCluster cluster = new FakeCluster(name());
   private final Store store;
   private final DurableDirectory durable;
   private final DurableSecrets secrets;
@@ -184,7 +193,7 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
     tickets.follow(revoked);
     Section limits = written.section("limits");
     this.values = new ValueMemory(limits.as(ValueLimits.class).ofHeap());
-    this.feature = plug.plug(written, this);
+    this.feature = plug.plug(written, context());
     forgetWithFeature();
     Passwords passwords = new Passwords(LOGINS.passwords());
     AdminProcedures procedures =
@@ -456,47 +465,42 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
     }
   }
 
-  @Override
+  /** Returns what the node gives its feature. */
+  public FeatureContext context() {
+    NamedSecrets named = namedSecrets();
+    DocumentContext documents = DocumentContext.of(secrets, MASTER, directory, named, null);
+    return new FeatureContext(
+        cluster,
+        this,
+        new RealmStore(MASTER, directory, secrets, documents, losses()),
+        new NodeCredentials(loginSecret, tickets, revoked, OAuthSettings.DEFAULT, named),
+        new PlainFolders(null),
+        this,
+        this,
+        this,
+        "test");
+  }
+
+  public FakeCluster cluster() {
+    return cluster;
+  }
+
   public String name() {
     return "small";
   }
 
-  @Override
-  public Set<String> nodes() {
-    return Set.of(name());
-  }
-
-  @Override
-  public <T extends StoredData> T keep(String folder, Function<Path, T> open) {
-    return open.apply(scratch(folder));
-  }
-
-  @Override
-  public Path scratch(String folder) {
-    throw new UnsupportedOperationException("a small node has no disk");
-  }
-
-  @Override
   public Uri masterRealm() {
     return MASTER;
   }
 
-  @Override
   public SecurityDirectory directory() {
     return directory;
   }
 
-  @Override
   public SecretStore secrets() {
     return secrets;
   }
 
-  @Override
-  public JournalKeys journalKeys() {
-    return JournalKeys.NONE;
-  }
-
-  @Override
   public NamedSecrets namedSecrets() {
     Map<String, SecretSettings> defined = new HashMap<>();
     Section secrets = Section.of(configuration).section("secrets");
@@ -510,17 +514,14 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
     return NamedSecrets.read(defined, Map.of());
   }
 
-  @Override
   public LoginSecret loginSecret() {
     return loginSecret;
   }
 
-  @Override
   public Tickets tickets() {
     return tickets;
   }
 
-  @Override
   public RevokedTokens revokedTokens() {
     return revoked;
   }
@@ -561,7 +562,6 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
     return MESSAGE_SIZE;
   }
 
-  @Override
   public synchronized Losses losses() {
     if (losses == null) {
       losses =
@@ -606,7 +606,44 @@ public final class SmallNode implements FeatureContext, AutoCloseable {
   }
 
   @Override
-  public String version() {
-    return "test";
+  public Function<Map<String, Object>, NodeAnswers> addQuery(
+      String name, Function<Map<?, ?>, Object> report) {
+    return query -> NodeAnswers.of(name(), report.apply(query));
   }
+
+  @Override
+  public Tracer tracer() {
+    return Tracer.NONE;
+  }
+
+  @Override
+  public OperatorEvents operatorEvents() {
+    return OperatorEvents.NONE;
+  }
+
+  @Override
+  public boolean serves(String listenerType) {
+    return false;
+  }
+
+  @Override
+  public List<Path> privateFiles() {
+    return List.of();
+  }
+
+  @Override
+  public Extensions extensions() {
+    return Extensions.NONE;
+  }
+
+  @Override
+  public void historyReadersChanged(Uri realm) {}
+
+  @Override
+  public List<String> callersOf(Uri realm, Set<Uri> procedures) {
+    return List.of();
+  }
+
+  @Override
+  public void calleesChanged(Uri realm, Set<Uri> procedures) {}
 }

@@ -113,7 +113,7 @@ public interface Feature extends AutoCloseable {
     return List.of();
   }
 
-  /** See {@link FeatureContext#historyReadersChanged}. It must not wait for the disk. */
+  /** See {@link OtherFeatures#historyReadersChanged}. It must not wait for the disk. */
   default void historyReadersChanged(Uri realm) {}
 
   /** Adds what is served over HTTP to the routes of a listener for clients. */
@@ -147,7 +147,7 @@ public interface Feature extends AutoCloseable {
   }
 
   /**
-   * Returns this node's reports for {@link FeatureContext#ask}, by a name such as {@code
+   * Returns this node's reports for {@link ClusterReports#ask}, by a name such as {@code
    * bridge.status}. It is called once. A report consists of JSON values, and its supplier may block
    * briefly.
    */

@@ -32,7 +32,7 @@ public interface FeatureProvider<S extends Record> extends SectionProvider<S> {
 
   /** Features start stage by stage, and close in reverse order. */
   enum Stage {
-    /** Provides {@link FeatureContext#tracer} to the later stages. */
+    /** Provides {@link Messaging#tracer} to the later stages. */
     TRACING,
     /** Provides the descriptions of procedures and topics to the later stages. */
     DESCRIPTIONS,

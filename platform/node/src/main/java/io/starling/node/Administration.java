@@ -12,7 +12,9 @@ import io.starling.administration.audit.AuditWitness;
 import io.starling.administration.backup.Backups;
 import io.starling.administration.bootstrap.Bootstrap;
 import io.starling.administration.bootstrap.DeclaredRealms;
+import io.starling.kit.ClusterNodes;
 import io.starling.kit.Condition;
+import io.starling.kit.RealmStore;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.SecuritySettings;
 import io.starling.node.config.StorageSettings;
@@ -403,8 +405,8 @@ final class Administration implements AutoCloseable {
   }
 
   /** Starts checking realm settings against the members' versions. */
-  BondyRealmGuard guardRealms(NodeContext node) {
-    BondyRealmGuard guard = new BondyRealmGuard(node, executor);
+  BondyRealmGuard guardRealms(ClusterNodes cluster, RealmStore realms) {
+    BondyRealmGuard guard = new BondyRealmGuard(cluster, realms, executor);
     durable.checkDefinitions(guard::check);
     return guard;
   }

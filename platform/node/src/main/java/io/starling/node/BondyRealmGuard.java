@@ -1,8 +1,9 @@
 package io.starling.node;
 
 import io.starling.administration.AdminException;
+import io.starling.kit.ClusterNodes;
 import io.starling.kit.Feature;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.RealmStore;
 import io.starling.kit.member.MemberVersions;
 import io.starling.router.Router;
 import io.starling.router.port.Compatibility;
@@ -31,15 +32,16 @@ final class BondyRealmGuard implements Feature {
   private final MemberVersions versions;
 
   /** Creates a guard that waits for the store on {@code background}. */
-  BondyRealmGuard(FeatureContext node, Executor background) {
-    this.directory = node.directory();
+  BondyRealmGuard(ClusterNodes cluster, RealmStore realms, Executor background) {
+    this.directory = realms.directory();
     this.versions =
         new MemberVersions(
-            node,
+            cluster,
+            realms,
             new MemberVersions.Capability("bondy_node", FIRST_PROTOCOL, this::isInUse),
             background);
     versions.open();
-    node.onLink(
+    cluster.onLink(
         (member, protocol) -> {
           if (protocol < FIRST_PROTOCOL && isInUse()) {
             warn(List.of(member));

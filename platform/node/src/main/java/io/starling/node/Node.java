@@ -169,7 +169,7 @@ public final class Node {
     context.openFeatures();
     this.backups = new ScheduledBackups(configuration, administration, context, archive(), reports);
     features.add(backups);
-    features.add(administration.guardRealms(context));
+    features.add(administration.guardRealms(context, context.forFeatures().realms()));
     Extensions extensions = features.extensions();
     HistoryStorage histories = extensions.get(HistoryStorage.class, HistoryStorage.NONE);
     this.documents = new NodeDocuments(features.documents());

@@ -3,10 +3,18 @@ package io.starling.node;
 import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
 import io.starling.cluster.port.OwnGeneration;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.ClusterReports;
+import io.starling.kit.DataFolders;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
+import io.starling.kit.Messaging;
+import io.starling.kit.NodeCredentials;
+import io.starling.kit.NodeEndpoints;
+import io.starling.kit.OtherFeatures;
+import io.starling.kit.RealmStore;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.ClusterIdentity;
@@ -22,13 +30,10 @@ import io.starling.node.config.Configuration;
 import io.starling.node.config.ListenerSettings;
 import io.starling.router.port.OperatorEvents;
 import io.starling.router.port.Origin;
+import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueMemory;
-import io.starling.security.authentication.LoginSecret;
 import io.starling.security.directory.SecurityDirectory;
-import io.starling.security.oauth.OAuthSettings;
-import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.sealing.JournalSealing;
-import io.starling.security.ticket.Tickets;
 import io.starling.security.token.SecretStore;
 import io.starling.store.log.JournalKeys;
 import io.starling.transport.LocalClient;
@@ -78,7 +83,23 @@ record NodeContext(
     OperatorEvents operatorEvents,
     Features features,
     Map<FeatureProvider<?>, Feature> opened)
-    implements FeatureContext {
+    implements ClusterNodes, ClusterReports, DataFolders, Messaging, NodeEndpoints, OtherFeatures {
+
+  FeatureContext forFeatures() {
+    Uri master = administration.masterRealm();
+    SecurityDirectory directory = administration.directory();
+    SecretStore secrets = administration.secrets();
+    DocumentContext documents = DocumentContext.of(secrets, master, directory, namedSecrets, data);
+    RealmStore realms = new RealmStore(master, directory, secrets, documents, losses);
+    NodeCredentials credentials =
+        new NodeCredentials(
+            administration.loginSecret(),
+            administration.tickets(),
+            administration.revokedTokens(),
+            configuration.security().oauth2(),
+            namedSecrets);
+    return new FeatureContext(this, this, realms, credentials, this, this, this, this, version);
+  }
 
   /** Opens all installed features, and adds them to {@link #features}. */
   void openFeatures() {
@@ -112,7 +133,7 @@ record NodeContext(
   private Feature open(FeatureProvider<?> provider) {
     Feature feature = opened.get(provider);
     if (feature == null) {
-      feature = configuration.features().open(provider, this);
+      feature = configuration.features().open(provider, forFeatures());
       opened.put(provider, feature);
     }
     return feature;
@@ -173,7 +194,7 @@ record NodeContext(
   }
 
   @Override
-  public String name() {
+  public String nodeName() {
     return configuration.node().name();
   }
 
@@ -234,53 +255,13 @@ record NodeContext(
   }
 
   @Override
-  public Uri masterRealm() {
-    return administration.masterRealm();
-  }
-
-  @Override
-  public SecurityDirectory directory() {
-    return administration.directory();
-  }
-
-  @Override
-  public SecretStore secrets() {
-    return administration.secrets();
-  }
-
-  @Override
-  public DocumentContext documents() {
-    return FeatureContext.super.documents().withData(data);
-  }
-
-  @Override
   public JournalKeys journalKeys() {
     return new JournalSealing(configuration.store().keyRing());
   }
 
   @Override
-  public LoginSecret loginSecret() {
-    return administration.loginSecret();
-  }
-
-  @Override
   public ClusterIdentity identity() {
-    return ClusterIdentity.of(loginSecret(), generation.get().id());
-  }
-
-  @Override
-  public Tickets tickets() {
-    return administration.tickets();
-  }
-
-  @Override
-  public OAuthSettings issuerSettings() {
-    return configuration.security().oauth2();
-  }
-
-  @Override
-  public RevokedTokens revokedTokens() {
-    return administration.revokedTokens();
+    return ClusterIdentity.of(administration.loginSecret(), generation.get().id());
   }
 
   @Override
@@ -296,6 +277,11 @@ record NodeContext(
   @Override
   public EventLoop loop() {
     return loops.get();
+  }
+
+  @Override
+  public Tracer tracer() {
+    return extensions().get(Tracer.class, Tracer.NONE);
   }
 
   @Override

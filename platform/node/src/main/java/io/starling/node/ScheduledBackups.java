@@ -3,9 +3,9 @@ package io.starling.node;
 import io.starling.administration.backup.BackupRotation;
 import io.starling.administration.backup.BackupSchedule;
 import io.starling.administration.backup.EventArchive;
+import io.starling.kit.ClusterNodes;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
-import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.Periodic;
@@ -37,7 +37,7 @@ final class ScheduledBackups implements Feature {
   ScheduledBackups(
       Configuration configuration,
       Administration administration,
-      FeatureContext node,
+      ClusterNodes cluster,
       EventArchive archive,
       NodeReports reports) {
     this.reports = reports;
@@ -52,7 +52,7 @@ final class ScheduledBackups implements Feature {
                 configuration.node().name(),
                 schedule,
                 new BackupRotation(
-                    folder, () -> node.identity().id(), schedule.keep(), Instant.now(), source),
+                    folder, () -> cluster.identity().id(), schedule.keep(), Instant.now(), source),
                 () -> reports.ask(REPORT).byNode(),
                 InstantSource.system());
   }

@@ -6,16 +6,18 @@ import io.starling.connectors.document.Login;
 import io.starling.connectors.document.Procedure;
 import io.starling.connectors.oauth.AccessTokens;
 import io.starling.connectors.oauth.TokenEndpoint;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.Messaging;
 import io.starling.kit.document.Document;
 import io.starling.kit.http.Upstreams;
 import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Losses;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services.Service;
+import io.starling.security.authentication.LoginSecret;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -55,7 +57,9 @@ public final class RunningConnector implements AutoCloseable {
   private static final int TOKEN_RESPONSE_MAX = 64 << 10;
 
   private final Document<Connector> document;
-  private final FeatureContext node;
+  private final Losses losses;
+  private final LoginSecret loginSecret;
+  private final Messaging messaging;
   private final CallCounts counts;
   private final RequestShare share;
   private final ConnectorSecrets secrets;
@@ -69,22 +73,30 @@ public final class RunningConnector implements AutoCloseable {
    * earlier versions.
    */
   public RunningConnector(
-      Document<Connector> document, FeatureContext node, CallCounts counts, RequestShare share) {
+      Document<Connector> document,
+      Losses losses,
+      LoginSecret loginSecret,
+      Messaging messaging,
+      CallCounts counts,
+      RequestShare share) {
     this.share = share;
     this.document = document;
-    this.node = node;
+    this.losses = losses;
+    this.loginSecret = loginSecret;
+    this.messaging = messaging;
     this.counts = counts;
     this.secrets = new ConnectorSecrets(document());
     this.client =
         new Upstreams(
-            document().tls().apply(node.outbound()),
+            document().tls().apply(messaging.outbound()),
             TOKEN_RESPONSE_MAX,
-            node.tracer(),
+            messaging.tracer(),
             Upstreams.Outage.NO_RESPONSE);
     this.tokens =
         document().login() instanceof Login.OAuth2 login
             ? new AccessTokens(
-                new TokenEndpoint(login.client(), document.realm(), client, node::loop)::request,
+                new TokenEndpoint(login.client(), document.realm(), client, messaging::loop)
+                    ::request,
                 System::nanoTime)
             : null;
   }
@@ -97,8 +109,7 @@ public final class RunningConnector implements AutoCloseable {
   private Service newService(Procedure procedure) {
     Binding binding =
         procedure.isWebhook()
-            ? new WebhookBinding(
-                document, procedure, node.loginSecret(), secrets, counts.attempts())
+            ? new WebhookBinding(document, procedure, loginSecret, secrets, counts.attempts())
             : new OperationBinding(procedure, secrets);
     return new Service() {
       @Override
@@ -121,7 +132,7 @@ public final class RunningConnector implements AutoCloseable {
     }
     LossCause cause = document.isPaused() ? PAUSED : BUSY;
     if (!procedure.isWebhook()) { // A webhook's event waits in its history.
-      node.losses().count(subject(), cause, 1);
+      losses.count(subject(), cause, 1);
     }
     call.decline(WampUris.UNAVAILABLE, cause.text());
     return false;
@@ -131,7 +142,7 @@ public final class RunningConnector implements AutoCloseable {
   void declineForMemory(ServiceCall call, Procedure procedure) {
     counts.failed();
     if (!procedure.isWebhook()) {
-      node.losses().count(subject(), FULL, 1);
+      losses.count(subject(), FULL, 1);
     }
     call.decline(WampUris.UNAVAILABLE, FULL.text());
   }
@@ -146,7 +157,7 @@ public final class RunningConnector implements AutoCloseable {
     boolean isOutage = isUnsent && failure.error().equals(WampUris.UNAVAILABLE);
     // A webhook's consumer retries, so nothing is lost yet.
     if (isOutage && !document().procedures().getFirst().isWebhook()) {
-      node.losses().count(subject(), UNREACHABLE, 1);
+      losses.count(subject(), UNREACHABLE, 1);
     }
     boolean isCallersOwn = (isUnsent && !isOutage) || failure.error().equals(WampUris.CANCELED);
     if (isCallersOwn) { // Such errors can quote arguments, and say nothing about the service.
@@ -241,11 +252,11 @@ public final class RunningConnector implements AutoCloseable {
   }
 
   EventLoop loop() {
-    return node.loop();
+    return messaging.loop();
   }
 
   Reservation reserve() {
-    return node.budget().account(document.realm(), MemoryHolder.CONNECTORS).open();
+    return messaging.budget().account(document.realm(), MemoryHolder.CONNECTORS).open();
   }
 
   /** Closes the idle connections. Calls in flight finish with this version. */

@@ -45,7 +45,10 @@ public final class HttpBridge implements Feature {
     this.endpoints =
         settings.endpoints().stream()
             .sorted(Comparator.comparingInt(it -> -it.path().length()))
-            .map(it -> new Endpoint(it, new RoleSession(node, it)))
+            .map(
+                it ->
+                    new Endpoint(
+                        it, new RoleSession(node.realms().directory(), node.messaging(), it)))
             .toList();
   }
 
@@ -63,7 +66,7 @@ public final class HttpBridge implements Feature {
       if (endpoint.settings.serves(path)) {
         Uri realm = Uri.of(endpoint.settings.realm());
         return exchange ->
-            new BridgeRequest(endpoint.settings, exchange, node.values().open(realm))
+            new BridgeRequest(endpoint.settings, exchange, node.messaging().values().open(realm))
                 .serve(
                     endpoint.session,
                     outcome -> count(new Series(endpoint.settings.path(), outcome)));

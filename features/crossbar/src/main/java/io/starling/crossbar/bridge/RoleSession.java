@@ -1,9 +1,10 @@
 package io.starling.crossbar.bridge;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.Messaging;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.UserSession;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Role;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.CompletableFuture;
@@ -18,14 +19,16 @@ final class RoleSession implements AutoCloseable {
 
   private static final String AUTHID = "http-bridge";
 
-  private final FeatureContext node;
+  private final SecurityDirectory directory;
+  private final Messaging messaging;
   private final Uri realmUri;
   private final String role;
   private final String endpoint;
   private @Nullable CompletableFuture<UserSession> current;
 
-  RoleSession(FeatureContext node, EndpointSettings settings) {
-    this.node = node;
+  RoleSession(SecurityDirectory directory, Messaging messaging, EndpointSettings settings) {
+    this.directory = directory;
+    this.messaging = messaging;
     this.realmUri = Uri.of(settings.realm());
     this.role = settings.role();
     this.endpoint = settings.name();
@@ -45,7 +48,7 @@ final class RoleSession implements AutoCloseable {
       requireRole();
       current =
           UserSession.openAsEndpoint(
-              node::connect, node.origin(), realmUri, AUTHID, role, endpoint);
+              messaging::connect, messaging.origin(), realmUri, AUTHID, role, endpoint);
     }
     return current;
   }
@@ -56,7 +59,7 @@ final class RoleSession implements AutoCloseable {
   }
 
   private void requireRole() {
-    Realm realm = node.directory().realm(realmUri);
+    Realm realm = directory.realm(realmUri);
     if (realm == null) {
       throw ApiError.busy("the endpoint's realm " + realmUri + " does not exist");
     }

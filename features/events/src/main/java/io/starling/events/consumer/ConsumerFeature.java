@@ -42,11 +42,12 @@ public final class ConsumerFeature implements Feature {
   public ConsumerFeature(ConsumerSettings settings, FeatureContext node) {
     this.settings = settings;
     this.node = node;
-    this.consumers = new Consumers(node);
-    this.guard = new HandlerGuard(node.directory(), consumers.definitions());
-    ConsumerAccess access = new ConsumerAccess(consumers.grants(), node.masterRealm());
-    ConsumerEdits edits = new ConsumerEdits(consumers, node.directory(), settings, access);
-    this.documents = new DocumentStore<>(new ConsumerKind(), node.documents(), edits);
+    this.consumers =
+        new Consumers(node.cluster(), node.realms(), node.folders(), node.messaging().budget());
+    this.guard = new HandlerGuard(node.realms().directory(), consumers.definitions());
+    ConsumerAccess access = new ConsumerAccess(consumers.grants(), node.realms().masterRealm());
+    ConsumerEdits edits = new ConsumerEdits(consumers, node.realms().directory(), settings, access);
+    this.documents = new DocumentStore<>(new ConsumerKind(), node.realms().documents(), edits);
     this.procedures = new ConsumerProcedures(consumers, documents, edits, access);
     documents.open();
   }
@@ -113,7 +114,8 @@ public final class ConsumerFeature implements Feature {
 
   @Override
   public List<Condition> conditions() {
-    return new ConsumerAlarms(consumers, documents, node.name(), settings).conditions();
+    return new ConsumerAlarms(consumers, documents, node.cluster().nodeName(), settings)
+        .conditions();
   }
 
   @Override

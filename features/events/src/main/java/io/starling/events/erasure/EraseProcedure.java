@@ -7,10 +7,12 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.events.reading.FutureEvents;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterReports;
+import io.starling.kit.OtherFeatures;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.router.Router;
 import io.starling.router.port.UriPatterns;
+import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -47,12 +49,20 @@ public final class EraseProcedure {
 
   private static final int MISDATED_MAX = 10_000;
 
-  private final FeatureContext node;
+  private final ClusterReports reports;
+  private final SecretStore secrets;
+  private final OtherFeatures features;
   private final Supplier<Router> router;
 
   /** Creates the procedure. */
-  public EraseProcedure(FeatureContext node, Supplier<Router> router) {
-    this.node = node;
+  public EraseProcedure(
+      ClusterReports reports,
+      SecretStore secrets,
+      OtherFeatures features,
+      Supplier<Router> router) {
+    this.reports = reports;
+    this.secrets = secrets;
+    this.features = features;
     this.router = router;
   }
 
@@ -69,13 +79,12 @@ public final class EraseProcedure {
     List<Erasure> erasures = erasures(call);
     Erasure requested = erasures.getLast();
     call.about(requested.subject());
-    node.secrets()
-        .change(
-            writing -> {
-              erasures.forEach(erasure -> writing.put(erasure.entry(call.realm().uri())));
-              return true;
-            });
-    if (!node.historyReaders(call.realm().uri()).isEmpty()) {
+    secrets.change(
+        writing -> {
+          erasures.forEach(erasure -> writing.put(erasure.entry(call.realm().uri())));
+          return true;
+        });
+    if (!features.historyReaders(call.realm().uri()).isEmpty()) {
       call.warn(
           "dead letters are separate events and were not erased; find their ids with 'history read'"
               + " on the dead-letter topic");
@@ -135,7 +144,7 @@ public final class EraseProcedure {
   private NodeAnswers await(Erasure erasure) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
-      NodeAnswers answers = node.ask(REPORT);
+      NodeAnswers answers = reports.ask(REPORT);
       if (answers.byNode().values().stream().allMatch(report -> count(report, erasure) != null)
           || System.nanoTime() - deadline > 0) {
         return answers;

@@ -24,9 +24,11 @@ public final class EventProvider implements FeatureProvider<EventSettings> {
 
   @Override
   public Feature open(EventSettings settings, FeatureContext node) {
-    ConsumerFeature consumers = (ConsumerFeature) node.feature(ConsumerProvider.class);
-    return node.keep(
-        EventFeature.FOLDER, folder -> new EventFeature(settings, node, folder, consumers::places));
+    ConsumerFeature consumers = (ConsumerFeature) node.features().feature(ConsumerProvider.class);
+    return node.folders()
+        .keep(
+            EventFeature.FOLDER,
+            folder -> new EventFeature(settings, node, folder, consumers::places));
   }
 
   @Override

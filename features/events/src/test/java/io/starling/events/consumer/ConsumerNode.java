@@ -7,13 +7,13 @@ import io.starling.client.InvocationHandler;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.events.consumer.definition.Definition;
+import io.starling.gateway.testing.PlainFolders;
 import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.router.Router;
 import io.starling.router.port.Authorizer;
 import io.starling.wamp.uri.Uri;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -104,14 +104,16 @@ public final class ConsumerNode implements AutoCloseable {
 
   /** A small node has no data directory, but the index of waiting events needs one. */
   private static FeatureContext withDisk(FeatureContext context) {
-    return (FeatureContext)
-        Proxy.newProxyInstance(
-            FeatureContext.class.getClassLoader(),
-            new Class<?>[] {FeatureContext.class},
-            (_, method, args) ->
-                method.getName().equals("scratch")
-                    ? Path.of("target", (String) args[0])
-                    : method.invoke(context, args));
+    return new FeatureContext(
+        context.cluster(),
+        context.reports(),
+        context.realms(),
+        context.credentials(),
+        new PlainFolders(Path.of("target")),
+        context.messaging(),
+        context.endpoints(),
+        context.features(),
+        context.version());
   }
 
   public SmallNode node() {

@@ -59,13 +59,13 @@ public final class Endpoint {
   /** Counts events that subscribers did not receive. */
   public void lost(LossCause cause, long events, Uri topic) {
     if (!isDeleted) {
-      gateway.node().losses().count(subject, cause, events, topic.text());
+      gateway.realms().losses().count(subject, cause, events, topic.text());
     }
   }
 
   /** Opens the memory of one request or event. */
   public Memory openMemory() {
-    return new Memory(gateway.node().budget().account(realm(), MemoryHolder.REQUESTS).open());
+    return new Memory(gateway.messaging().budget().account(realm(), MemoryHolder.REQUESTS).open());
   }
 
   /** Adds to the bytes of large events that wait for the node, not for their clients. */
@@ -75,17 +75,18 @@ public final class Endpoint {
 
   /** Returns whether so many events wait for the node that it should read no more from disk. */
   public boolean isBacklogged() {
-    return unexecutedBytes.get() > gateway.node().budget().limit(MemoryHolder.DELIVERIES) / 2;
+    return unexecutedBytes.get() > gateway.messaging().budget().limit(MemoryHolder.DELIVERIES) / 2;
   }
 
   /** Opens the window for the durable events of one WebSocket. */
   public BacklogWindow openBacklogWindow() {
-    return new BacklogWindow(gateway.node().budget(), realm(), System::nanoTime);
+    return new BacklogWindow(gateway.messaging().budget(), realm(), System::nanoTime);
   }
 
   /** Opens the delivery window of one WebSocket. */
   public DeliveryWindow openWindow() {
-    return new DeliveryWindow(gateway.node().budget().account(realm(), MemoryHolder.DELIVERIES));
+    return new DeliveryWindow(
+        gateway.messaging().budget().account(realm(), MemoryHolder.DELIVERIES));
   }
 
   /**
@@ -150,7 +151,7 @@ public final class Endpoint {
   public void delete() {
     isDeleted = true;
     retire();
-    gateway.node().losses().forget(subject);
+    gateway.realms().losses().forget(subject);
   }
 
   /** Closes the endpoint's WebSockets. Requests that are being executed finish. */

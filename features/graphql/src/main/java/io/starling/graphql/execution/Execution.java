@@ -92,7 +92,7 @@ public final class Execution implements Operation.Resolver {
   public CompletableFuture<Map<String, Object>> start(
       Map<String, @Nullable Object> variables, @Nullable TraceContext parent) {
     String type = operation.type().label();
-    Span span = endpoint.gateway().node().tracer().begin(Span.Kind.SERVER, type, parent);
+    Span span = endpoint.gateway().messaging().tracer().begin(Span.Kind.SERVER, type, parent);
     trace = span.with("graphql.operation.type", type).next(parent);
     submit(
         () -> {

@@ -1,7 +1,8 @@
 package io.starling.graphql.execution;
 
 import io.starling.graphql.engine.QueryLimits;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.Messaging;
+import io.starling.kit.RealmStore;
 import io.starling.kit.session.Door;
 import java.time.Duration;
 
@@ -13,7 +14,8 @@ import java.time.Duration;
  * @param subscriptions the maximum number of open operations on one WebSocket
  */
 public record Gateway(
-    FeatureContext node,
+    RealmStore realms,
+    Messaging messaging,
     Door door,
     QueryLimits limits,
     int requestSize,

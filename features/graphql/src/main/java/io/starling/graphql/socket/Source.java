@@ -43,7 +43,7 @@ record Source(Uri topic, MatchPolicy match, @Nullable String after) {
   }
 
   static boolean isDurable(Endpoint endpoint, Uri topic, MatchPolicy match) {
-    Realm realm = endpoint.gateway().node().directory().realm(endpoint.realm());
+    Realm realm = endpoint.gateway().realms().directory().realm(endpoint.realm());
     return DurableHistories.isDurable(realm, match, topic.text());
   }
 

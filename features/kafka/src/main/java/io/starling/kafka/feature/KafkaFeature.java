@@ -70,10 +70,21 @@ public final class KafkaFeature implements Feature {
     Function<Path, BrokerBridge> open =
         folder ->
             settings.clients().isEmpty()
-                ? new AbsentBridge(node.documents())
+                ? new AbsentBridge(node.realms().documents())
                 : open(settings, node, folder, tracer, library.get());
     this.spools =
-        node.keep(FOLDER, folder -> new SpoolData(node, folder, settings.clients().keySet(), open));
+        node.folders()
+            .keep(
+                FOLDER,
+                folder ->
+                    new SpoolData(
+                        node.cluster(),
+                        node.reports(),
+                        node.realms(),
+                        node.folders().journalKeys(),
+                        folder,
+                        settings.clients().keySet(),
+                        open));
     this.bridge = spools.bridge();
   }
 
@@ -85,16 +96,16 @@ public final class KafkaFeature implements Feature {
       BrokerBridge.Provider provider) {
     BrokerBridge.Surroundings surroundings =
         new BrokerBridge.Surroundings(
-            node.name(),
-            node.documents(),
-            node.losses(),
+            node.cluster().nodeName(),
+            node.realms().documents(),
+            node.realms().losses(),
             settings.connections(),
             settings.topics(),
-            node.budget(),
+            node.messaging().budget(),
             folder,
-            node.journalKeys(),
+            node.folders().journalKeys(),
             tracer,
-            node.outbound());
+            node.messaging().outbound());
     try {
       return provider.open(surroundings);
     } catch (IllegalArgumentException e) {
@@ -119,12 +130,12 @@ public final class KafkaFeature implements Feature {
 
   @Override
   public List<AdminProcedure> procedures() {
-    return procedures(bridge, call -> RuleStatus.ofAllNodes(node, call));
+    return procedures(bridge, call -> RuleStatus.ofAllNodes(node.reports(), node.realms(), call));
   }
 
   @Override
   public Map<String, Supplier<Object>> reports() {
-    Request all = new Request(null, node.masterRealm(), false, false);
+    Request all = new Request(null, node.realms().masterRealm(), false, false);
     return Map.of(RuleStatus.REPORT, () -> bridge.rules().status(all));
   }
 

@@ -29,7 +29,7 @@ public final class KafkaProvider implements FeatureProvider<KafkaSettings> {
 
   @Override
   public Feature open(KafkaSettings settings, FeatureContext node) {
-    return new KafkaFeature(settings, node, node.tracer(), KafkaProvider::library);
+    return new KafkaFeature(settings, node, node.messaging().tracer(), KafkaProvider::library);
   }
 
   @Override

@@ -1,7 +1,8 @@
 package io.starling.kafka.feature;
 
 import io.starling.administration.AdminCall;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterReports;
+import io.starling.kit.RealmStore;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Subject;
@@ -31,8 +32,9 @@ final class RuleStatus {
 
   private RuleStatus() {}
 
-  static List<Map<Object, @Nullable Object>> ofAllNodes(FeatureContext node, AdminCall call) {
-    NodeAnswers answers = node.ask(REPORT);
+  static List<Map<Object, @Nullable Object>> ofAllNodes(
+      ClusterReports reports, RealmStore realms, AdminCall call) {
+    NodeAnswers answers = reports.ask(REPORT);
     answers.warnings().forEach(call::warn);
     Map<String, Map<Object, @Nullable Object>> rows = new TreeMap<>();
     for (Object report : answers.byNode().values()) {
@@ -44,7 +46,8 @@ final class RuleStatus {
     }
     rows.forEach(
         (id, row) ->
-            row.put("lost", node.losses().byCause(new Subject(node.masterRealm(), "kafka", id))));
+            row.put(
+                "lost", realms.losses().byCause(new Subject(realms.masterRealm(), "kafka", id))));
     return List.copyOf(rows.values());
   }
 

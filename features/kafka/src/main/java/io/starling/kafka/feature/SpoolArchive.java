@@ -6,7 +6,9 @@ import io.starling.administration.backup.EventArchive;
 import io.starling.documents.json.Json;
 import io.starling.kafka.feature.BrokerBridge.Unsent;
 import io.starling.kit.BackupLoad;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.ClusterReports;
+import io.starling.kit.RealmStore;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.store.log.JournalEntry;
 import io.starling.wamp.text.FailureText;
@@ -33,26 +35,35 @@ final class SpoolArchive implements EventArchive {
 
   private static final String SILENT = "the node does not answer";
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realmStore;
   private final BrokerBridge bridge;
   private final Map<String, Long> noted;
   private final Function<Map<String, Object>, NodeAnswers> ends;
   private final Function<Map<String, Object>, NodeAnswers> pages;
 
-  SpoolArchive(FeatureContext node, BrokerBridge bridge, Map<String, Long> noted, long orphaned) {
-    this.node = node;
+  SpoolArchive(
+      ClusterNodes cluster,
+      ClusterReports reports,
+      RealmStore realmStore,
+      BrokerBridge bridge,
+      Map<String, Long> noted,
+      long orphaned) {
+    this.cluster = cluster;
+    this.realmStore = realmStore;
     this.bridge = bridge;
     this.noted = noted;
     this.ends =
-        node.addQuery(
+        reports.addQuery(
             "kafka.spool_ends",
             _ -> List.of(bridge.unsent().map(Unsent::spoolEnds).orElse(Map.of()), orphaned > 0));
-    this.pages = node.addQuery("kafka.spool_page", this::page);
+    this.pages = reports.addQuery("kafka.spool_page", this::page);
   }
 
   /** Returns the last number and the records, or why they cannot be read. */
   private Object page(Map<?, ?> query) {
-    if (!node.name().equals(query.get("node")) || !(query.get("from") instanceof Number from)) {
+    if (!cluster.nodeName().equals(query.get("node"))
+        || !(query.get("from") instanceof Number from)) {
       return "";
     }
     try {
@@ -69,18 +80,19 @@ final class SpoolArchive implements EventArchive {
   @Override
   public List<Count> survey(Collection<Uri> realms) {
     long events = noted.values().stream().mapToLong(Long::longValue).sum();
-    return List.of(new Count("events for Kafka", realms.contains(node.masterRealm()) ? events : 0));
+    return List.of(
+        new Count("events for Kafka", realms.contains(realmStore.masterRealm()) ? events : 0));
   }
 
   @Override
   public Outcome write(Collection<Uri> realms, Sink sink) throws IOException {
-    if (!realms.contains(node.masterRealm())) {
+    if (!realms.contains(realmStore.masterRealm())) {
       return new Outcome(List.of(), List.of());
     }
     Map<String, Object> answers = ends.apply(Map.of()).byNode();
     List<String> gaps = new ArrayList<>();
     long events = 0;
-    for (String member : node.memberNames()) {
+    for (String member : cluster.memberNames()) {
       Consumer<Object> gap = why -> gaps.add("a Kafka spool on " + member + " is missing: " + why);
       if (answers.get(member) instanceof List<?> answer) {
         for (Map.Entry<?, ?> end : ((Map<?, ?>) answer.getFirst()).entrySet()) {
@@ -109,7 +121,8 @@ final class SpoolArchive implements EventArchive {
         break;
       }
       if (!records.isEmpty()) {
-        sink.write(Json.write(List.of(node.masterRealm().text(), spool, records)).getBytes(UTF_8));
+        sink.write(
+            Json.write(List.of(realmStore.masterRealm().text(), spool, records)).getBytes(UTF_8));
       }
       events += records.size();
       copied = records.isEmpty() ? last : ((Number) page.getFirst()).longValue();

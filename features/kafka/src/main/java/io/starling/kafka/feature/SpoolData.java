@@ -2,8 +2,10 @@ package io.starling.kafka.feature;
 
 import io.starling.administration.backup.EventArchive;
 import io.starling.kafka.feature.BrokerBridge.Unsent;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.ClusterReports;
 import io.starling.kit.Periodic;
+import io.starling.kit.RealmStore;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.Span;
 import io.starling.kit.data.StoredData;
@@ -11,6 +13,7 @@ import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
+import io.starling.store.log.JournalKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +51,8 @@ final class SpoolData implements StoredData {
           "the node started without the spool that held them",
           "run 'starling cluster safe-to-stop' before you replace a disk");
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realms;
   private final BrokerBridge bridge;
   private final SpoolArchive archive;
   private final boolean isNew;
@@ -58,16 +62,20 @@ final class SpoolData implements StoredData {
   private boolean isNoting;
 
   SpoolData(
-      FeatureContext node,
+      ClusterNodes cluster,
+      ClusterReports reports,
+      RealmStore realms,
+      JournalKeys journalKeys,
       Path folder,
       Set<String> connections,
       Function<Path, BrokerBridge> open) {
-    this.node = node;
+    this.cluster = cluster;
+    this.realms = realms;
     this.isNew = !Files.exists(folder);
-    this.orphaned = SpoolFiles.countOrphaned(folder, connections, node.journalKeys());
+    this.orphaned = SpoolFiles.countOrphaned(folder, connections, journalKeys);
     this.bridge = open.apply(folder);
-    this.archive = new SpoolArchive(node, bridge, noted, orphaned);
-    node.secrets().follow(KIND, changes -> changes.forEach(this::apply));
+    this.archive = new SpoolArchive(cluster, reports, realms, bridge, noted, orphaned);
+    realms.secrets().follow(KIND, changes -> changes.forEach(this::apply));
   }
 
   private void apply(SecretStore.Kept change) {
@@ -84,9 +92,12 @@ final class SpoolData implements StoredData {
   }
 
   synchronized void start() {
-    if (bridge.unsent().isPresent() || orphaned > 0 || noted.containsKey(node.name())) {
+    if (bridge.unsent().isPresent() || orphaned > 0 || noted.containsKey(cluster.nodeName())) {
       if (isNew) {
-        node.losses().count(subject(node.name()), DISK_LOST, noted.getOrDefault(node.name(), 0L));
+        realms
+            .losses()
+            .count(
+                subject(cluster.nodeName()), DISK_LOST, noted.getOrDefault(cluster.nodeName(), 0L));
       }
       isNoting = true;
       notes.start("kafka-spool-size", NOTE_PAUSE, this::note);
@@ -106,19 +117,26 @@ final class SpoolData implements StoredData {
   private synchronized void note() {
     long events = spooled();
     List<String> removed =
-        noted.keySet().stream().filter(it -> isNoting && !node.memberNames().contains(it)).toList();
-    if (!removed.isEmpty() || (isNoting && events != noted.getOrDefault(node.name(), 0L))) {
+        noted.keySet().stream()
+            .filter(it -> isNoting && !cluster.memberNames().contains(it))
+            .toList();
+    if (!removed.isEmpty() || (isNoting && events != noted.getOrDefault(cluster.nodeName(), 0L))) {
       try {
-        node.secrets()
+        realms
+            .secrets()
             .change(
                 writing -> {
-                  removed.forEach(it -> writing.remove(node.masterRealm(), KIND, it));
+                  removed.forEach(it -> writing.remove(realms.masterRealm(), KIND, it));
                   if (events == 0) {
-                    writing.remove(node.masterRealm(), KIND, node.name());
+                    writing.remove(realms.masterRealm(), KIND, cluster.nodeName());
                   } else {
                     writing.putUnmetered(
                         new Entry(
-                            node.masterRealm(), KIND, node.name(), Long.toString(events), null));
+                            realms.masterRealm(),
+                            KIND,
+                            cluster.nodeName(),
+                            Long.toString(events),
+                            null));
                   }
                   return true;
                 });
@@ -133,7 +151,7 @@ final class SpoolData implements StoredData {
   }
 
   private Subject subject(String holder) {
-    return new Subject(node.masterRealm(), Subject.SPOOL, "for Kafka on " + holder);
+    return new Subject(realms.masterRealm(), Subject.SPOOL, "for Kafka on " + holder);
   }
 
   /** Lists no empty spool, or no member that is down could ever be removed without force. */
@@ -142,11 +160,11 @@ final class SpoolData implements StoredData {
     List<Holding> holdings = new ArrayList<>();
     long own = spooled();
     if (own > 0) {
-      holdings.add(Holding.local(subject(node.name()), node.name(), own));
+      holdings.add(Holding.local(subject(cluster.nodeName()), cluster.nodeName(), own));
     }
     noted.forEach(
         (member, events) -> {
-          if (node.memberNames().contains(member) && !node.nodes().contains(member)) {
+          if (cluster.memberNames().contains(member) && !cluster.nodes().contains(member)) {
             holdings.add(
                 Holding.replicated(
                     subject(member), 1, List.of(Span.of(Span.State.KNOWN, 0, 1, events))));

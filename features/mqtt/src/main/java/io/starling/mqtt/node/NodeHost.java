@@ -1,6 +1,9 @@
 package io.starling.mqtt.node;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.Messaging;
+import io.starling.kit.NodeEndpoints;
+import io.starling.kit.RealmStore;
 import io.starling.kit.data.ClusterContact;
 import io.starling.kit.member.MemberVersions;
 import io.starling.mqtt.persistent.Host;
@@ -56,7 +59,10 @@ final class NodeHost implements Host {
 
   private final QueueLosses losses;
   private final MemberVersions versions;
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realms;
+  private final JournalKeys journalKeys;
+  private final Messaging messaging;
   private final Executor storeThread;
   private final Path folder;
   private final NodeMemory.Pool pool;
@@ -69,18 +75,30 @@ final class NodeHost implements Host {
   private @Nullable Authorizer grants;
   private LongSummaryStatistics clockOffsets = new LongSummaryStatistics(1, 0, 0, 0);
 
-  NodeHost(FeatureContext node, Path folder, Executor storeThread) {
-    this.node = node;
-    this.origin = Placement.newOrigin(node.name(), new SecureRandom());
-    this.losses = new QueueLosses(node);
+  NodeHost(
+      ClusterNodes cluster,
+      RealmStore realms,
+      JournalKeys journalKeys,
+      Messaging messaging,
+      NodeEndpoints endpoints,
+      Path folder,
+      Executor storeThread) {
+    this.cluster = cluster;
+    this.realms = realms;
+    this.journalKeys = journalKeys;
+    this.messaging = messaging;
+    this.origin = Placement.newOrigin(cluster.nodeName(), new SecureRandom());
+    this.losses = new QueueLosses(realms);
     this.versions =
         new MemberVersions(
-            node,
-            new MemberVersions.Capability("mqtt_node", CURRENT_PROTOCOL, () -> node.serves("mqtt")),
+            cluster,
+            realms,
+            new MemberVersions.Capability(
+                "mqtt_node", CURRENT_PROTOCOL, () -> endpoints.serves("mqtt")),
             Thread::startVirtualThread);
     this.storeThread = storeThread;
     this.folder = folder;
-    NodeMemory memory = node.values().node();
+    NodeMemory memory = messaging.values().node();
     this.pool = memory.addPoolWithinTotal("mqtt_sessions", memory.heap() / HEAP_DIVISOR);
     versions.open();
   }
@@ -88,7 +106,7 @@ final class NodeHost implements Host {
   void connect(Router started, SessionPeers counterpart) {
     router = started;
     versions.start();
-    grants = new DirectoryAuthorizer(node.directory());
+    grants = new DirectoryAuthorizer(realms.directory());
     services = started.keepSessions(counterpart);
   }
 
@@ -103,12 +121,12 @@ final class NodeHost implements Host {
 
   @Override
   public String nodeName() {
-    return node.name();
+    return cluster.nodeName();
   }
 
   @Override
   public String zone() {
-    return node.zone();
+    return cluster.zone();
   }
 
   @Override
@@ -133,7 +151,7 @@ final class NodeHost implements Host {
 
   @Override
   public ClusterContact clusterContact() {
-    return node.clusterContact();
+    return cluster.clusterContact();
   }
 
   @Override
@@ -146,17 +164,17 @@ final class NodeHost implements Host {
     if (earlyDisk == null) {
       earlyDisk = FileDisk.open(folder.resolve(EARLY_FOLDER));
     }
-    return openJournal(earlyDisk, node.journalKeys());
+    return openJournal(earlyDisk, journalKeys);
   }
 
   @Override
   public boolean isFenced() {
-    return node.isFenced();
+    return cluster.isFenced();
   }
 
   @Override
   public boolean mayMemberReturn() {
-    return node.hasDownMember();
+    return cluster.hasDownMember();
   }
 
   @Override
@@ -179,7 +197,7 @@ final class NodeHost implements Host {
     if (disk == null) {
       disk = FileDisk.open(folder);
     }
-    return openJournal(disk, node.journalKeys());
+    return openJournal(disk, journalKeys);
   }
 
   static Journal openJournal(Disk disk, JournalKeys keys) throws IOException {
@@ -212,7 +230,7 @@ final class NodeHost implements Host {
 
   @Override
   public MemoryAccount deliveries(String realm) {
-    return node.budget().account(Uri.of(realm), MemoryHolder.DELIVERIES);
+    return messaging.budget().account(Uri.of(realm), MemoryHolder.DELIVERIES);
   }
 
   @Override
@@ -222,7 +240,7 @@ final class NodeHost implements Host {
 
   @Override
   public int incarnation(String realm) {
-    return node.secrets().incarnation(Uri.of(realm));
+    return realms.secrets().incarnation(Uri.of(realm));
   }
 
   @Override
@@ -234,12 +252,12 @@ final class NodeHost implements Host {
   public boolean isUserDeleted(Owner owner) {
     String user = owner.user();
     return user != null
-        && node.directory().isDeleted(Uri.of(owner.realm()), user, owner.userCreatedMillis());
+        && realms.directory().isDeleted(Uri.of(owner.realm()), user, owner.userCreatedMillis());
   }
 
   @Override
   public boolean hasAccount(Owner owner) {
-    Realm realm = node.directory().realm(Uri.of(owner.realm()));
+    Realm realm = realms.directory().realm(Uri.of(owner.realm()));
     String user = owner.user();
     return realm != null && user != null && realm.user(user) != null;
   }
@@ -265,6 +283,6 @@ final class NodeHost implements Host {
 
   @Override
   public void lost(@Nullable String realm, @Nullable String queue, Loss cause, long messages) {
-    losses.count(realm == null ? node.masterRealm() : Uri.of(realm), queue, cause, messages);
+    losses.count(realm == null ? realms.masterRealm() : Uri.of(realm), queue, cause, messages);
   }
 }

@@ -1,6 +1,6 @@
 package io.starling.mqtt.node;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.RealmStore;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
 import io.starling.mqtt.persistent.Loss;
@@ -39,24 +39,26 @@ final class QueueLosses {
     }
   }
 
-  private final FeatureContext node;
+  private final RealmStore realms;
   private final Map<Scope, Set<String>> named = new HashMap<>();
 
-  QueueLosses(FeatureContext node) {
-    this.node = node;
+  QueueLosses(RealmStore realms) {
+    this.realms = realms;
   }
 
   void count(Uri realm, @Nullable String queue, Loss cause, long messages) {
     if (messages > 0) {
       Scope scope =
-          new Scope(realm, node.secrets().incarnation(realm), OF_CONNECTIONS.contains(cause));
-      node.losses().count(new Subject(realm, KIND, nameOf(scope, queue)), causeOf(cause), messages);
+          new Scope(realm, realms.secrets().incarnation(realm), OF_CONNECTIONS.contains(cause));
+      realms
+          .losses()
+          .count(new Subject(realm, KIND, nameOf(scope, queue)), causeOf(cause), messages);
     }
   }
 
   private LossCause causeOf(Loss loss) {
     return loss == Loss.DAMAGED
-            && node.losses().onLostDisks(SessionData.queues(node.masterRealm())).isPresent()
+            && realms.losses().onLostDisks(SessionData.queues(realms.masterRealm())).isPresent()
         ? LossCause.DISK_LOST
         : describe(loss);
   }
@@ -75,7 +77,7 @@ final class QueueLosses {
 
   /** Clean sessions often have random ids, which would add new entries after each restart. */
   private Set<String> namesAtStart(Scope scope) {
-    return node.losses().all().stream()
+    return realms.losses().all().stream()
         .map(count -> count.subject())
         .filter(it -> scope.isConnection() && it.realm().equals(scope.realm()))
         .filter(it -> it.kind().equals(KIND) && it.name().startsWith(scope.prefix()))

@@ -1,7 +1,11 @@
 package io.starling.mqtt.node;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.DataFolders;
 import io.starling.kit.FeatureException;
+import io.starling.kit.Messaging;
+import io.starling.kit.NodeEndpoints;
+import io.starling.kit.RealmStore;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.SessionSettings;
@@ -10,6 +14,7 @@ import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.mqtt.session.SessionCounterpart;
 import io.starling.router.Router;
 import io.starling.router.loop.GuardedWork;
+import io.starling.store.log.JournalKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +47,8 @@ public final class StoreThread implements StoreExecutor {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private final SessionSettings settings;
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final NodeEndpoints endpoints;
   private final NodeHost host;
   private final SessionStore store;
   private final BlockingQueue<Consumer<SessionStore>> commands = new LinkedBlockingQueue<>();
@@ -56,19 +62,51 @@ public final class StoreThread implements StoreExecutor {
   private boolean isLoaded;
 
   /** Creates a store that has no thread and no files. */
-  public static StoreThread open(SessionSettings settings, FeatureContext node) {
-    return node.keep(
+  public static StoreThread open(
+      SessionSettings settings,
+      ClusterNodes cluster,
+      RealmStore realms,
+      DataFolders folders,
+      Messaging messaging,
+      NodeEndpoints endpoints) {
+    return folders
+        .keep(
             NodeHost.FOLDER,
             folder ->
                 new SessionData(
-                    new StoreThread(settings, node, folder), node.masterRealm(), node.name()))
+                    new StoreThread(
+                        settings,
+                        cluster,
+                        realms,
+                        folders.journalKeys(),
+                        messaging,
+                        endpoints,
+                        folder),
+                    realms.masterRealm(),
+                    cluster.nodeName()))
         .sessions();
   }
 
-  private StoreThread(SessionSettings settings, FeatureContext node, Path folder) {
+  private StoreThread(
+      SessionSettings settings,
+      ClusterNodes cluster,
+      RealmStore realms,
+      JournalKeys journalKeys,
+      Messaging messaging,
+      NodeEndpoints endpoints,
+      Path folder) {
     this.settings = settings;
-    this.node = node;
-    this.host = new NodeHost(node, folder, task -> execute(_ -> task.run()));
+    this.cluster = cluster;
+    this.endpoints = endpoints;
+    this.host =
+        new NodeHost(
+            cluster,
+            realms,
+            journalKeys,
+            messaging,
+            endpoints,
+            folder,
+            task -> execute(_ -> task.run()));
     this.store = new SessionStore(settings, host, JOURNAL_SLACK_BYTES);
   }
 
@@ -84,7 +122,7 @@ public final class StoreThread implements StoreExecutor {
       throw new FeatureException(
           "the MQTT sessions cannot be read: " + unreadable.getMessage(), unreadable);
     }
-    node.followNodes(this::nodesChanged);
+    cluster.followNodes(this::nodesChanged);
     synchronized (this) {
       host.connect(router, new SessionCounterpart(this));
       isLoaded = true;
@@ -96,7 +134,7 @@ public final class StoreThread implements StoreExecutor {
 
   private synchronized void nodesChanged(LiveNodes live) {
     Set<String> others = new HashSet<>(live.withoutLegacyNodes().all());
-    others.remove(node.name());
+    others.remove(cluster.nodeName());
     otherNodes = others;
     hasOnlyLegacyPeers = others.isEmpty() && live.hasLegacyNodes();
     if (thread != null) {
@@ -115,7 +153,7 @@ public final class StoreThread implements StoreExecutor {
 
   /** Returns whether this node can ever hold sessions: its own, stored ones, or another node's. */
   public boolean canHaveSessions() {
-    return node.serves("mqtt") || node.serves("cluster") || host.hasJournal();
+    return endpoints.serves("mqtt") || endpoints.serves("cluster") || host.hasJournal();
   }
 
   SessionSettings settings() {

@@ -71,7 +71,7 @@ public interface Host extends Environment {
             Objects.requireNonNull(session.record()).owner().realm(), reader, pattern, match);
   }
 
-  /** See {@link io.starling.kit.FeatureContext#clusterContact}. Safe for all threads. */
+  /** See {@link io.starling.kit.ClusterNodes#clusterContact}. Safe for all threads. */
   ClusterContact clusterContact();
 
   /** Returns whether the journal of {@link EarlyMessages} exists. */

@@ -34,7 +34,7 @@ public interface Machine {
   /** Returns whether an awaited member runs cluster protocol 8, the first with tasks. */
   boolean hasOlderMember();
 
-  /** See {@link io.starling.kit.FeatureContext#isFenced}. */
+  /** See {@link io.starling.kit.ClusterNodes#isFenced}. */
   boolean isFenced();
 
   /** Returns whether a linked node is about to become a peer. Any thread can call it. */

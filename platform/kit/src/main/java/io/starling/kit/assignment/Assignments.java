@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * claims, and then calls {@link #reconcile}:
  *
  * <pre>{@code
- * assignments.setNodes(nodes); // from FeatureContext.followNodes
+ * assignments.setNodes(nodes); // from ClusterNodes.followNodes
  * assignments.setFenced(context.isFenced());
  * for (Key key : assignments.reconcile(System.nanoTime())) {
  *   stopWorkAndSaveReleasedClaim(key);

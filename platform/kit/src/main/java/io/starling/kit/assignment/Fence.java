@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a node from acting as an owner while the others may have taken its work over. Features read
- * it with {@link io.starling.kit.FeatureContext#isFenced}.
+ * it with {@link io.starling.kit.ClusterNodes#isFenced}.
  *
  * <p>A node is fenced when it was paused, or has just lost most of its cluster. That ends when it
  * has caught up with a majority again. It also ends after a few seconds without one, because each

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * The data in one folder of a node. A feature gets a folder only by implementing this interface;
- * see {@link io.starling.kit.FeatureContext#keep}. No method has a default, because a forgotten one
+ * see {@link io.starling.kit.DataFolders#keep}. No method has a default, because a forgotten one
  * loses data when a machine is replaced.
  *
  * <p>Threads: safe for all. The node calls the methods after the features have started, and never

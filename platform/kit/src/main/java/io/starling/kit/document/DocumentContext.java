@@ -2,6 +2,8 @@ package io.starling.kit.document;
 
 import io.starling.documents.Findings;
 import io.starling.kit.secret.NamedSecrets;
+import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
@@ -29,9 +31,23 @@ public record DocumentContext(
     this(store, masterRealm, hasRealm, _ -> false, secrets, null);
   }
 
-  /** Returns this context with a data folder. */
-  public DocumentContext withData(Path folder) {
-    return new DocumentContext(store, masterRealm, hasRealm, isPrototype, secrets, folder);
+  /** Returns the context of a directory's realms. */
+  public static DocumentContext of(
+      SecretStore store,
+      Uri masterRealm,
+      SecurityDirectory directory,
+      NamedSecrets secrets,
+      @Nullable Path data) {
+    return new DocumentContext(
+        store,
+        masterRealm,
+        uri -> directory.realm(uri) != null,
+        uri -> {
+          Realm realm = directory.realm(uri);
+          return realm != null && realm.definition().prototype();
+        },
+        secrets,
+        data);
   }
 
   /** Returns the reading of a realm's stored document. */

@@ -1,6 +1,6 @@
 package io.starling.kit.history;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.RealmStore;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Subject;
 import io.starling.router.history.api.Place;
@@ -32,12 +32,12 @@ public final class Clearings {
   private record History(Uri realm, long hash) {}
 
   private final Map<History, Place> ends = new ConcurrentHashMap<>();
-  private final FeatureContext node;
+  private final RealmStore realms;
 
   /** Follows the clearings in a node's store. */
-  public Clearings(FeatureContext node) {
-    this.node = node;
-    node.secrets().follow(HistoryGeneration.CLEARING, changes -> changes.forEach(this::apply));
+  public Clearings(RealmStore realms) {
+    this.realms = realms;
+    realms.secrets().follow(HistoryGeneration.CLEARING, changes -> changes.forEach(this::apply));
   }
 
   private void apply(SecretStore.Kept change) {
@@ -65,13 +65,13 @@ public final class Clearings {
 
   /** Returns how many events after a position are missing because their disks were lost. */
   public long lostWithDisksAfter(Uri realm, Place position) {
-    Realm found = node.directory().realm(realm);
+    Realm found = realms.directory().realm(realm);
     if (found == null) {
       return 0;
     }
     return found.effectiveRouting().histories().stream()
         .filter(history -> !position.hasHistory() || position.belongsTo(history))
-        .flatMap(history -> node.losses().onLostDisks(Subject.ofHistory(realm, history)).stream())
+        .flatMap(history -> realms.losses().onLostDisks(Subject.ofHistory(realm, history)).stream())
         .flatMap(List::stream)
         .mapToLong(gap -> gap.itemsAfter(position.of(gap.sequence())))
         .sum();

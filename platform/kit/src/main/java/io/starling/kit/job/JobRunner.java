@@ -1,6 +1,7 @@
 package io.starling.kit.job;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.RealmStore;
 import io.starling.kit.assignment.Assignments;
 import io.starling.kit.assignment.Claim;
 import io.starling.kit.assignment.Lease;
@@ -63,7 +64,8 @@ public final class JobRunner<T, J extends Job> {
   private record Run<T, J>(
       DocumentId key, Stored<T> stored, long epoch, long originMillis, J job) {}
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realms;
   private final String claimType;
   private final Starter<T, J> starter;
   private final Map<DocumentId, Run<T, J>> running = new ConcurrentHashMap<>();
@@ -96,18 +98,20 @@ public final class JobRunner<T, J extends Job> {
    * @param legacy null if nodes of cluster protocol 4 do not have the feature
    */
   public JobRunner(
-      FeatureContext node,
+      ClusterNodes cluster,
+      RealmStore realms,
       String kind,
       @Nullable LegacyPlacement<DocumentId> legacy,
       Starter<T, J> starter) {
-    this.node = node;
+    this.cluster = cluster;
+    this.realms = realms;
     this.claimType = kind + "-claim";
     this.starter = starter;
-    this.liveNodes = LiveNodes.of(Set.of(node.name()));
-    this.assignments = new Assignments<>(node.name(), legacy);
+    this.liveNodes = LiveNodes.of(Set.of(cluster.nodeName()));
+    this.assignments = new Assignments<>(cluster.nodeName(), legacy);
     this.thread = Thread.ofVirtual().name("starling-" + kind + "-jobs").unstarted(this::run);
-    node.secrets().follow(claimType, kept -> update(() -> kept.forEach(this::claimChanged)));
-    node.followNodes(live -> update(() -> setNodes(live)));
+    realms.secrets().follow(claimType, kept -> update(() -> kept.forEach(this::claimChanged)));
+    cluster.followNodes(live -> update(() -> setNodes(live)));
   }
 
   /**
@@ -115,7 +119,7 @@ public final class JobRunner<T, J extends Job> {
    * it while the feature is opened.
    */
   public void requireProtocol(int first) {
-    node.onLink((member, protocol) -> update(() -> linked(member, protocol < first)));
+    cluster.onLink((member, protocol) -> update(() -> linked(member, protocol < first)));
   }
 
   /** Runs jobs for paused documents too. Call it while the feature is opened. */
@@ -294,7 +298,7 @@ public final class JobRunner<T, J extends Job> {
     Map<DocumentId, Stored<T>> wanted = new HashMap<>();
     Set<DocumentId> reassigned;
     synchronized (this) {
-      assignments.setFenced(node.isFenced());
+      assignments.setFenced(cluster.isFenced());
       reassigned = assignments.reconcile(System.nanoTime());
       wanted.putAll(documents);
     }
@@ -353,7 +357,7 @@ public final class JobRunner<T, J extends Job> {
 
   private void save() {
     synchronized (this) {
-      isSaveDeferred = node.isFenced() && !isStopping;
+      isSaveDeferred = cluster.isFenced() && !isStopping;
     }
     if (isSaveDeferred) {
       return;
@@ -364,8 +368,8 @@ public final class JobRunner<T, J extends Job> {
     updates.removeIf(update -> update.more().isEmpty() && isSaved(update));
     try {
       if (!updates.isEmpty()) {
-        node.losses().flush(); // A saved position must not hide a loss that is not saved.
-        node.secrets().change(writing -> write(updates, writing));
+        realms.losses().flush(); // A saved position must not hide a loss that is not saved.
+        realms.secrets().change(writing -> write(updates, writing));
         markSaved(updates);
       }
       stopped.clear();
@@ -382,7 +386,7 @@ public final class JobRunner<T, J extends Job> {
         hasOlderOrigin(run.key(), run.originMillis())
             ? savedCheckpoint(run.key())
             : new Checkpoint(run.originMillis(), run.job().checkpoint());
-    Claim<Checkpoint> claim = new Claim<>(node.name(), run.epoch(), isReleased, checkpoint);
+    Claim<Checkpoint> claim = new Claim<>(cluster.nodeName(), run.epoch(), isReleased, checkpoint);
     return new Update<>(run, claim, run.job().unsaved());
   }
 
@@ -400,7 +404,7 @@ public final class JobRunner<T, J extends Job> {
           update.more().forEach(writing::putFirstWins);
         }
         assignments.claims(key).stream()
-            .filter(old -> !old.node().equals(node.name()))
+            .filter(old -> !old.node().equals(cluster.nodeName()))
             .filter(old -> old.epoch() < update.claim().epoch() - 1)
             .forEach(old -> remove(key, old, writing));
       }

@@ -1,6 +1,6 @@
 package io.starling.kit.member;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
 import io.starling.kit.data.ClusterContact;
 import java.util.Set;
 
@@ -10,30 +10,30 @@ import java.util.Set;
  *
  * <p>Threads: safe for all; never blocks.
  */
-public record Attendance(FeatureContext node, Peers peers) {
+public record Attendance(ClusterNodes cluster, Peers peers) {
 
-  /** Counts the {@linkplain FeatureContext#awaitedMembers awaited members} that are not peers. */
+  /** Counts the {@linkplain ClusterNodes#awaitedMembers awaited members} that are not peers. */
   public int missing() {
-    return Math.max(countAbsent(node.awaitedMembers()), awaitsCluster() ? 1 : 0);
+    return Math.max(countAbsent(cluster.awaitedMembers()), awaitsCluster() ? 1 : 0);
   }
 
   /** Returns whether any member is not a peer, even one that is no longer awaited. */
   public boolean mayMemberReturn() {
-    return countAbsent(node.memberNames()) > 0 || awaitsCluster();
+    return countAbsent(cluster.memberNames()) > 0 || awaitsCluster();
   }
 
   /** Returns whether a node is up, and about to become a peer. */
   public boolean expectsPeer() {
-    return countAbsent(node.nodes()) > 0;
+    return countAbsent(cluster.nodes()) > 0;
   }
 
   private boolean awaitsCluster() {
-    return node.clusterContact() == ClusterContact.AWAITED;
+    return cluster.clusterContact() == ClusterContact.AWAITED;
   }
 
   private int countAbsent(Set<String> names) {
     Set<String> absent = peers.missingOf(names);
-    absent.remove(node.name());
+    absent.remove(cluster.nodeName());
     return absent.size();
   }
 }

@@ -1,6 +1,5 @@
 package io.starling.kit.member;
 
-import io.starling.kit.FeatureContext;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.util.Objects;
@@ -21,11 +20,6 @@ public final class ConfirmedMembers {
   private final Set<String> names = ConcurrentHashMap.newKeySet();
 
   /** Creates the set of one capability, whose entries in the store have the type {@code kind}. */
-  public ConfirmedMembers(FeatureContext node, String kind) {
-    this(node.secrets(), node.masterRealm(), kind);
-  }
-
-  /** Creates a set for the node itself, which has no feature context. */
   public ConfirmedMembers(SecretStore store, Uri masterRealm, String kind) {
     this.store = store;
     this.masterRealm = masterRealm;

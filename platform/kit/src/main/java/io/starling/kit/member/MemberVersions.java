@@ -1,6 +1,7 @@
 package io.starling.kit.member;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.RealmStore;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.text.FailureText;
 import java.util.List;
@@ -34,7 +35,8 @@ public final class MemberVersions {
    */
   public record Capability(String kind, int protocol, BooleanSupplier isInUse) {}
 
-  private final FeatureContext node;
+  private final ClusterNodes cluster;
+  private final RealmStore realms;
   private final Capability capability;
   private final Executor background;
   private final ConfirmedMembers confirmed;
@@ -45,17 +47,20 @@ public final class MemberVersions {
   private volatile boolean isStarted;
 
   /** Creates an instance that waits for the store on {@code background}. */
-  public MemberVersions(FeatureContext node, Capability capability, Executor background) {
-    this.node = node;
+  public MemberVersions(
+      ClusterNodes cluster, RealmStore realms, Capability capability, Executor background) {
+    this.cluster = cluster;
+    this.realms = realms;
     this.capability = capability;
     this.background = background;
-    this.confirmed = new ConfirmedMembers(node, capability.kind());
+    this.confirmed =
+        new ConfirmedMembers(realms.secrets(), realms.masterRealm(), capability.kind());
   }
 
   /** Follows the store and the links. Call it while the feature is opened. */
   public void open() {
     confirmed.open(() -> {});
-    node.onLink(
+    cluster.onLink(
         (member, protocol) -> {
           linked.put(member, protocol >= capability.protocol());
           if (isStarted) {
@@ -72,11 +77,12 @@ public final class MemberVersions {
 
   /** Returns the members that run an older version, or whose version is unknown. */
   public List<String> older() {
-    return node.memberNames().stream().filter(member -> !isCurrent(member)).sorted().toList();
+    return cluster.memberNames().stream().filter(member -> !isCurrent(member)).sorted().toList();
   }
 
   private boolean isCurrent(String member) {
-    return member.equals(node.name()) || linked.getOrDefault(member, confirmed.contains(member));
+    return member.equals(cluster.nodeName())
+        || linked.getOrDefault(member, confirmed.contains(member));
   }
 
   private synchronized void store(String member) {
@@ -85,7 +91,7 @@ public final class MemberVersions {
         remove(member);
       } else if (capability.isInUse().getAsBoolean()) {
         add(member);
-        add(node.name());
+        add(cluster.nodeName());
       }
     } catch (RuntimeException failure) {
       LOG.atWarn()
@@ -110,7 +116,8 @@ public final class MemberVersions {
   }
 
   private void change(Consumer<SecretStore.Writing> transaction) {
-    node.secrets()
+    realms
+        .secrets()
         .change(
             writing -> {
               transaction.accept(writing);

@@ -111,7 +111,8 @@ class DisabledDocumentTest {
                     method.getName().equals("builtMemory")
                         ? new Room(room)
                         : method.invoke(entries, args));
-    var context = new DocumentContext(limited, SHOP, _ -> true, NamedSecrets.NONE).withData(data);
+    var context =
+        new DocumentContext(limited, SHOP, _ -> true, _ -> false, NamedSecrets.NONE, data);
     var store = new DocumentStore<>(new NoteKind(), context, _ -> {});
     store.open();
     return store;

@@ -3,7 +3,8 @@ package io.starling.kit.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.RealmStore;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.document.Document;
 import io.starling.security.directory.SecurityDirectory;
@@ -23,15 +24,14 @@ class JobRunnerTest {
   private Consumer<LiveNodes> follower = _ -> {};
 
   @SuppressWarnings("unchecked") // The types of the methods' parameters.
-  private FeatureContext node() {
-    return (FeatureContext)
+  private ClusterNodes node() {
+    return (ClusterNodes)
         Proxy.newProxyInstance(
-            FeatureContext.class.getClassLoader(),
-            new Class<?>[] {FeatureContext.class},
+            ClusterNodes.class.getClassLoader(),
+            new Class<?>[] {ClusterNodes.class},
             (_, method, arguments) ->
                 switch (method.getName()) {
-                  case "name" -> "a";
-                  case "secrets" -> new MemorySecrets(new SecurityDirectory());
+                  case "nodeName" -> "a";
                   case "onLink" -> link = (ObjIntConsumer<String>) arguments[0];
                   case "followNodes" -> follower = (Consumer<LiveNodes>) arguments[0];
                   default -> throw new UnsupportedOperationException(method.getName());
@@ -46,7 +46,12 @@ class JobRunnerTest {
   @Test
   void anOlderNodeOwnsNoJobUntilItIsUpgraded() {
     JobRunner<String, Job> runner =
-        new JobRunner<>(node(), "test", null, (_, _) -> fail("not started"));
+        new JobRunner<>(
+            node(),
+            new RealmStore(null, null, new MemorySecrets(new SecurityDirectory()), null, null),
+            "test",
+            null,
+            (_, _) -> fail("not started"));
     runner.requireProtocol(8);
 
     link.accept("b", 7);

@@ -2,7 +2,8 @@ package io.starling.kit.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.RealmStore;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.wamp.uri.Uri;
@@ -23,20 +24,19 @@ class MemberVersionsTest {
   private MemberVersions start() {
     Object node =
         Proxy.newProxyInstance(
-            FeatureContext.class.getClassLoader(),
-            new Class<?>[] {FeatureContext.class},
+            ClusterNodes.class.getClassLoader(),
+            new Class<?>[] {ClusterNodes.class},
             (_, method, arguments) ->
                 switch (method.getName()) {
-                  case "name" -> "a";
+                  case "nodeName" -> "a";
                   case "memberNames" -> members;
-                  case "secrets" -> store;
-                  case "masterRealm" -> Uri.of("master");
                   case "onLink" -> link = (ObjIntConsumer<String>) arguments[0];
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
     MemberVersions versions =
         new MemberVersions(
-            (FeatureContext) node,
+            (ClusterNodes) node,
+            new RealmStore(Uri.of("master"), null, store, null, null),
             new MemberVersions.Capability("test_node", 6, () -> true),
             Runnable::run);
     versions.open();

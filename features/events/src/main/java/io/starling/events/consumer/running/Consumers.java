@@ -12,7 +12,9 @@ import io.starling.events.consumer.progress.Letters;
 import io.starling.events.consumer.progress.Missed;
 import io.starling.events.consumer.progress.Report;
 import io.starling.events.consumer.progress.Traffic;
-import io.starling.kit.FeatureContext;
+import io.starling.kit.ClusterNodes;
+import io.starling.kit.DataFolders;
+import io.starling.kit.RealmStore;
 import io.starling.kit.history.Clearings;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Losses;
@@ -78,22 +80,23 @@ public final class Consumers implements Surroundings {
   private volatile @Nullable Source source;
 
   /** Follows the consumers in a node's store. */
-  public Consumers(FeatureContext context) {
-    this.store = context.secrets();
-    this.scratch = () -> context.scratch("consumers");
-    this.directory = context.directory();
-    this.node = context.name();
-    this.isFenced = context::isFenced;
-    this.losses = context.losses();
-    this.budget = context.budget();
+  public Consumers(
+      ClusterNodes cluster, RealmStore realms, DataFolders folders, MemoryBudget nodeBudget) {
+    this.store = realms.secrets();
+    this.scratch = () -> folders.scratch("consumers");
+    this.directory = realms.directory();
+    this.node = cluster.nodeName();
+    this.isFenced = cluster::isFenced;
+    this.losses = realms.losses();
+    this.budget = nodeBudget;
     this.scheduler = new Scheduler(this, all, node);
     this.rights = new DirectoryAuthorizer(directory);
     this.unread = new Unread(directory);
-    this.clearings = new Clearings(context);
+    this.clearings = new Clearings(realms);
     this.abandonedLetters = new AbandonedLetters(store);
     store.follow(Report.KIND, this::takeReports);
     store.follow(Decisions.KIND, this::takeDecisions);
-    context.followNodes(
+    cluster.followNodes(
         live -> {
           hasLegacyNodes = live.hasLegacyNodes();
           clusterSize = live.all().size();

@@ -42,7 +42,7 @@ public interface Surroundings {
   /** Returns false as soon as a consumer or its realm is deleted, while it may still be running. */
   boolean exists(Definition definition);
 
-  /** See {@link io.starling.kit.FeatureContext#isFenced}. */
+  /** See {@link io.starling.kit.ClusterNodes#isFenced}. */
   boolean isFenced();
 
   /** Returns false after a seek or a deletion, even if a new consumer has taken the name. */

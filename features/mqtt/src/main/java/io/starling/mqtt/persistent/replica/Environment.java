@@ -27,7 +27,7 @@ public interface Environment {
   /** Returns whether all members of the cluster are reachable. */
   boolean isClusterComplete();
 
-  /** See {@link io.starling.kit.FeatureContext#isFenced}. */
+  /** See {@link io.starling.kit.ClusterNodes#isFenced}. */
   default boolean isFenced() {
     return false;
   }

@@ -1,0 +1,62 @@
+package io.starling.kit;
+
+import io.starling.kit.assignment.LiveNodes;
+import io.starling.kit.data.ClusterContact;
+import io.starling.kit.data.ClusterIdentity;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+
+/** The members of the cluster, as this node sees them. */
+public interface ClusterNodes {
+
+  /** Returns the name of the node. */
+  String nodeName();
+
+  /** Returns the node's availability zone, or an empty string if it has none. */
+  String zone();
+
+  /** Returns the mark for resources outside the cluster. It changes when an empty node joins. */
+  ClusterIdentity identity();
+
+  /**
+   * Returns the names of the nodes that are up and share the work of features, this one's too: all
+   * that reach it agree on them.
+   */
+  Set<String> nodes();
+
+  /**
+   * Returns the names of all members, whether they are up or down, including this node. It does not
+   * block. Call it once the node has started.
+   */
+  Set<String> memberNames();
+
+  /**
+   * Returns the members that the cluster is incomplete without: all {@link #memberNames}, except
+   * those that are down and have handed their data over, or that the cluster has stopped waiting
+   * for. It does not block.
+   */
+  Set<String> awaitedMembers();
+
+  /** Returns whether any member is down, even one that the cluster no longer waits for. */
+  boolean hasDownMember();
+
+  /** Returns whether a node that started empty has met its cluster. It does not block. */
+  ClusterContact clusterContact();
+
+  /**
+   * Returns whether this node must not act as an owner now; see {@link
+   * io.starling.kit.assignment.Fence}. It is cheap, so ask directly before each action.
+   */
+  boolean isFenced();
+
+  /** Passes the live nodes to a follower, now and after each change. It must not block. */
+  void followNodes(Consumer<LiveNodes> follower);
+
+  /**
+   * Tells a listener of each new link, before the other node receives any state over it. The
+   * listener gets that node's name and highest cluster protocol version, and must not block. A
+   * feature that calls this while it is opened misses no link.
+   */
+  void onLink(ObjIntConsumer<String> listener);
+}
