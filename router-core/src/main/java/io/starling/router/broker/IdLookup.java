@@ -3,18 +3,19 @@ package io.starling.router.broker;
 import io.starling.router.loop.Loop;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.NamedPublications.Name;
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
-import io.starling.router.meta.Signature;
+import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.RemoteNode;
-import io.starling.wamp.message.Payload;
+import io.starling.router.protocol.NodeRequest.StoredIds;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class IdLookup {
 
-  private static final String STORED_IDS = "starling.nodes.stored_ids";
   private static final Duration DISK_TIME = Duration.ofSeconds(8);
 
   private final Loop loop;
@@ -47,8 +47,7 @@ final class IdLookup {
 
   void addTo(MetaProcedures meta) {
     procedures = meta;
-    meta.addPart(
-        STORED_IDS, Signature.of(Argument.TEXTS, Argument.TEXTS, Argument.TEXTS), this::answer);
+    meta.serve(StoredIds.class, this::answer);
   }
 
   /** Completes on any thread, once this node knows which of the names any durable history has. */
@@ -66,63 +65,58 @@ final class IdLookup {
 
   private CompletableFuture<?> ask(RemoteNode node, List<Name> names) {
     CompletableFuture<@Nullable Void> answered = new CompletableFuture<>();
-    Objects.requireNonNull(procedures)
-        .askPatiently(
-            node,
-            STORED_IDS,
-            Payload.of(
-                names.stream().map(Name::publisher).toList(),
-                names.stream().map(name -> name.topic().text()).toList(),
-                names.stream().map(Name::text).toList()),
-            DISK_TIME,
-            result ->
-                result.stream()
-                    .limit(names.size())
-                    .mapToLong(id -> (Long) Objects.requireNonNull(id))
-                    .toArray(),
-            reply -> {
-              long[] publications = reply.result();
-              for (int i = 0; publications != null && i < publications.length; i++) {
-                if (publications[i] != 0) {
-                  repetitions.recall(names.get(i), publications[i]);
-                }
+    StoredIds request =
+        new StoredIds(
+            names.stream().map(Name::publisher).toList(),
+            topicsOf(names),
+            names.stream().map(Name::text).toList());
+    NodeRequests requests = Objects.requireNonNull(procedures).requests().waiting(DISK_TIME);
+    requests.ask(
+        List.of(node),
+        request,
+        replies -> {
+          for (StoredIds.Found found : Reply.results(replies)) {
+            List<Long> publications = found.publications();
+            for (int i = 0; i < Math.min(names.size(), publications.size()); i++) {
+              if (publications.get(i) != 0) {
+                repetitions.recall(names.get(i), publications.get(i));
               }
-              answered.complete(null);
-            });
+            }
+          }
+          answered.complete(null);
+        });
     return answered;
   }
 
-  private void answer(MetaCall call) {
-    List<String> publishers = call.texts(0);
-    List<String> topics = call.texts(1);
-    List<String> texts = call.texts(2);
+  private void answer(StoredIds asked, MetaCall call, Consumer<StoredIds.Found> reply) {
     List<Name> names =
-        IntStream.range(0, texts.size())
-            .mapToObj(i -> new Name(publishers.get(i), Uri.of(topics.get(i)), texts.get(i)))
+        IntStream.range(0, asked.ids().size())
+            .mapToObj(
+                i -> new Name(asked.publishers().get(i), asked.topics().get(i), asked.ids().get(i)))
             .toList();
     var _ =
         recorder
             .whenNamesAreKnown(topicsOf(names))
-            .thenRunAsync(() -> report(names, call), this::onLoop);
+            .thenRunAsync(() -> report(names, reply), this::onLoop);
   }
 
   /** Returns a publication id or 0 for each name, or nothing if a history cannot confirm them. */
-  private void report(List<Name> names, MetaCall call) {
-    Object[] publications = new Object[names.size()];
+  private void report(List<Name> names, Consumer<StoredIds.Found> reply) {
+    List<Long> publications = new ArrayList<>();
     CompletableFuture<Boolean> stored = recorder.whenAllStored(topicsOf(names));
-    for (int i = 0; i < publications.length; i++) {
-      long publication = named.publicationOf(names.get(i));
-      publications[i] = publication;
+    for (Name name : names) {
+      long publication = named.publicationOf(name);
+      publications.add(publication);
       if (publication != 0) {
         stored =
             stored.thenCombine(
-                recorder.copyIfSole(names.get(i).topic(), publication),
+                recorder.copyIfSole(name.topic(), publication),
                 (isStored, failure) -> isStored && failure == null);
       }
     }
     var _ =
         stored.thenAcceptAsync(
-            isStored -> call.result(isStored ? Payload.of(publications) : Payload.EMPTY),
+            isStored -> reply.accept(new StoredIds.Found(isStored ? publications : List.of())),
             this::onLoop);
   }
 

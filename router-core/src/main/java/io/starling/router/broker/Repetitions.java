@@ -5,12 +5,10 @@ import io.starling.router.loop.Timer;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.memory.NamedPublications.Named;
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.MetaProcedures;
-import io.starling.router.meta.Signature;
 import io.starling.router.port.Counter;
-import io.starling.wamp.message.Payload;
-import io.starling.wamp.uri.Uri;
+import io.starling.router.protocol.NodeRequest.Done;
+import io.starling.router.protocol.NodeRequest.PublicationName;
 import java.util.function.Consumer;
 
 /**
@@ -21,11 +19,9 @@ import java.util.function.Consumer;
  */
 final class Repetitions extends Timer {
 
-  private static final String NAME = "starling.nodes.publication_name";
-
   private final Loop loop;
   private final NamedPublications named;
-  private Consumer<Payload> others = _ -> {};
+  private Consumer<PublicationName> others = _ -> {};
 
   Repetitions(Loop loop, NamedPublications named) {
     this.loop = loop;
@@ -33,14 +29,12 @@ final class Repetitions extends Timer {
   }
 
   void addTo(MetaProcedures procedures) {
-    others = name -> procedures.tellOthers(loop, NAME, name);
-    procedures.addPart(
-        NAME,
-        Signature.of(Argument.TEXT, Argument.TEXT, Argument.TEXT, Argument.ID),
-        call -> {
-          Name name = new Name(call.text(0), Uri.of(call.text(1)), call.text(2));
-          recall(name, call.id(3));
-          call.result();
+    others = name -> procedures.requests().tell(loop.nodes().nodes(), name);
+    procedures.serve(
+        PublicationName.class,
+        (announced, _, reply) -> {
+          recall(announced.name(), announced.publication());
+          reply.accept(new Done());
         });
   }
 
@@ -87,7 +81,7 @@ final class Repetitions extends Timer {
    */
   void tellOthers(Name name, long publication) {
     if (!loop.nodes().nodes().isEmpty()) {
-      others.accept(Payload.of(name.publisher(), name.topic().text(), name.text(), publication));
+      others.accept(new PublicationName(name, publication));
     }
   }
 

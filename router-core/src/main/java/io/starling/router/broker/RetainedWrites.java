@@ -5,14 +5,16 @@ import io.starling.router.loop.Loop;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.memory.RetainedInMemory;
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
-import io.starling.router.meta.Signature;
+import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.protocol.NodeRequest.ClearRetained;
+import io.starling.router.protocol.NodeRequest.ConfirmRetained;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.Payload;
@@ -41,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RetainedWrites {
 
-  private static final String CONFIRM = "starling.nodes.confirm_retained";
   private static final Duration DISK_TIME = Duration.ofSeconds(8);
 
   /** One confirmation is enough. Asking two nodes avoids waiting for one that is frozen. */
@@ -65,7 +66,11 @@ public final class RetainedWrites {
 
   void addTo(MetaProcedures meta) {
     procedures = meta;
-    meta.addPart(CONFIRM, Signature.of(Argument.TEXT, Argument.DICT), this::confirm);
+    meta.serve(ConfirmRetained.class, this::confirm);
+  }
+
+  private NodeRequests requests() {
+    return Objects.requireNonNull(procedures).requests();
   }
 
   /** Returns whether a publication removes its topic's value, and is not an event. */
@@ -189,8 +194,7 @@ public final class RetainedWrites {
   void remove(Publication publication) {
     Change change = change(publication);
     retained.put(Change.removal(change.topic(), change.stamp(), change.revision()), loop.now());
-    Objects.requireNonNull(procedures)
-        .tellOthers(loop, RetentionMeta.CLEAR_UP_TO, RetentionMeta.removal(change));
+    requests().tell(loop.nodes().nodes(), removal(change));
   }
 
   /** Makes a confirmation wait until a topic's current state is on disk, and on a second node. */
@@ -242,48 +246,44 @@ public final class RetainedWrites {
    * confirm, but its refusal follows the change on the same connection.
    */
   private void replicate(RemoteNode node, Change change, Consumer<Boolean> then) {
-    MetaProcedures meta = Objects.requireNonNull(procedures);
     KeptEvent event = change.event();
     if (event == null) {
       sendRemoval(node, change);
     } else {
       node.send(loop.index(), event.toNodes(clusterName, change.stamp(), change.millis()));
     }
-    Payload question =
-        Payload.of(
-            change.topic().text(), event == null ? Map.of() : Map.of("stamp", change.stamp()));
-    meta.askPatiently(
-        node,
-        CONFIRM,
-        question,
-        DISK_TIME,
-        result -> Boolean.TRUE.equals(result.getFirst()),
-        reply ->
-            then.accept(
-                reply.refusal() != null
-                    ? reply.refusal().error().equals(WampUris.NO_SUCH_PROCEDURE)
-                    : Boolean.TRUE.equals(reply.result())));
+    var written = new ConfirmRetained.Written(event == null ? null : change.stamp());
+    requests()
+        .waiting(DISK_TIME)
+        .ask(
+            List.of(node),
+            new ConfirmRetained(change.topic(), written),
+            replies -> {
+              Reply<Boolean> reply = replies.getFirst();
+              then.accept(reply.isUnsupported() || Boolean.TRUE.equals(reply.result()));
+            });
   }
 
   private void sendRemoval(RemoteNode node, Change change) {
-    Objects.requireNonNull(procedures)
-        .ask(
-            List.of(node),
-            RetentionMeta.CLEAR_UP_TO,
-            RetentionMeta.removal(change),
-            _ -> true,
-            _ -> {});
+    requests().ask(List.of(node), removal(change), _ -> {});
+  }
+
+  private static ClearRetained removal(Change change) {
+    return new ClearRetained(
+        change.topic(), new ClearRetained.Options(null, null, change.revision()), change.stamp());
   }
 
   /** An event that found no room has left only a tombstone that is no newer than the event. */
-  private void confirm(MetaCall call) {
+  private void confirm(ConfirmRetained request, MetaCall call, Consumer<Boolean> reply) {
+    Long stamp = request.event().stamp();
     boolean hadNoRoom =
-        call.dict(1).get("stamp") instanceof Long stamp
-            && retained.changes(Uri.of(call.text(0)), loop.now()).stream()
+        stamp != null
+            && retained.changes(request.topic(), loop.now()).stream()
                 .limit(1)
                 .anyMatch(known -> known.stamp() <= stamp && known.event() == null);
     whenOnDisk(
-        failure -> Loop.postFromOutside(loop, () -> call.result(failure == null && !hadNoRoom), 0));
+        failure ->
+            Loop.postFromOutside(loop, () -> reply.accept(failure == null && !hadNoRoom), 0));
   }
 
   /** An embedded router has no disk to wait for. */

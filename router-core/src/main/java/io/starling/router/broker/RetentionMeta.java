@@ -11,14 +11,16 @@ import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.protocol.NodeRequest.CanResetRevisions;
+import io.starling.router.protocol.NodeRequest.ClearRetained;
 import io.starling.router.realm.Rules;
 import io.starling.router.realm.Visibility;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * The procedures {@code starling.retained...}: WAMP has no way to see which topics have a retained
@@ -27,11 +29,6 @@ import java.util.Map;
  * <p>Threads: belongs to one loop.
  */
 final class RetentionMeta {
-
-  static final String CLEAR_UP_TO = "starling.nodes.clear_retained";
-
-  /** A node that cannot reset revisions does not know this question. */
-  private static final String CAN_RESET = "starling.nodes.can_reset_revisions";
 
   private final Rules rules;
   private final RetainedInMemory retained;
@@ -46,9 +43,8 @@ final class RetentionMeta {
         "starling.retained.clear",
         Signature.of(Argument.TEXT).optionally(Argument.DICT).onlyKeywords(),
         call -> clearIfSupported(call, procedures));
-    procedures.addPart(CAN_RESET, Signature.NONE, call -> call.result(true));
-    procedures.addPart(
-        CLEAR_UP_TO, Signature.of(Argument.TEXT, Argument.DICT, Argument.ID), this::clearUpTo);
+    procedures.serve(CanResetRevisions.class, (_, _, reply) -> reply.accept(true));
+    procedures.serve(ClearRetained.class, this::clearUpTo);
     procedures.add(
         "starling.retained.list",
         Signature.of(Argument.TEXT).optionally(Argument.DICT),
@@ -56,19 +52,16 @@ final class RetentionMeta {
     new RetentionMirrorMeta(rules, retained).addTo(procedures);
   }
 
-  /** Returns the arguments of {@link #CLEAR_UP_TO} for a writer's removal. */
-  static Payload removal(RetainedEvents.Change change) {
-    return Payload.of(change.topic().text(), Map.of("revision", change.revision()), change.stamp());
-  }
-
   /** A writer's removal leaves a tombstone even if the value has not arrived yet. */
-  private void clearUpTo(MetaCall call) {
-    if (call.dict(1).get("revision") instanceof Long revision) {
+  private void clearUpTo(
+      ClearRetained request, MetaCall call, Consumer<ClearRetained.Cleared> reply) {
+    if (request.options().revision() instanceof Long revision) {
+      Uri topic = valid(request.uri(), MatchPolicy.EXACT);
       retained.put(
-          RetainedEvents.Change.removal(uri(call), call.id(2), revision), call.loop().now());
-      call.result();
+          RetainedEvents.Change.removal(topic, request.stamp(), revision), call.loop().now());
+      reply.accept(new ClearRetained.Cleared(null));
     } else {
-      call.result(clear(call, call.id(2)));
+      reply.accept(new ClearRetained.Cleared(clear(request, call.loop().now())));
     }
   }
 
@@ -78,7 +71,7 @@ final class RetentionMeta {
     List<KeptEvent> events =
         retained.find(
             match(call),
-            uri(call),
+            valid(Uri.of(call.text(0)), match(call)),
             retained.position(),
             event -> visibility.hasTopic(event.topic(), MatchPolicy.EXACT),
             call.caller().loop().now());
@@ -98,15 +91,9 @@ final class RetentionMeta {
     }
     procedures.askOthers(
         call,
-        CAN_RESET,
-        Payload.EMPTY,
-        _ -> true,
+        new CanResetRevisions(),
         replies -> {
-          if (replies.stream()
-              .anyMatch(
-                  reply ->
-                      reply.refusal() != null
-                          && reply.refusal().error().equals(WampUris.NO_SUCH_PROCEDURE))) {
+          if (replies.stream().anyMatch(Reply::isUnsupported)) {
             throw new Refusal(
                 WampUris.FEATURE_NOT_SUPPORTED, "upgrade all nodes before you reset revisions");
           }
@@ -128,35 +115,36 @@ final class RetentionMeta {
    */
   private void clear(MetaCall call, MetaProcedures procedures) {
     long stamp = retained.stamp(call.loop().unixMillis());
-    long here = clear(call, stamp);
+    MatchPolicy given = call.dict(1).containsKey("match") ? match(call) : null;
+    var options = new ClearRetained.Options(given, resetsRevisions(call) ? true : null, null);
+    ClearRetained request = new ClearRetained(Uri.of(call.text(0)), options, stamp);
+    long here = clear(request, call.loop().now());
     procedures.askOthers(
-        call,
-        CLEAR_UP_TO,
-        Payload.of(call.text(0), call.dict(1), stamp),
-        result -> (Long) result.getFirst(),
-        replies -> call.result(mostOf(here, Reply.results(replies)), replies));
+        call, request, replies -> call.result(mostOf(here, Reply.results(replies)), replies));
   }
 
-  private long clear(MetaCall call, long stamp) {
-    long cleared = retained.clear(match(call), uri(call), stamp, call.loop().now());
-    if (resetsRevisions(call)) {
-      retained.resetRevisions(match(call), uri(call), stamp, call.loop().now());
+  private long clear(ClearRetained request, long now) {
+    MatchPolicy match = Objects.requireNonNullElse(request.options().match(), MatchPolicy.EXACT);
+    long cleared = retained.clear(match, valid(request.uri(), match), request.stamp(), now);
+    if (Boolean.TRUE.equals(request.options().resetRevisions())) {
+      retained.resetRevisions(match, request.uri(), request.stamp(), now);
     }
     return cleared;
   }
 
   /** Nodes have the same events, but for what one of them had no room for. */
-  private static long mostOf(long here, List<Long> there) {
-    return there.stream().mapToLong(Long::longValue).reduce(here, Math::max);
+  private static long mostOf(long here, List<ClearRetained.Cleared> there) {
+    return there.stream()
+        .mapToLong(it -> Objects.requireNonNullElse(it.topics(), 0L))
+        .reduce(here, Math::max);
   }
 
   private static MatchPolicy match(MetaCall call) {
     return IdsByMatch.matchOption(call, 1);
   }
 
-  private Uri uri(MetaCall call) {
-    Uri uri = Uri.of(call.text(0));
-    if (!rules.isValid(uri, match(call))) {
+  private Uri valid(Uri uri, MatchPolicy match) {
+    if (!rules.isValid(uri, match)) {
       throw new Refusal(WampUris.INVALID_URI, "not a valid topic: " + uri);
     }
     return uri;

@@ -11,17 +11,16 @@ import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.protocol.NodeRequest.ClearRetained;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Ids;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -154,8 +153,8 @@ final class RetentionMirrorMeta {
           .anyMatch(event -> cameFrom(event, source))) {
 
         cleared += retained.clear(MatchPolicy.EXACT, topic, stamp, call.loop().now());
-        procedures.tellOthers(
-            call.loop(), RetentionMeta.CLEAR_UP_TO, Payload.of(topic.text(), Map.of(), stamp));
+        var request = new ClearRetained(topic, new ClearRetained.Options(null, null, null), stamp);
+        procedures.requests().tell(call.loop().nodes().nodes(), request);
       }
     }
     call.result(cleared);

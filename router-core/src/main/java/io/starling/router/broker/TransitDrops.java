@@ -4,8 +4,7 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.RemoteNode;
-import io.starling.wamp.message.Payload;
-import io.starling.wamp.uri.Uri;
+import io.starling.router.protocol.NodeRequest.Dropped;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -17,9 +16,6 @@ import java.util.concurrent.TimeUnit;
  * <p>Threads: belongs to one loop.
  */
 public final class TransitDrops extends Timer {
-
-  /** The report to another node, with a match policy and a URI. Older nodes ignore it. */
-  public static final Uri DROPPED = Uri.of("starling.nodes.dropped");
 
   private static final long DELAY = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -83,8 +79,10 @@ public final class TransitDrops extends Timer {
     if (!drop.node.hasRoom(loop.index(), subscription.uri().length())) {
       return false;
     }
-    Payload which = Payload.of(subscription.match().name(), subscription.uri().text());
-    drop.node.send(loop.index(), new Asked(loop.index(), topics.clusterName(), DROPPED, which));
+    Dropped report = new Dropped(subscription.match().name(), subscription.uri());
+    drop.node.send(
+        loop.index(),
+        new Asked(loop.index(), topics.clusterName(), report.procedure(), report.payload()));
     return true;
   }
 }

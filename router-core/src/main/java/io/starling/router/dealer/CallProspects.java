@@ -1,16 +1,15 @@
 package io.starling.router.dealer;
 
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.LoopPoll;
 import io.starling.router.meta.LoopPoll.Question;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
-import io.starling.router.meta.Signature;
 import io.starling.router.port.Rejection;
+import io.starling.router.protocol.NodeRequest.ListCallees;
+import io.starling.router.protocol.NodeRequest.ListCallees.Prospect;
 import io.starling.router.realm.ReservedUris;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallProspects {
 
-  private static final String CALLEES = "starling.nodes.callees";
-  private static final Signature PROCEDURE = Signature.of(Argument.TEXT);
-
   private final Procedures procedures;
 
   CallProspects(Procedures procedures) {
@@ -42,50 +37,46 @@ final class CallProspects {
   }
 
   void addTo(MetaProcedures meta) {
-    meta.addPart(CALLEES, PROCEDURE, call -> ofThisNode(call, call::result));
-    meta.addInside(CALLEES, PROCEDURE, call -> ofAllNodes(call, meta));
+    meta.serve(ListCallees.class, this::ofThisNode);
+    meta.addInside(ListCallees.class, (request, call) -> ofAllNodes(request, call, meta));
   }
 
-  private @Nullable Registration match(MetaCall call) {
-    Uri procedure = Uri.of(call.text(0));
+  private @Nullable Registration match(Uri procedure) {
     return ReservedUris.contain(procedure) ? null : procedures.match(procedure);
   }
 
-  private void ofAllNodes(MetaCall call, MetaProcedures meta) {
-    Registration registration = match(call);
+  private void ofAllNodes(ListCallees request, MetaCall call, MetaProcedures meta) {
+    Registration registration = match(request.uri());
     if (registration == null) {
-      call.result(Map.of("is_of_router", meta.contain(Uri.of(call.text(0)))));
+      call.result(Map.of("is_of_router", meta.contain(request.uri())));
       return;
     }
     ofThisNode(
+        request,
         call,
         here ->
-            meta.<List<?>>askOthers(
-                call,
-                CALLEES,
-                Payload.of(call.text(0)),
-                result -> (List<?>) Objects.requireNonNull(result.getFirst()),
-                replies -> call.result(told(registration, here, replies))));
+            meta.askOthers(
+                call, request, replies -> call.result(told(registration, here, replies))));
   }
 
   /** Answers with the callees of this node, each with its session and why it takes no call. */
-  private void ofThisNode(MetaCall call, Consumer<List<List<@Nullable Object>>> then) {
-    Registration registration = match(call);
-    Uri procedure = Uri.of(call.text(0));
-    List<Question<List<@Nullable Object>>> questions = new ArrayList<>();
+  private void ofThisNode(ListCallees request, MetaCall call, Consumer<List<Prospect>> then) {
+    Registration registration = match(request.uri());
+    List<Question<Prospect>> questions = new ArrayList<>();
     for (int i = 0; registration != null && i < registration.size(); i++) {
       if (registration.callee(i) instanceof LocalCallee callee) {
         Loop home = callee.home.loop();
-        questions.add(new Question<>(home, () -> told(callee, procedure)));
+        questions.add(new Question<>(home, () -> told(callee, request.uri())));
       }
     }
     LoopPoll.ask(call, questions, then);
   }
 
   /** The state is in the middle, because nodes of protocol 4 read only the first and last value. */
-  private static List<@Nullable Object> told(LocalCallee callee, Uri procedure) {
-    return Arrays.asList(
-        callee.session(), state(callee, procedure), label(callee.home.refusal(callee)));
+  private static Prospect told(LocalCallee callee, Uri procedure) {
+    return new Prospect(
+        callee.session(),
+        Arrays.asList(state(callee, procedure), label(callee.home.refusal(callee))));
   }
 
   private static Map<String, Object> state(LocalCallee callee, Uri procedure) {
@@ -106,11 +97,11 @@ final class CallProspects {
 
   /** A callee of which its node says nothing cannot be reached. */
   private static Map<String, Object> told(
-      Registration registration, List<? extends List<?>> here, List<Reply<List<?>>> replies) {
-    Map<Object, List<?>> reports = new LinkedHashMap<>();
-    here.forEach(callee -> reports.put(callee.getFirst(), callee));
-    for (List<?> node : Reply.results(replies)) {
-      node.forEach(callee -> reports.put(((List<?>) callee).getFirst(), (List<?>) callee));
+      Registration registration, List<Prospect> here, List<Reply<List<Prospect>>> replies) {
+    Map<Long, List<?>> reports = new LinkedHashMap<>();
+    here.forEach(callee -> reports.put(callee.session(), callee.facts()));
+    for (List<Prospect> node : Reply.results(replies)) {
+      node.forEach(callee -> reports.put(callee.session(), callee.facts()));
     }
     List<Map<String, @Nullable Object>> callees = new ArrayList<>();
     for (int i = 0; i < registration.size(); i++) {
@@ -122,7 +113,7 @@ final class CallProspects {
       told.put("labels", Labels.of(callee));
       List<?> report = reports.get(callee.session());
       told.put("refusal", report == null ? label(Rejection.UNREACHABLE) : report.getLast());
-      if (report != null && report.get(1) instanceof Map<?, ?> state) {
+      if (report != null && report.getFirst() instanceof Map<?, ?> state) {
         state.forEach((key, value) -> told.put(String.valueOf(key), value));
       }
       callees.add(told);

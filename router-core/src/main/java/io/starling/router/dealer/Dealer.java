@@ -4,7 +4,6 @@ import io.starling.router.loop.Loop;
 import io.starling.router.meta.MemberNotices;
 import io.starling.router.meta.MetaEvents;
 import io.starling.router.meta.MetaProcedures;
-import io.starling.router.meta.NodeQuestions;
 import io.starling.router.policy.CallPolicies;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.Descriptions;
@@ -46,7 +45,6 @@ public final class Dealer {
    * @param events publishes what happens to registrations
    * @param written what administrators say of procedures
    * @param policies the call policies of all realms
-   * @param questions asks other nodes when their callees have room
    * @param toNodes the calls that callees of other nodes have
    * @param fromNodes the calls of other nodes
    * @param siblings the realm's dealers by loop, this one included once it is made
@@ -59,12 +57,11 @@ public final class Dealer {
       MetaEvents events,
       Descriptions written,
       CallPolicies policies,
-      NodeQuestions questions,
       CallsToNodes toNodes,
       CallsFromNodes fromNodes,
       Dealer[] siblings) {
     this.procedures = procedures;
-    VacancyQuestions vacancies = new VacancyQuestions(loop, procedures, questions);
+    VacancyQuestions vacancies = new VacancyQuestions(loop, procedures, meta.requests());
     vacancies.addTo(meta);
     PolicyLookup lookup = new PolicyLookup(loop, rules, procedures, policies, written);
     this.calls =

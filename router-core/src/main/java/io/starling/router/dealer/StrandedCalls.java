@@ -3,9 +3,8 @@ package io.starling.router.dealer;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.port.NodeMessage.Asked;
+import io.starling.router.protocol.NodeRequest.Stranded;
 import io.starling.wamp.message.InvocationPolicy;
-import io.starling.wamp.message.Payload;
-import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -17,9 +16,6 @@ import java.util.concurrent.TimeUnit;
  * <p>Threads: belongs to the callee's loop.
  */
 public final class StrandedCalls extends Timer {
-
-  /** The offer to another node, with the number of its call. Older nodes ignore it. */
-  public static final Uri STRANDED = Uri.of("starling.nodes.stranded");
 
   /** A client that has only lost its connection usually resumes within this time. */
   private static final long INTERVAL = TimeUnit.SECONDS.toNanos(2);
@@ -98,9 +94,11 @@ public final class StrandedCalls extends Timer {
       case PendingCall local -> loop.post(local.home.loop(), () -> decide(local, callee), 0);
       case RemoteCall remote -> {
         if (remote.node.hasRoom(loop.index(), 0)) {
-          Payload number = Payload.of(remote.number);
+          Stranded offer = new Stranded(remote.number);
           remote.node.send(
-              loop.index(), new Asked(loop.index(), procedures.clusterName(), STRANDED, number));
+              loop.index(),
+              new Asked(
+                  loop.index(), procedures.clusterName(), offer.procedure(), offer.payload()));
         }
       }
     }

@@ -1,16 +1,13 @@
 package io.starling.router.dealer;
 
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
-import io.starling.router.meta.NodeQuestions;
 import io.starling.router.meta.NodeQuestions.Reply;
-import io.starling.router.meta.Signature;
-import io.starling.wamp.message.Payload;
-import io.starling.wamp.uri.Uri;
+import io.starling.router.meta.NodeRequests;
+import io.starling.router.protocol.NodeRequest.Vacancy;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -21,20 +18,18 @@ import java.util.function.IntConsumer;
  */
 final class VacancyQuestions {
 
-  private static final Uri VACANCY = Uri.of("starling.nodes.vacancy");
-
   private final Loop loop;
   private final Procedures procedures;
-  private final NodeQuestions questions;
+  private final NodeRequests requests;
 
-  VacancyQuestions(Loop loop, Procedures procedures, NodeQuestions questions) {
+  VacancyQuestions(Loop loop, Procedures procedures, NodeRequests requests) {
     this.loop = loop;
     this.procedures = procedures;
-    this.questions = questions;
+    this.requests = requests.waiting(Vacancies.PATIENCE);
   }
 
   void addTo(MetaProcedures meta) {
-    meta.addPart(VACANCY.text(), Signature.of(Argument.ID, Argument.ID), this::answer);
+    meta.serve(Vacancy.class, this::answer);
   }
 
   /** Reports once, by mail on this loop, how many calls the callee can be offered. */
@@ -46,26 +41,23 @@ final class VacancyQuestions {
         loop.post(home, () -> local.vacancies().await(reply), 0);
       }
       case RemoteCallee remote ->
-          questions.ask(
+          requests.ask(
               List.of(remote.node),
-              procedures.clusterName(),
-              VACANCY,
-              Payload.of(remote.registration, remote.session()),
-              Vacancies.PATIENCE,
-              result -> ((Number) Objects.requireNonNull(result.getFirst())).intValue(),
+              new Vacancy(remote.registration, remote.session()),
               replies -> {
-                int free = Reply.results(replies).stream().findFirst().orElse(0);
+                int free = Reply.results(replies).stream().findFirst().orElse(0L).intValue();
                 loop.post(loop, () -> slots.accept(free), 0);
               });
     }
   }
 
-  private void answer(MetaCall call) {
-    Registration registration = procedures.get(call.id(0));
-    if (registration != null && registration.find(call.id(1)) instanceof LocalCallee callee) {
-      ask(callee, free -> call.result((long) free));
+  private void answer(Vacancy request, MetaCall call, Consumer<Long> reply) {
+    Registration registration = procedures.get(request.registration());
+    if (registration != null
+        && registration.find(request.session()) instanceof LocalCallee callee) {
+      ask(callee, free -> reply.accept((long) free));
     } else {
-      call.result(0L);
+      reply.accept(0L);
     }
   }
 }

@@ -5,17 +5,23 @@ import io.starling.router.loop.Observers;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
-import io.starling.router.meta.Refusal;
-import io.starling.router.meta.Signature;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.CallOutcome;
+import io.starling.router.protocol.NodeRequest;
+import io.starling.router.protocol.NodeRequest.FetchReport;
+import io.starling.router.protocol.NodeRequest.FetchTrace;
+import io.starling.router.protocol.NodeRequest.ListLosses;
+import io.starling.router.protocol.NodeRequest.ListRefusedLogins;
+import io.starling.router.protocol.RequestType;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.serializer.ValueBound;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,12 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TraceMeta {
 
-  private static final String TRACE = "starling.nodes.trace";
-  private static final String LOSSES = "starling.nodes.losses";
-  private static final String LOGINS = "starling.nodes.refused_logins";
-
   /** See {@link #collectReports}. */
-  public static final String REPORT = "starling.nodes.report";
+  public static final Uri REPORT = RequestType.of(FetchReport.class).name();
 
   private final Observers observers;
 
@@ -50,13 +52,13 @@ public final class TraceMeta {
 
   /** Adds them to those of a realm. */
   public void addTo(MetaProcedures procedures) {
-    add(procedures, TRACE, this::passages);
-    add(procedures, LOSSES, _ -> observers.losses().stream().map(Views::of).toList());
-    add(procedures, LOGINS, _ -> observers.refusedLogins());
-    procedures.addPart(REPORT, Signature.NONE, this::report);
+    add(procedures, FetchTrace.class, this::passages);
+    add(procedures, ListLosses.class, _ -> observers.losses().stream().map(Views::of).toList());
+    add(procedures, ListRefusedLogins.class, _ -> observers.refusedLogins());
+    procedures.serve(FetchReport.class, (_, call, reply) -> report(call, reply));
   }
 
-  private void report(MetaCall call) {
+  private void report(MetaCall call, Consumer<Object> reply) {
     String name = String.valueOf(call.textKeyword("name"));
     CompletionStage<Object> report = observers.reporter().report(name);
     if (report == null) {
@@ -68,7 +70,7 @@ public final class TraceMeta {
         report.whenComplete(
             (value, failure) ->
                 Loop.postFromOutside(
-                    loop, failure == null ? () -> call.result(value) : call::fail, 0));
+                    loop, failure == null ? () -> reply.accept(value) : call::fail, 0));
   }
 
   /**
@@ -77,20 +79,18 @@ public final class TraceMeta {
    */
   public static void collectReports(
       MetaProcedures procedures, Loop loop, Payload question, Consumer<CallOutcome> then) {
-    procedures.<Object>askOthers(
-        loop,
-        REPORT,
-        question,
-        result -> Objects.requireNonNull(result.getFirst()),
+    NodeRequests requests = procedures.requests();
+    requests.ask(
+        loop.nodes().nodes(),
+        new FetchReport(loop.payloads().kwargs(question, new ValueBound())),
         replies -> {
           Map<String, Object> reports = new HashMap<>();
           List<String> silent = new ArrayList<>();
           List<String> outdated = new ArrayList<>();
           for (Reply<Object> reply : replies) {
-            Refusal refusal = reply.refusal();
             if (reply.result() != null) {
               reports.put(reply.node(), reply.result());
-            } else if (refusal != null && refusal.error().equals(WampUris.NO_SUCH_PROCEDURE)) {
+            } else if (reply.isUnsupported()) {
               outdated.add(reply.node());
             } else {
               silent.add(reply.node());
@@ -105,21 +105,14 @@ public final class TraceMeta {
   /**
    * The answer has a pair for each node: its name, null for the one that was asked, and its part.
    */
-  private static void add(MetaProcedures procedures, String uri, Function<MetaCall, List<?>> part) {
-    procedures.addPart(uri, Signature.NONE, call -> call.result(part.apply(call)));
-    procedures.addInside(uri, Signature.NONE, call -> askAll(procedures, uri, call, part));
-  }
-
-  private static void askAll(
-      MetaProcedures procedures, String uri, MetaCall call, Function<MetaCall, List<?>> part) {
-    List<List<@Nullable Object>> nodes = new ArrayList<>();
-    nodes.add(Arrays.asList(null, part.apply(call)));
-    procedures.<List<?>>askOthers(
-        call,
-        uri,
-        call.forOthers(List.of()),
-        result -> (List<?>) Objects.requireNonNull(result.getFirst()),
-        replies -> {
+  private static <Q extends NodeRequest<List<?>>> void add(
+      MetaProcedures procedures, Class<Q> type, Function<MetaCall, List<?>> part) {
+    procedures.gather(
+        type,
+        (_, call, reply) -> reply.accept(part.apply(call)),
+        (call, here, replies) -> {
+          List<List<@Nullable Object>> nodes = new ArrayList<>();
+          nodes.add(Arrays.asList(null, here));
           List<String> silent = new ArrayList<>();
           for (Reply<List<?>> reply : replies) {
             if (reply.result() == null) {

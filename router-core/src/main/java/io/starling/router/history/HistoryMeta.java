@@ -11,9 +11,12 @@ import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.protocol.FoundEvent;
+import io.starling.router.protocol.NodeRequest.FindEvents;
+import io.starling.router.protocol.NodeRequest.FindPositions;
+import io.starling.router.protocol.RequestType;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Rules;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.serializer.ReadableValues;
 import io.starling.wamp.uri.MatchPolicy;
@@ -24,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +44,6 @@ public final class HistoryMeta {
   /** The topic or pattern of a subscription. */
   public record Subscribed(MatchPolicy match, Uri uri) {}
 
-  private static final String POSITIONS = "starling.nodes.positions";
-  private static final String EVENTS = "starling.nodes.events";
   private static final String AFTER_PLACE = "after_place";
 
   private final Rules rules;
@@ -71,8 +73,8 @@ public final class HistoryMeta {
         Signature.of(Argument.ID).optionally(Argument.ID),
         call -> getEvents(withNewest(call), procedures));
     procedures.add("starling.topic.history", Signature.of(Argument.TEXT), this::getPage);
-    procedures.addPart(POSITIONS, HistoryView.SIGNATURE, this::tellPositions);
-    procedures.addPart(EVENTS, HistoryView.SIGNATURE, this::tellEvents);
+    procedures.serve(FindPositions.class, this::tellPositions);
+    procedures.serve(FindEvents.class, (request, call, _) -> tellEvents(request, call));
   }
 
   /** Turns a number of newest events into the keywords, which nodes of every version read. */
@@ -222,26 +224,17 @@ public final class HistoryMeta {
           }
           procedures.askOthers(
               call,
-              POSITIONS,
-              call.forOthers(view.arguments(unknown)),
-              result -> positions(unknown, result),
+              new FindPositions(view.viewer(), unknown, call.keywords()),
               replies -> {
-                Reply.results(replies).forEach(here::putAll);
+                for (List<Optional<Long>> there : Reply.results(replies)) {
+                  for (int i = 0; i < Math.min(unknown.size(), there.size()); i++) {
+                    Long publication = unknown.get(i);
+                    there.get(i).ifPresent(position -> here.put(publication, position));
+                  }
+                }
                 then.accept(here);
               });
         });
-  }
-
-  /** Reads where another node has publications, of which it may know some. */
-  private static Map<Long, Long> positions(List<Long> asked, List<@Nullable Object> result) {
-    List<?> told = (List<?>) Objects.requireNonNull(result.getFirst());
-    Map<Long, Long> positions = new HashMap<>();
-    for (int i = 0; i < told.size(); i++) {
-      if (told.get(i) instanceof Long position) {
-        positions.put(asked.get(i), position);
-      }
-    }
-    return positions;
   }
 
   /** Finds the positions of those publications that this node has. */
@@ -269,14 +262,14 @@ public final class HistoryMeta {
     return positions;
   }
 
-  private void tellPositions(MetaCall call) {
-    List<Long> publications =
-        call.list(HistoryView.MORE).stream().map(publication -> (Long) publication).toList();
+  private void tellPositions(
+      FindPositions request, MetaCall call, Consumer<List<Optional<Long>>> reply) {
+    List<Long> asked = request.publications();
     find(
         call,
-        HistoryView.of(call),
-        publications,
-        positions -> call.result(publications.stream().map(positions::get).toList()));
+        HistoryView.of(request.viewer(), 0),
+        asked,
+        found -> reply.accept(asked.stream().map(found::get).map(Optional::ofNullable).toList()));
   }
 
   // ---------------------------------------------------------------------------------- events
@@ -287,24 +280,16 @@ public final class HistoryMeta {
       HistoryQuery query,
       HistoryBounds bounds,
       MetaProcedures procedures) {
+    var scope =
+        new FindEvents.Scope(
+            bounds.after(), bounds.before(), view.createdMillis(), (long) incarnation);
+    FindEvents request = new FindEvents(view.viewer(), scope, call.keywords());
     find(
         call,
         view,
         query,
         bounds,
-        here ->
-            procedures.askOthers(
-                call,
-                EVENTS,
-                call.forOthers(
-                    view.arguments(
-                        List.of(
-                            bounds.after(),
-                            bounds.before(),
-                            view.createdMillis(),
-                            (long) incarnation))),
-                HistoryMeta::events,
-                replies -> answer(call, query, here, replies)));
+        here -> procedures.askOthers(call, request, replies -> answer(call, query, here, replies)));
   }
 
   /** Searches this node's history, if it has one for the subscription. */
@@ -322,33 +307,19 @@ public final class HistoryMeta {
     }
   }
 
-  /**
-   * The list of a request has the two bounds. Newer nodes add the user's creation time and the
-   * realm's incarnation: a node that was offline may still have an earlier realm of the same name.
-   */
-  private void tellEvents(MetaCall call) {
-    List<?> more = call.list(HistoryView.MORE);
-    if (more.size() > 3 && (Long) more.get(3) != incarnation) {
-      call.result(List.of());
+  /** A node that was offline may still have an earlier realm of the same name. */
+  private void tellEvents(FindEvents request, MetaCall call) {
+    ReadableValues readable = new ReadableValues(call.loop().payloads(), null, Integer.MAX_VALUE);
+    Consumer<List<FoundEvent>> reply =
+        found -> call.result(readable.result(RequestType.of(request).encodeReply(found)));
+    FindEvents.Scope scope = request.scope();
+    if (scope.incarnation() != null && scope.incarnation() != incarnation) {
+      reply.accept(List.of());
       return;
     }
-    find(
-        call,
-        HistoryView.of(call).createdAt(more.size() > 2 ? (Long) more.get(2) : 0),
-        query(call),
-        new HistoryBounds((Long) more.get(0), (Long) more.get(1)),
-        found -> {
-          Object events = found.stream().map(FoundEvent::values).toList();
-          call.result(
-              new ReadableValues(call.loop().payloads(), null, Integer.MAX_VALUE)
-                  .result(Payload.of(events)));
-        });
-  }
-
-  /** Reads the events that another node has found. */
-  private static List<FoundEvent> events(List<@Nullable Object> result) {
-    List<?> told = (List<?>) Objects.requireNonNull(result.getFirst());
-    return told.stream().map(FoundEvent::of).toList();
+    HistoryView view =
+        HistoryView.of(request.viewer(), Objects.requireNonNullElse(scope.userCreatedMillis(), 0L));
+    find(call, view, query(call), new HistoryBounds(scope.after(), scope.before()), reply);
   }
 
   private static void answer(
@@ -368,7 +339,7 @@ public final class HistoryMeta {
           WampUris.PAYLOAD_SIZE_EXCEEDED,
           "the events exceed " + most + " bytes; request fewer with 'limit'");
     }
-    call.result(wanted.stream().map(FoundEvent::dict).toList(), replies);
+    call.result(wanted.stream().map(event -> event.dict().orElse(null)).toList(), replies);
   }
 
   /** Leaves out the copies that other nodes have of an event: they follow each other. */

@@ -9,13 +9,14 @@ import io.starling.router.history.api.Start;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.memory.KeptEvent;
-import io.starling.router.meta.Argument;
-import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.meta.Refusal;
-import io.starling.router.meta.Signature;
-import io.starling.wamp.message.Payload;
+import io.starling.router.protocol.NodeRequest.FindPlace;
+import io.starling.router.protocol.NodeRequest.HistoryPart;
+import io.starling.router.protocol.NodeRequest.ReadAfter;
+import io.starling.router.protocol.NodeRequest.ReadBefore;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.MatchPolicy;
@@ -41,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: belongs to one loop.
  */
 public final class HistoryPages {
-
-  private static final String PLACE = "starling.nodes.history_place";
 
   /** Behind all that is there. */
   private static final Place END = Place.at(Long.MAX_VALUE);
@@ -247,11 +246,10 @@ public final class HistoryPages {
   }
 
   private void findElsewhere(long publication, Consumer<Place> then, Runnable unknown) {
-    procedures.askOthers(
-        loop,
-        PLACE,
-        Payload.of(history.match().wireName(), history.uri().text(), publication),
-        result -> Optional.ofNullable((String) result.getFirst()).map(Place::of),
+    NodeRequests requests = procedures.requests();
+    requests.ask(
+        loop.nodes().nodes(),
+        new FindPlace(history.match(), history.uri(), publication),
         replies ->
             Reply.results(replies).stream()
                 .flatMap(Optional::stream)
@@ -288,51 +286,41 @@ public final class HistoryPages {
 
   /** Adds what other nodes ask for. */
   public static void addTo(MetaProcedures procedures, Histories histories) {
-    procedures.addPart(
-        PageReads.PART,
-        Signature.of(Argument.TEXT, Argument.TEXT, Argument.TEXT, Argument.ID),
-        call -> {
-          PageRequest request = PageReads.request(call);
-          answer(
-              call,
-              histories,
-              events -> Payload.of(events.part(request), events.writers() != null));
+    procedures.serve(
+        ReadAfter.class,
+        (read, call, reply) -> {
+          PageRequest page = PageReads.request(read.range(), read.options());
+          NumberedHistory events = durable(histories, read.range().match(), read.range().uri());
+          Supplier<HistoryPart> part =
+              () -> new HistoryPart(events.part(page), events.writers() != null);
+          search(call.loop(), events, part, reply, call::refuse);
         });
-    procedures.addPart(
-        PageReads.PART_BEFORE,
-        Signature.of(Argument.TEXT, Argument.TEXT, Argument.TEXT, Argument.ID),
-        call -> {
-          PageRequest request = PageReads.request(call);
-          int count = (int) call.positiveKeyword(PageReads.COUNT, 1);
-          answer(call, histories, events -> Payload.of(events.partBefore(request, count)));
+    procedures.serve(
+        ReadBefore.class,
+        (read, call, reply) -> {
+          PageRequest page = PageReads.request(read.range(), read.options());
+          int count = Objects.requireNonNullElse(read.options().count(), 1L).intValue();
+          NumberedHistory events = durable(histories, read.range().match(), read.range().uri());
+          Supplier<HistoryPart> part = () -> new HistoryPart(events.partBefore(page, count), null);
+          search(call.loop(), events, part, reply, call::refuse);
         });
-    procedures.addPart(
-        PLACE,
-        Signature.of(Argument.TEXT, Argument.TEXT, Argument.ID),
-        call ->
-            answer(
-                call,
-                histories,
-                events -> {
-                  Place place = events.behind(call.id(2));
-                  return Payload.of(place == null ? null : place.text());
-                }));
+    procedures.serve(
+        FindPlace.class,
+        (find, call, reply) -> {
+          NumberedHistory events = durable(histories, find.match(), find.uri());
+          Supplier<Optional<Place>> place =
+              () -> Optional.ofNullable(events.behind(find.publication()));
+          search(call.loop(), events, place, reply, call::refuse);
+        });
   }
 
-  private static void answer(
-      MetaCall call, Histories histories, Function<NumberedHistory, Payload> search) {
-    MatchPolicy match = Objects.requireNonNull(MatchPolicy.of(call.text(0)));
-    History history = histories.find(match, Uri.of(call.text(1)));
+  private static NumberedHistory durable(Histories histories, MatchPolicy match, Uri uri) {
+    History history = histories.find(match, uri);
     NumberedHistory events = history == null ? null : history.numbered();
     if (events == null) {
-      throw noHistory(call.text(1));
+      throw noHistory(uri.text());
     }
-    search(
-        call.loop(),
-        events,
-        () -> search.apply(events),
-        (Payload result) -> call.result(result),
-        call::refuse);
+    return events;
   }
 
   /** Returns what somebody is told whose topic has no durable history. */

@@ -3,10 +3,8 @@ package io.starling.router.history;
 import io.starling.router.meta.Argument;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
-import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Signature;
-import io.starling.wamp.message.Payload;
-import java.util.Objects;
+import io.starling.router.protocol.NodeRequest.ReadAfter;
 
 /**
  * Fetches durable events from the other nodes in their format on disk, for backups. No client can
@@ -32,13 +30,11 @@ public final class HistoryParts {
   private static void fetch(MetaCall call, MetaProcedures procedures) {
     procedures.askOthers(
         call,
-        PageReads.PART,
-        Payload.of(call.text(0), call.text(1), call.text(2), call.id(3)),
-        result -> (byte[]) Objects.requireNonNull(result.getFirst()),
+        call.as(ReadAfter.class),
         replies -> {
           boolean isWhole =
               call.loop().nodes().isWhole() && replies.stream().allMatch(PageReads::hasToldAll);
-          call.result(Reply.results(replies), isWhole);
+          call.result(PageReads.runsOf(replies), isWhole);
         });
   }
 }

@@ -4,8 +4,11 @@ import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.loop.Mail;
 import io.starling.router.meta.MetaCall;
+import io.starling.router.protocol.FoundEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -79,7 +82,8 @@ public final class HistoryReading implements Mail {
       }
       passOn(entry.position());
       if (view.shows(entry.event()) && query.fits(entry)) {
-        add(FoundEvent.of(entry, view));
+        Map<?, ?> dict = RecordedEvent.dict(entry, view.subscription(), view.match());
+        add(new FoundEvent(entry.position(), entry.event().bytes(), Optional.of(dict)));
         if (found.size() == query.limit() || bytesLeft < 0) {
           then.accept(found);
           return;

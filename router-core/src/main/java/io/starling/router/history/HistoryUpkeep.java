@@ -7,14 +7,16 @@ import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Signature;
-import io.starling.wamp.message.Payload;
+import io.starling.router.protocol.HistoryContents;
+import io.starling.router.protocol.NodeRequest.ClearHistory;
+import io.starling.router.protocol.NodeRequest.ListHistories;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryUpkeep {
 
-  private static final String CONTENTS = "starling.nodes.history_contents";
-  private static final String CLEAR = "starling.nodes.clear_history";
   private static final String END = "starling.nodes.history_end";
   private static final Signature ONE = Signature.of(Argument.TEXT, Argument.TEXT);
 
@@ -39,71 +39,47 @@ public final class HistoryUpkeep {
   }
 
   public void addTo(MetaProcedures procedures) {
-    procedures.addInside(CONTENTS, Signature.NONE, call -> tell(call, procedures));
-    procedures.addPart(
-        CONTENTS,
-        Signature.NONE,
-        call -> call.result(contents(call).stream().map(HistoryContents::values).toList()));
+    procedures.gather(
+        ListHistories.class, (_, call, reply) -> reply.accept(contents(call)), HistoryUpkeep::tell);
+    procedures.gather(ClearHistory.class, this::clear, HistoryUpkeep::sum);
     procedures.addInside(END, ONE, this::end);
-    procedures.addInside(CLEAR, ONE, call -> clear(call, procedures));
-    procedures.addPart(CLEAR, ONE, call -> call.result(clear(call)));
   }
 
   /**
    * Answers with the name of each history and what it holds. This node knows as well as others
    * which there are.
    */
-  private void tell(MetaCall call, MetaProcedures procedures) {
+  private static void tell(
+      MetaCall call, List<HistoryContents> here, List<Reply<List<HistoryContents>>> replies) {
     Map<String, HistoryContents> all = new LinkedHashMap<>();
-    contents(call).forEach(one -> all.put(one.name(), one));
-    procedures.askOthers(
-        call,
-        CONTENTS,
-        Payload.EMPTY,
-        HistoryUpkeep::contents,
-        replies -> {
-          for (List<HistoryContents> there : Reply.results(replies)) {
-            there.forEach(one -> all.computeIfPresent(one.name(), (_, here) -> here.plus(one)));
-          }
-          call.result(
-              all.values().stream().map(one -> List.of(one.name(), one.view())).toList(),
-              withoutRefusals(replies));
-        });
+    here.forEach(one -> all.put(one.name(), one));
+    for (List<HistoryContents> there : Reply.results(replies)) {
+      there.forEach(one -> all.computeIfPresent(one.name(), (_, sum) -> sum.plus(one)));
+    }
+    call.result(
+        all.values().stream().map(one -> List.of(one.name(), one.view())).toList(),
+        withoutRefusals(replies));
   }
 
   private List<HistoryContents> contents(MetaCall call) {
     long now = call.loop().now();
-    return histories.all().stream().map(history -> HistoryContents.of(history, now)).toList();
+    return histories.all().stream()
+        .map(it -> HistoryContents.of(it.match().wireName() + " " + it.uri(), it.events(), now))
+        .toList();
   }
 
-  /** Reads what the histories of another node hold. */
-  private static List<HistoryContents> contents(List<@Nullable Object> result) {
-    List<?> told = (List<?>) Objects.requireNonNull(result.getFirst());
-    return told.stream().map(HistoryContents::read).toList();
+  private static void sum(MetaCall call, long here, List<Reply<Long>> replies) {
+    call.result(Reply.results(replies).stream().reduce(here, Long::sum), withoutRefusals(replies));
   }
 
-  /** Answers with the number of events that were forgotten. */
-  private void clear(MetaCall call, MetaProcedures procedures) {
-    long here = clear(call);
-    procedures.askOthers(
-        call,
-        CLEAR,
-        Payload.of(call.text(0), call.text(1)),
-        result -> (Long) result.getFirst(),
-        replies -> {
-          long there = Reply.results(replies).stream().mapToLong(Long::longValue).sum();
-          call.result(here + there, withoutRefusals(replies));
-        });
-  }
-
-  private long clear(MetaCall call) {
-    History history = named(call);
-    return history == null ? 0 : history.events().clear();
+  private void clear(ClearHistory request, MetaCall call, Consumer<Long> reply) {
+    History history = named(request.uri(), request.match());
+    reply.accept(history == null ? 0L : history.events().clear());
   }
 
   /** Answers with the position after the last event of a durable history. */
   private void end(MetaCall call) {
-    History history = named(call);
+    History history = named(Uri.of(call.text(0)), call.text(1));
     if (history == null || history.numbered() == null) {
       throw HistoryPages.noHistory(call.text(0));
     }
@@ -119,9 +95,9 @@ public final class HistoryUpkeep {
             call::refuse);
   }
 
-  private @Nullable History named(MetaCall call) {
-    MatchPolicy match = MatchPolicy.of(call.text(1));
-    return match == null ? null : histories.find(match, Uri.of(call.text(0)));
+  private @Nullable History named(Uri uri, String policy) {
+    MatchPolicy match = MatchPolicy.of(policy);
+    return match == null ? null : histories.find(match, uri);
   }
 
   /** A node of an older version refuses to answer, which is no better than silence. */

@@ -2,14 +2,14 @@ package io.starling.router.history;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.MetaProcedures;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.RemoteNode;
-import io.starling.wamp.message.Payload;
+import io.starling.router.protocol.NodeRequest.WatchHistory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -111,13 +111,10 @@ final class HistoryWatch {
 
   private void request(RemoteNode node, Duration hold, Runnable onChange) {
     long known = versions.getOrDefault(node.process(), WatchRequests.UNKNOWN);
-    procedures.askPatiently(
-        node,
-        WatchRequests.WATCH,
-        Payload.of(history.match().wireName(), history.uri().text(), known, hold.toMillis()),
-        hold,
-        result -> (Long) Objects.requireNonNull(result.getFirst()),
-        reply -> answered(node, reply.result(), onChange));
+    WatchHistory watch = new WatchHistory(history.match(), history.uri(), known, hold.toMillis());
+    NodeRequests requests = procedures.requests().waiting(hold);
+    requests.ask(
+        List.of(node), watch, replies -> answered(node, replies.getFirst().result(), onChange));
   }
 
   private void answered(RemoteNode node, @Nullable Long version, Runnable onChange) {

@@ -7,16 +7,18 @@ import io.starling.router.history.api.NumberedHistory;
 import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.meta.Refusal;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.TopicPattern;
-import io.starling.wamp.message.Payload;
+import io.starling.router.protocol.NodeRequest.HistoryPart;
+import io.starling.router.protocol.NodeRequest.PartOptions;
+import io.starling.router.protocol.NodeRequest.PartRange;
+import io.starling.router.protocol.NodeRequest.ReadAfter;
+import io.starling.router.protocol.NodeRequest.ReadBefore;
 import io.starling.wamp.message.WampUris;
-import io.starling.wamp.uri.MatchPolicy;
-import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,25 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class PageReads {
 
-  static final String PART = "starling.nodes.history_part";
-
-  /** Like {@link #PART}, for the events before the position. */
-  static final String PART_BEFORE = "starling.nodes.history_part_before";
-
-  static final String COUNT = "count";
-
-  /** A keyword of {@link #PART}: the asking node handles marks, and runs that rewind. */
-  private static final String WITH_MARKS = "with_marks";
-
-  /** Keywords of {@link #PART}: events of other topics may be left out. */
-  private static final String MATCH = "match";
-
-  private static final String TOPIC = "topic";
-
   private static final int PART_BYTES_MIN = 16 << 10;
 
   private final Loop loop;
-  private final MetaProcedures procedures;
+  private final NodeRequests requests;
   private final History history;
   private final NumberedHistory events;
   private final ReadMemory memory;
@@ -71,7 +58,7 @@ final class PageReads {
       InvolvedNodes involved,
       Runnable onIncomplete) {
     this.loop = loop;
-    this.procedures = procedures;
+    this.requests = procedures.requests();
     this.history = history;
     this.events = Objects.requireNonNull(history.numbered());
     this.memory = memory;
@@ -98,18 +85,16 @@ final class PageReads {
     List<RemoteNode> nodes = loop.nodes().nodes();
     boolean areAll = loop.nodes().isWhole();
     PageRequest request = new PageRequest(place, share(nodes), topics);
-    Function<List<Reply<Part>>, BackwardMerge> merge =
+    Function<List<Reply<HistoryPart>>, BackwardMerge> merge =
         replies -> {
           List<EventRun> runs = new ArrayList<>(events.runsIn(events.partBefore(request, count)));
-          Part.runsOf(replies).forEach(part -> runs.addAll(events.runsIn(part)));
+          runsOf(replies).forEach(part -> runs.addAll(events.runsIn(part)));
           boolean isWhole = areAll && replies.stream().allMatch(PageReads::hasToldAll);
           return BackwardMerge.of(place, runs, isWhole);
         };
-    askFor(
-        PART_BEFORE,
+    requests.ask(
         nodes,
-        request,
-        Map.of(COUNT, count),
+        new ReadBefore(range(request), options(request, (long) count)),
         replies -> HistoryPages.search(loop, events, () -> merge.apply(replies), then, otherwise));
   }
 
@@ -118,46 +103,19 @@ final class PageReads {
     return (int) Math.max(memory.pageBytes() / (1 + others.size()), PART_BYTES_MIN);
   }
 
-  private void askFor(
-      String part,
-      List<RemoteNode> nodes,
-      PageRequest request,
-      Map<String, Object> more,
-      Consumer<List<Reply<Part>>> answered) {
-    if (nodes.isEmpty()) {
-      answered.accept(List.of());
-      return;
-    }
-    Map<String, Object> keywords = new TreeMap<>(more);
-    keywords.put(WITH_MARKS, true);
-    TopicPattern topics = request.topics();
-    if (topics != null) {
-      keywords.put(MATCH, topics.match().wireName());
-      keywords.put(TOPIC, topics.uri().text());
-    }
-    String place = request.place().text();
-    List<Object> arguments =
-        List.of(history.match().wireName(), history.uri().text(), place, request.bytes());
-    procedures.ask(nodes, part, Payload.of(arguments, keywords), Part::read, answered);
+  private PartRange range(PageRequest request) {
+    return new PartRange(history.match(), history.uri(), request.place(), request.bytes());
   }
 
-  /**
-   * What another node has after a position.
-   *
-   * @param announcesEvents whether the node announces its first event; an older release does not
-   */
-  @SuppressWarnings("ArrayRecordComponent") // Parts are never compared.
-  private record Part(byte[] runs, boolean announcesEvents) {
+  private static PartOptions options(PageRequest request, @Nullable Long count) {
+    TopicPattern topics = request.topics();
+    return topics == null
+        ? new PartOptions(count, null, null, true)
+        : new PartOptions(count, topics.match(), topics.uri(), true);
+  }
 
-    static Part read(List<@Nullable Object> result) {
-      return new Part(
-          (byte[]) Objects.requireNonNull(result.getFirst()),
-          Boolean.TRUE.equals(result.getLast()));
-    }
-
-    static List<byte[]> runsOf(List<Reply<Part>> replies) {
-      return Reply.results(replies).stream().map(Part::runs).toList();
-    }
+  static List<byte[]> runsOf(List<Reply<HistoryPart>> replies) {
+    return Reply.results(replies).stream().map(HistoryPart::runs).toList();
   }
 
   /** A page, and where the following events are if that is worth knowing. */
@@ -206,7 +164,7 @@ final class PageReads {
               HistoryPages.search(
                   loop,
                   events,
-                  () -> events.next(request, Part.runsOf(replies), false),
+                  () -> events.next(request, runsOf(replies), false),
                   page -> {
                     EventPage confirmed =
                         Reply.results(replies).size() < nodes.size()
@@ -285,12 +243,14 @@ final class PageReads {
     }
 
     /** A node without any log has another generation of the history, so it may have events. */
-    private Set<String> emptyNodes(List<Reply<Part>> replies) {
+    private Set<String> emptyNodes(List<Reply<HistoryPart>> replies) {
       Set<String> empty = new HashSet<>();
-      for (Reply<Part> reply : replies) {
-        Part part = reply.result();
+      for (Reply<HistoryPart> reply : replies) {
+        HistoryPart part = reply.result();
         List<LogExtent> logs =
-            part != null && part.announcesEvents ? events.extents(part.runs) : List.of();
+            part != null && Boolean.TRUE.equals(part.announcesEvents())
+                ? events.extents(part.runs())
+                : List.of();
         if (!logs.isEmpty() && logs.stream().allMatch(log -> log.last() == 0)) {
           empty.add(reply.node());
         }
@@ -299,15 +259,15 @@ final class PageReads {
     }
 
     /** Runs where it may wait. A short page is probably the last one, and needs no map. */
-    private Answer answer(PageRequest request, List<Reply<Part>> replies, boolean isWhole) {
-      EventPage page = events.next(request, Part.runsOf(replies), isWhole);
+    private Answer answer(PageRequest request, List<Reply<HistoryPart>> replies, boolean isWhole) {
+      EventPage page = events.next(request, runsOf(replies), isWhole);
       if (!isWhole || replies.isEmpty() || page.bytes() < request.bytes()) {
         return new Answer(page, null);
       }
       Map<String, List<LogExtent>> remote = new TreeMap<>();
-      for (Reply<Part> reply : replies) {
-        Part part = reply.result();
-        remote.put(reply.node(), part == null ? List.of() : events.extents(part.runs));
+      for (Reply<HistoryPart> reply : replies) {
+        HistoryPart part = reply.result();
+        remote.put(reply.node(), part == null ? List.of() : events.extents(part.runs()));
       }
       return new Answer(page, new ReplicaMap(events.extents(), remote));
     }
@@ -317,8 +277,8 @@ final class PageReads {
     }
 
     private void ask(
-        List<RemoteNode> nodes, PageRequest request, Consumer<List<Reply<Part>>> answered) {
-      askFor(PART, nodes, request, Map.of(), answered);
+        List<RemoteNode> nodes, PageRequest request, Consumer<List<Reply<HistoryPart>>> answered) {
+      requests.ask(nodes, new ReadAfter(range(request), options(request, null)), answered);
     }
 
     private void deliver(EventPage page, boolean isWhole) {
@@ -333,18 +293,15 @@ final class PageReads {
     return refusal == null ? !reply.isSilent() : refusal.error().equals(WampUris.NO_SUCH_HISTORY);
   }
 
-  /** Returns what another node asks for in a call of {@link #PART}. */
-  static PageRequest request(MetaCall call) {
-    Place asked = Objects.requireNonNull(Place.of(call.text(2)));
-    Place place = call.flagKeyword(WITH_MARKS) ? asked : new Place(asked.since(), asked.numbers());
-    return new PageRequest(place, (int) call.id(3), topics(call));
-  }
-
-  private static @Nullable TopicFilter topics(MetaCall call) {
-    String match = call.textKeyword(MATCH);
-    String topic = call.textKeyword(TOPIC);
-    return match == null || topic == null
-        ? null
-        : new TopicFilter(Objects.requireNonNull(MatchPolicy.of(match)), Uri.of(topic));
+  /** Returns the page that another node asks for. */
+  static PageRequest request(PartRange range, PartOptions options) {
+    Place asked = range.position();
+    boolean withMarks = Boolean.TRUE.equals(options.withMarks());
+    return new PageRequest(
+        withMarks ? asked : new Place(asked.since(), asked.numbers()),
+        (int) range.bytes(),
+        options.match() == null || options.topic() == null
+            ? null
+            : new TopicFilter(options.match(), options.topic()));
   }
 }

@@ -2,17 +2,13 @@ package io.starling.router.history;
 
 import io.starling.router.history.api.Place;
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Refusal;
-import io.starling.router.meta.Signature;
-import io.starling.wamp.message.Payload;
+import io.starling.router.protocol.NodeRequest.FindRemovedEnd;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The end of a history that was removed from its realm but not deleted. Nothing records it, because
@@ -23,19 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 record RemovedEnd(Place position, boolean isComplete) {
 
-  private static final String PART = "starling.nodes.removed_history_end";
-
   /** Adds the procedure that other nodes call. */
   static void addTo(MetaProcedures procedures, Histories histories) {
-    procedures.addPart(
-        PART,
-        Signature.of(Argument.TEXT),
-        call ->
+    procedures.serve(
+        FindRemovedEnd.class,
+        (request, call, reply) ->
             HistoryPages.onLoop(
-                call.loop(),
-                findLocally(histories, parse(call.text(0))),
-                end -> call.result(end.text()),
-                call::refuse));
+                call.loop(), findLocally(histories, request.position()), reply, call::refuse));
   }
 
   /** Asks all nodes for the end of a position's history. Unreadable files make it incomplete. */
@@ -52,21 +42,17 @@ record RemovedEnd(Place position, boolean isComplete) {
             .thenApply(end -> new RemovedEnd(end, true))
             .exceptionally(_ -> new RemovedEnd(Place.START, false)),
         local ->
-            procedures.askOthers(
-                loop,
-                PART,
-                Payload.of(position.text()),
-                result -> parse((String) result.getFirst()),
-                replies -> then.accept(local.plus(replies, loop.nodes().isWhole()))),
+            procedures
+                .requests()
+                .ask(
+                    loop.nodes().nodes(),
+                    new FindRemovedEnd(position),
+                    replies -> then.accept(local.plus(replies, loop.nodes().isWhole()))),
         otherwise);
   }
 
   private static CompletableFuture<Place> findLocally(Histories histories, Place position) {
     return histories.storage().endOfRemoved(histories.realm(), position);
-  }
-
-  private static Place parse(@Nullable String text) {
-    return Objects.requireNonNull(Place.of(Objects.requireNonNull(text)));
   }
 
   private RemovedEnd plus(List<Reply<Place>> replies, boolean isWhole) {

@@ -4,16 +4,12 @@ import io.starling.router.history.api.LogExtent;
 import io.starling.router.history.api.NumberedHistory;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
-import io.starling.router.meta.Argument;
-import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
-import io.starling.router.meta.Signature;
-import io.starling.wamp.uri.MatchPolicy;
-import io.starling.wamp.uri.Uri;
+import io.starling.router.protocol.NodeRequest.WatchHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchRequests extends Timer {
 
-  /** Takes a history's match policy and URI, a version, and the milliseconds to hold the call. */
-  static final String WATCH = "starling.nodes.history_watch";
-
   /** The version of a history that does not exist here, or that cannot report its logs. */
   static final long UNKNOWN = 0;
 
   private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private record Request(MetaCall call, MatchPolicy match, Uri uri, long known, long deadline) {}
+  private record Request(WatchHistory watch, Consumer<Long> reply, long deadline) {}
 
   private final Loop loop;
   private final Histories histories;
@@ -47,18 +40,12 @@ final class WatchRequests extends Timer {
   }
 
   void addTo(MetaProcedures procedures) {
-    procedures.addPart(
-        WATCH, Signature.of(Argument.TEXT, Argument.TEXT, Argument.ID, Argument.ID), this::add);
+    procedures.serve(WatchHistory.class, (watch, _, reply) -> add(watch, reply));
   }
 
-  private void add(MetaCall call) {
+  private void add(WatchHistory watch, Consumer<Long> reply) {
     Request request =
-        new Request(
-            call,
-            Objects.requireNonNull(MatchPolicy.of(call.text(0))),
-            Uri.of(call.text(1)),
-            call.id(2),
-            loop.now() + Duration.ofMillis(call.id(3)).toNanos());
+        new Request(watch, reply, loop.now() + Duration.ofMillis(watch.holdMillis()).toNanos());
     if (!answerIfDue(request)) {
       held.add(request);
       checkLater();
@@ -78,18 +65,20 @@ final class WatchRequests extends Timer {
   }
 
   private boolean answerIfDue(Request request) {
-    long version = version(histories.find(request.match, request.uri));
+    long version = version(histories.find(request.watch.match(), request.watch.uri()));
     boolean isDue =
-        version == UNKNOWN || version != request.known || loop.now() - request.deadline >= 0;
+        version == UNKNOWN
+            || version != request.watch.known()
+            || loop.now() - request.deadline >= 0;
     if (isDue) {
-      request.call.result(version);
+      request.reply.accept(version);
     }
     return isDue;
   }
 
   /** Answers all requests, because the realm is closed. */
   void close() {
-    held.forEach(request -> request.call.result(UNKNOWN));
+    held.forEach(request -> request.reply.accept(UNKNOWN));
     held.clear();
     loop.timers().cancel(this);
   }

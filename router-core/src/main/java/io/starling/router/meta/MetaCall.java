@@ -6,6 +6,7 @@ import io.starling.router.loop.Peer;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.ValueMemory;
+import io.starling.router.protocol.RecordCodec;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.WampUris;
@@ -171,9 +172,14 @@ public final class MetaCall {
     return Payload.of(args, more);
   }
 
-  /** Returns the keyword arguments of this call, behind other positional ones, for another node. */
-  public Payload forOthers(List<?> others) {
-    return Payload.of(others, kwargs);
+  /** Returns all keyword arguments, to pass them to another node. */
+  public Map<String, ?> keywords() {
+    return kwargs;
+  }
+
+  /** Reads the arguments as those of a request. */
+  public <Q> Q as(Class<Q> request) {
+    return request.cast(RecordCodec.decode(request, args, kwargs));
   }
 
   /** Returns the procedure. */

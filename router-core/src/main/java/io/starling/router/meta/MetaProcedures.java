@@ -11,6 +11,8 @@ import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
 import io.starling.router.port.Services.Service;
 import io.starling.router.port.ValueMemory;
+import io.starling.router.protocol.NodeRequest;
+import io.starling.router.protocol.RequestType;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Payload;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -47,17 +50,29 @@ public final class MetaProcedures {
 
   private static final Logger LOG = LoggerFactory.getLogger(MetaProcedures.class);
 
-  private record Entry(Signature signature, ScatterGather spread, MetaProcedure procedure) {}
+  /** A procedure without a signature checks its own arguments. */
+  private record Entry(
+      @Nullable Signature signature, ScatterGather spread, MetaProcedure procedure) {
+    List<@Nullable Object> check(List<@Nullable Object> args, Uri realm) {
+      return signature == null ? args : signature.check(args, realm.text());
+    }
+  }
+
+  /** Answers a call from this node's result and the other nodes' replies. */
+  @FunctionalInterface
+  public interface Merge<R> {
+    void answer(MetaCall call, R here, List<Reply<R>> replies);
+  }
 
   private final Uri realm;
   private final Uri clusterName;
   private final Rules rules;
   private final Services services;
   private final Function<Peer, Origin> origins;
-  private final NodeQuestions questions;
+  private final NodeRequests requests;
   private final Predicate<Rights> mayEndAll;
   private final Map<Uri, Entry> procedures = new HashMap<>();
-  private final Map<Uri, Entry> parts = new HashMap<>();
+  private final RequestTable<MetaCall> served = new RequestTable<>();
   private final Map<Uri, Entry> inside = new HashMap<>();
 
   /**
@@ -81,7 +96,7 @@ public final class MetaProcedures {
     this.rules = rules;
     this.services = services;
     this.origins = origins;
-    this.questions = questions;
+    this.requests = new NodeRequests(questions, clusterName, Duration.ZERO);
     this.mayEndAll = mayEndAll;
   }
 
@@ -102,9 +117,10 @@ public final class MetaProcedures {
     }
   }
 
-  /** Adds what only other nodes may ask for, see {@link #askOthers}. */
-  public void addPart(String uri, Signature signature, MetaProcedure part) {
-    parts.put(Uri.of(uri), new Entry(signature, ScatterGather.HERE, part));
+  /** Sets the handler of a request that other nodes send about this realm. */
+  public <R, Q extends NodeRequest<R>> void serve(
+      Class<Q> type, RequestTable.Handler<Q, R, MetaCall> handler) {
+    served.add(type, handler);
   }
 
   /** Adds what only the router itself may call, such as for administrators. */
@@ -112,69 +128,34 @@ public final class MetaProcedures {
     inside.put(Uri.of(uri), new Entry(signature, ScatterGather.HERE, procedure));
   }
 
-  /**
-   * Asks all other nodes for something that their procedures do not answer to clients.
-   *
-   * @param call for which it is; it is answered when {@code then} throws a {@link Refusal}
-   * @param reader reads a result
-   * @param then gets what they said, at once when there is no other node
-   */
-  public <T> void askOthers(
-      MetaCall call,
-      String part,
-      Payload arguments,
-      NodeQuestions.Reader<T> reader,
-      Consumer<List<Reply<T>>> then) {
-    askOthers(
-        call.loop(), part, arguments, reader, replies -> call.attempt(() -> then.accept(replies)));
+  /** Adds a procedure for the router itself, with the name and the arguments of a request. */
+  public <Q extends NodeRequest<?>> void addInside(Class<Q> type, BiConsumer<Q, MetaCall> handler) {
+    MetaProcedure procedure = call -> handler.accept(call.as(type), call);
+    inside.put(RequestType.of(type).name(), new Entry(null, ScatterGather.HERE, procedure));
   }
 
-  /** Asks all other nodes for something that no call is about. */
-  public <T> void askOthers(
-      Loop loop,
-      String part,
-      Payload arguments,
-      NodeQuestions.Reader<T> reader,
-      Consumer<List<Reply<T>>> then) {
-    List<RemoteNode> others = loop.nodes().nodes();
-    if (others.isEmpty()) {
-      then.accept(List.of());
-    } else {
-      ask(others, part, arguments, reader, then);
-    }
+  /** Serves a request, and adds a procedure for the router itself that runs it on every node. */
+  public <R, Q extends NodeRequest<R>> void gather(
+      Class<Q> type, RequestTable.Handler<Q, R, MetaCall> handler, Merge<R> merge) {
+    serve(type, handler);
+    addInside(
+        type,
+        (request, call) ->
+            handler.handle(
+                request,
+                call,
+                here -> askOthers(call, request, replies -> merge.answer(call, here, replies))));
   }
 
-  /** Asks some other nodes, at least one, for something that no call is about. */
-  public <T> void ask(
-      List<RemoteNode> nodes,
-      String part,
-      Payload arguments,
-      NodeQuestions.Reader<T> reader,
-      Consumer<List<Reply<T>>> then) {
-    questions.ask(nodes, clusterName, Uri.of(part), arguments, reader, then);
+  /** Asks all other nodes for a call, which is refused if {@code then} throws a {@link Refusal}. */
+  public <R> void askOthers(MetaCall call, NodeRequest<R> request, Consumer<List<Reply<R>>> then) {
+    requests.ask(
+        call.loop().nodes().nodes(), request, replies -> call.attempt(() -> then.accept(replies)));
   }
 
-  /** Asks one node a question that it may hold for some time before it answers. */
-  public <T> void askPatiently(
-      RemoteNode node,
-      String part,
-      Payload arguments,
-      Duration hold,
-      NodeQuestions.Reader<T> reader,
-      Consumer<Reply<T>> then) {
-    questions.ask(
-        List.of(node),
-        clusterName,
-        Uri.of(part),
-        arguments,
-        hold,
-        reader,
-        replies -> then.accept(replies.getFirst()));
-  }
-
-  /** Tells all other nodes something that needs no answer. */
-  public void tellOthers(Loop loop, String part, Payload arguments) {
-    questions.tell(loop.nodes().nodes(), clusterName, Uri.of(part), arguments);
+  /** Returns the sender of this realm's requests. */
+  public NodeRequests requests() {
+    return requests;
   }
 
   /** Returns the procedures of the modules around the core. */
@@ -212,10 +193,11 @@ public final class MetaProcedures {
       Entry entry = find(caller, request.procedure());
       if (entry != null) {
         ValueBound bound = new ValueBound();
-        List<@Nullable Object> args =
-            entry.signature.check(reader.args(request.payload(), bound), realm.text());
+        List<@Nullable Object> args = entry.check(reader.args(request.payload(), bound), realm);
         Map<String, @Nullable Object> kwargs = reader.kwargs(request.payload(), bound);
-        entry.signature.checkKeywords(kwargs.keySet());
+        if (entry.signature != null) {
+          entry.signature.checkKeywords(kwargs.keySet());
+        }
         handle(entry, request, new MetaCall(caller, request.procedure(), args, kwargs, answers));
       } else {
         handleOutside(caller, request, answers);
@@ -245,7 +227,7 @@ public final class MetaProcedures {
     }
     NodePoll poll =
         new NodePoll(
-            questions,
+            requests.questions(),
             clusterName,
             request.procedure(),
             entry.procedure,
@@ -261,18 +243,24 @@ public final class MetaProcedures {
   /** Answers for this node to another one, which has made sure that the caller may ask. */
   @SuppressWarnings("NullAway") // Values that were read may be null, which their type cannot tell.
   public void answerPart(Peer asker, Uri procedure, Payload arguments, MetaCall.Answers answers) {
-    Entry entry = parts.getOrDefault(procedure, procedures.get(procedure));
-    if (entry == null) {
+    RequestTable.Entry<MetaCall> request = served.find(procedure);
+    Entry entry = procedures.get(procedure);
+    if (request == null && entry == null) {
       answers.error(WampUris.NO_SUCH_PROCEDURE, "there is no procedure " + procedure);
       return;
     }
     try {
       PayloadReader reader = asker.loop().payloads();
       ValueBound bound = new ValueBound();
-      List<@Nullable Object> args =
-          entry.signature.check(reader.args(arguments, bound), realm.text());
-      entry.procedure.handle(
-          new MetaCall(asker, procedure, args, reader.kwargs(arguments, bound), answers));
+      List<@Nullable Object> args = reader.args(arguments, bound);
+      Map<String, @Nullable Object> kwargs = reader.kwargs(arguments, bound);
+      if (request != null) {
+        MetaCall call = new MetaCall(asker, procedure, args, kwargs, answers);
+        request.handle(args, kwargs, call, answers::result);
+      } else {
+        entry.procedure.handle(
+            new MetaCall(asker, procedure, entry.check(args, realm), kwargs, answers));
+      }
     } catch (Refusal refusal) {
       answers.error(refusal.error(), refusal.payload());
     } catch (ProtocolViolation e) {

@@ -7,6 +7,7 @@ import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -62,6 +63,11 @@ public final class NodeQuestions {
     /** Returns whether the node did not answer, or not so that it can be understood. */
     public boolean isSilent() {
       return result == null && refusal == null;
+    }
+
+    /** Returns whether the node's version does not know the request. */
+    public boolean isUnsupported() {
+      return refusal != null && refusal.error().equals(WampUris.NO_SUCH_PROCEDURE);
     }
 
     /** Returns the results of those that have one. */

@@ -2,16 +2,14 @@ package io.starling.router.node;
 
 import io.starling.router.broker.Outages;
 import io.starling.router.broker.Outages.Gap;
-import io.starling.router.broker.TransitDrops;
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.NodeQuestions;
-import io.starling.router.port.NodeMessage.Asked;
-import io.starling.router.port.NodeMessage.Replied;
+import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.protocol.NodeRequest.Dropped;
+import io.starling.router.protocol.NodeRequest.Gaps;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Realm;
-import io.starling.wamp.message.Payload;
-import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -20,7 +18,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class GapExchange {
 
-  private static final Uri GAPS = Uri.of("starling.nodes.gaps");
-  private static final Uri NO_REALM = Uri.of("");
   private static final int GAPS_PER_REPLY = 500;
 
   /** The other node hands out each gap once, so a late reply must still be taken. */
@@ -46,10 +41,8 @@ final class GapExchange {
 
   private record Absence(UUID process, long since) {}
 
-  private record RealmGap(Uri clusterName, Gap gap) {}
-
   private final Loop loop;
-  private final NodeQuestions questions;
+  private final NodeRequests requests;
   private final OtherNodes nodes;
   private final BiFunction<RemoteNode, Uri, @Nullable LocalRealm> realms;
 
@@ -58,11 +51,11 @@ final class GapExchange {
 
   GapExchange(
       Loop loop,
-      NodeQuestions questions,
+      NodeRequests requests,
       OtherNodes nodes,
       BiFunction<RemoteNode, Uri, @Nullable LocalRealm> realms) {
     this.loop = loop;
-    this.questions = questions;
+    this.requests = requests.waiting(PATIENCE);
     this.nodes = nodes;
     this.realms = realms;
   }
@@ -102,74 +95,42 @@ final class GapExchange {
   }
 
   private void ask(RemoteNode node) {
-    questions.ask(
+    requests.ask(
         List.of(node),
-        NO_REALM,
-        GAPS,
-        Payload.EMPTY,
-        PATIENCE,
-        GapExchange::read,
+        new Gaps(),
         replies -> {
-          List<RealmGap> gaps = replies.getFirst().result();
-          if (gaps != null) {
-            gaps.forEach(gap -> report(node, gap));
-          }
-          if (gaps != null && gaps.size() == GAPS_PER_REPLY) {
-            ask(node);
+          for (Gaps.Page page : Reply.results(replies)) {
+            page.gaps().forEach(gap -> report(node, gap));
+            if (page.gaps().size() == GAPS_PER_REPLY) {
+              ask(node);
+            }
           }
         });
   }
 
-  private static List<RealmGap> read(List<@Nullable Object> rows) {
-    List<RealmGap> gaps = new ArrayList<>();
-    for (Object each : rows) {
-      List<?> row = (List<?>) Objects.requireNonNull(each);
-      Gap gap =
-          new Gap(
-              MatchPolicy.valueOf((String) row.get(1)),
-              Uri.of((String) row.get(2)),
-              (Long) row.get(3));
-      gaps.add(new RealmGap(Uri.of((String) row.get(0)), gap));
-    }
-    return gaps;
-  }
-
-  private void report(RemoteNode from, RealmGap missed) {
-    LocalRealm realm = realms.apply(from, missed.clusterName);
+  private void report(RemoteNode from, Gaps.Missed missed) {
+    LocalRealm realm = realms.apply(from, missed.realm());
     if (realm != null) {
-      realm.broker().missed(from, missed.gap);
+      MatchPolicy match = MatchPolicy.valueOf(missed.match());
+      realm.broker().missed(from, new Gap(match, missed.uri(), missed.events()));
     }
   }
 
-  /**
-   * Handles another node's request for its gaps, or its report of drops. Returns false for any
-   * other question.
-   */
-  boolean answer(RemoteNode from, Asked asked) {
-    if (asked.procedure().equals(TransitDrops.DROPPED)) {
-      dropped(from, asked);
-      return true;
-    }
-    if (!asked.procedure().equals(GAPS)) {
-      return false;
-    }
-    List<Object> rows = new ArrayList<>();
+  /** Removes and returns some of the gaps of another node. */
+  Gaps.Page take(RemoteNode from) {
+    List<Gaps.Missed> rows = new ArrayList<>();
     for (Realm realm : nodes.realms()) {
       for (Gap gap : realm.outages().take(from.process(), GAPS_PER_REPLY - rows.size())) {
-        rows.add(List.of(realm.clusterName(), gap.match().name(), gap.uri(), gap.events()));
+        rows.add(new Gaps.Missed(realm.clusterName(), gap.match().name(), gap.uri(), gap.events()));
       }
     }
-    from.send(loop.index(), new Replied(asked.question(), null, Payload.of(rows, Map.of())));
-    return true;
+    return new Gaps.Page(rows);
   }
 
-  private void dropped(RemoteNode from, Asked report) {
-    LocalRealm realm = realms.apply(from, report.realm());
+  void dropped(Dropped report, Sender from) {
+    LocalRealm realm = realms.apply(from.node(), from.realm());
     if (realm != null) {
-      List<Object> which = loop.payloads().args(report.payload(), new ValueBound());
-      realm
-          .broker()
-          .dropped(MatchPolicy.valueOf((String) which.get(0)), Uri.of((String) which.get(1)));
+      realm.broker().dropped(MatchPolicy.valueOf(report.match()), report.uri());
     }
   }
 }

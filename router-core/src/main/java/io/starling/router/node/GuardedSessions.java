@@ -1,19 +1,26 @@
 package io.starling.router.node;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.NodeQuestions;
 import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.NodeRequests;
+import io.starling.router.port.Principal;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.protocol.GuardedSession;
+import io.starling.router.protocol.NodeRequest.Guard;
+import io.starling.router.protocol.NodeRequest.Revive;
 import io.starling.router.session.Session;
 import io.starling.router.session.Sessions;
-import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.EncodedPayload;
+import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Serializers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +39,7 @@ final class GuardedSessions {
 
   private final Loop loop;
   private final Sessions sessions;
-  private final NodeQuestions questions;
+  private final NodeRequests requests;
   private final Serializers serializers = new Serializers();
   private final Set<Long> untold = new LinkedHashSet<>();
   private @Nullable RemoteNode guardian;
@@ -41,10 +48,10 @@ final class GuardedSessions {
   private boolean isTelling;
   private boolean hasHadSessions;
 
-  GuardedSessions(Loop loop, Sessions sessions, NodeQuestions questions) {
+  GuardedSessions(Loop loop, Sessions sessions, NodeRequests requests) {
     this.loop = loop;
     this.sessions = sessions;
-    this.questions = questions;
+    this.requests = requests;
   }
 
   /** Called when a session has begun or ended, or has other testaments. */
@@ -66,19 +73,11 @@ final class GuardedSessions {
       choose();
     }
     if (node.keepsEvents()) {
-      questions.ask(
+      requests.ask(
           List.of(node),
-          OrphanedSessions.NO_REALM,
-          OrphanedSessions.REVIVE,
-          Payload.of(loop.index()),
-          GuardedSessions::ids,
+          new Revive(loop.index()),
           replies -> Reply.results(replies).forEach(this::revive));
     }
-  }
-
-  private static List<Long> ids(List<@Nullable Object> result) {
-    List<?> told = (List<?>) Objects.requireNonNull(result.getFirst());
-    return told.stream().map(Long.class::cast).toList();
   }
 
   /** This node was taken for dead: who is still here has to be told so. */
@@ -130,7 +129,7 @@ final class GuardedSessions {
       return;
     }
     List<Long> gone = new ArrayList<>();
-    List<List<Object>> wards = new ArrayList<>();
+    List<GuardedSession> wards = new ArrayList<>();
     long bytes = 0;
     Iterator<Long> next = untold.iterator();
     while (next.hasNext()
@@ -142,22 +141,44 @@ final class GuardedSessions {
       if (session == null) {
         gone.add(id);
       } else {
-        GuardedSession guardedSession =
-            GuardedSession.of(session, serializers, to.readsTestamentsInAnyFormat());
+        GuardedSession guardedSession = describe(session, to.readsTestamentsInAnyFormat());
         bytes += guardedSession.bytes();
-        wards.add(guardedSession.values());
+        wards.add(guardedSession);
       }
     }
     boolean begins = isFirst;
     isFirst = false;
     isTelling = true;
-    questions.ask(
+    requests.ask(
         List.of(to),
-        OrphanedSessions.NO_REALM,
-        OrphanedSessions.GUARD,
-        Payload.of(loop.index(), epoch, begins, gone, wards),
-        result -> true,
+        new Guard(loop.index(), epoch, begins, gone, wards),
         replies -> told(to, !Reply.results(replies).isEmpty()));
+  }
+
+  private GuardedSession describe(Session session, boolean keepsFormats) {
+    Principal principal = session.principal();
+    List<byte[]> testaments = new ArrayList<>();
+    session.forEachTestament(
+        testament -> {
+          ByteBuf bytes = Unpooled.buffer();
+          SerializerFormat format =
+              keepsFormats && testament.payload() instanceof EncodedPayload encoded
+                  ? encoded.format()
+                  : SerializerFormat.CBOR;
+          serializers.of(format).write(testament, bytes);
+          testaments.add(ByteBufUtil.getBytes(bytes));
+        });
+    return new GuardedSession(
+        session.id(),
+        session.realm().settings().uri(),
+        principal.authid(),
+        principal.authrole(),
+        principal.rights().subject(),
+        List.copyOf(principal.rights().roles()),
+        principal.rights().isVouched(),
+        testaments,
+        session.realm().clusterName(),
+        principal.rights().clientId());
   }
 
   private void told(RemoteNode by, boolean hasTaken) {

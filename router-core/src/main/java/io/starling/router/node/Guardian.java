@@ -1,5 +1,7 @@
 package io.starling.router.node;
 
+import io.starling.router.protocol.GuardedSession;
+import io.starling.router.protocol.NodeRequest.Guard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,28 +28,16 @@ public final class Guardian {
   /** Makes one that knows no session. */
   public Guardian() {}
 
-  /**
-   * Takes up what another node tells.
-   *
-   * @param isFirst whether it begins anew
-   * @param gone the sessions that have ended
-   * @param wards those that are new or have other testaments
-   */
-  synchronized void take(
-      UUID process,
-      long loop,
-      long epoch,
-      boolean isFirst,
-      List<Long> gone,
-      List<GuardedSession> wards) {
-    Source source = new Source(process, loop);
+  /** Applies another node's report. */
+  synchronized void take(UUID process, Guard report) {
+    Source source = new Source(process, report.loop());
     Book book = books.get(source);
-    if (book == null || isFirst) {
-      book = new Book(epoch, new HashMap<>());
+    if (book == null || report.isFirst()) {
+      book = new Book(report.epoch(), new HashMap<>());
       books.put(source, book);
     }
-    book.wards.keySet().removeAll(gone);
-    for (GuardedSession guardedSession : wards) {
+    book.wards.keySet().removeAll(report.gone());
+    for (GuardedSession guardedSession : report.changed()) {
       book.wards.put(guardedSession.session(), guardedSession);
     }
   }

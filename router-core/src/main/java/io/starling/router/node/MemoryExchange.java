@@ -5,15 +5,16 @@ import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.memory.RetainedEvents.Part;
-import io.starling.router.meta.NodeQuestions;
 import io.starling.router.meta.NodeQuestions.Reply;
-import io.starling.router.port.NodeMessage.Asked;
-import io.starling.router.port.NodeMessage.Replied;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
+import io.starling.router.protocol.NodeRequest.MissingRetained;
+import io.starling.router.protocol.NodeRequest.MissingRetained.Rest;
+import io.starling.router.protocol.NodeRequest.MissingRetained.Tombstone;
+import io.starling.router.protocol.NodeRequest.RetainedSums;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Realm;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,10 +22,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -51,37 +51,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemoryExchange {
 
-  private static final Uri REALMS = Uri.of("starling.nodes.realms");
-  private static final Uri MISSING = Uri.of("starling.nodes.missing");
-  private static final Uri NO_REALM = Uri.of("");
-
   /** How many nodes of a large cluster are asked about a newly opened realm. */
   private static final int SOURCES = 4;
 
   /** Something to be asked of a node: about one realm, or with null about all. */
   private record Task(RemoteNode node, @Nullable Uri realm, Consumer<Boolean> then) {}
 
-  /**
-   * The end of an answer, behind the events.
-   *
-   * @param forgotten the topics whose events were forgotten
-   * @param next the topic to go on with, null behind the last part
-   */
-  private record Rest(List<Change> forgotten, @Nullable String next) {}
-
   private final Loop loop;
-  private final NodeQuestions questions;
+  private final NodeRequests requests;
   private final Function<Uri, @Nullable LocalRealm> realms;
   private final OtherNodes nodes;
   private final Deque<Task> tasks = new ArrayDeque<>();
 
   MemoryExchange(
       Loop loop,
-      NodeQuestions questions,
+      NodeRequests requests,
       Function<Uri, @Nullable LocalRealm> realms,
       OtherNodes nodes) {
     this.loop = loop;
-    this.questions = questions;
+    this.requests = requests;
     this.realms = realms;
     this.nodes = nodes;
   }
@@ -123,14 +111,11 @@ final class MemoryExchange {
       takeOver(task, List.of(task.realm).iterator());
       return;
     }
-    questions.ask(
+    requests.ask(
         List.of(task.node),
-        NO_REALM,
-        REALMS,
-        Payload.EMPTY,
-        MemoryExchange::sums,
+        new RetainedSums(),
         replies -> {
-          Reply<Map<Uri, Long>> reply = replies.getFirst();
+          Reply<RetainedSums.All> reply = replies.getFirst();
           if (reply.isSilent()) {
             end(task, false);
           } else {
@@ -139,27 +124,16 @@ final class MemoryExchange {
         });
   }
 
-  /** Reads the sum of each realm's digest. */
-  private static Map<Uri, Long> sums(List<@Nullable Object> result) {
-    Map<Uri, Long> sums = new LinkedHashMap<>();
-    for (Object each : result) {
-      List<?> summary = (List<?>) Objects.requireNonNull(each);
-      sums.put(Uri.of((String) summary.get(0)), (Long) summary.get(1));
-    }
-    return sums;
-  }
-
   /** Returns the realms in which this node lacks something; an older node has nothing to tell. */
-  private List<Uri> others(@Nullable Map<Uri, Long> sums) {
+  private List<Uri> others(RetainedSums.@Nullable All sums) {
     List<Uri> others = new ArrayList<>();
     if (sums != null) {
-      sums.forEach(
-          (name, sum) -> {
-            LocalRealm realm = realms.apply(name);
-            if (realm != null && sum(realm.retained()) != sum) {
-              others.add(name);
-            }
-          });
+      for (RetainedSums.OfRealm theirs : sums.realms()) {
+        LocalRealm realm = realms.apply(theirs.realm());
+        if (realm != null && sum(realm.retained()) != theirs.sum()) {
+          others.add(theirs.realm());
+        }
+      }
     }
     return others;
   }
@@ -176,7 +150,7 @@ final class MemoryExchange {
     while (names.hasNext()) {
       LocalRealm realm = realms.apply(names.next());
       if (realm != null) {
-        ask(task, names, realm, null, false);
+        ask(task, names, realm, Optional.empty(), false);
         return;
       }
     }
@@ -184,14 +158,12 @@ final class MemoryExchange {
   }
 
   private void ask(
-      Task task, Iterator<Uri> more, LocalRealm realm, @Nullable String after, boolean isRepeated) {
+      Task task, Iterator<Uri> more, LocalRealm realm, Optional<Uri> after, boolean isRepeated) {
     List<Long> digest = Arrays.stream(realm.retained().digest(loop.now())).boxed().toList();
-    questions.ask(
+    NodeRequests inRealm = requests.in(realm.settings().uri());
+    inRealm.ask(
         List.of(task.node),
-        realm.settings().uri(),
-        MISSING,
-        Payload.of(digest, after, realm.retained().incarnation()),
-        MemoryExchange::rest,
+        new MissingRetained(digest, after, (long) realm.retained().incarnation()),
         replies -> {
           Reply<Rest> reply = replies.getFirst();
           Rest rest = reply.result();
@@ -200,33 +172,24 @@ final class MemoryExchange {
           } else if (rest == null) {
             takeOver(task, more);
           } else {
-            rest.forgotten.forEach(mark -> realm.retained().put(mark, loop.now()));
-            if (!isRepeated
-                && rest.forgotten.stream().anyMatch(it -> it.revision() == Change.RESET)) {
+            List<Change> removed = rest.removed().stream().map(MemoryExchange::change).toList();
+            removed.forEach(mark -> realm.retained().put(mark, loop.now()));
+            if (!isRepeated && removed.stream().anyMatch(it -> it.revision() == Change.RESET)) {
               // The events came before the reset, so the old revision may have hidden them.
               ask(task, more, realm, after, true);
-            } else if (rest.next == null) {
+            } else if (rest.next().isEmpty()) {
               takeOver(task, more);
             } else {
-              ask(task, more, realm, rest.next, false);
+              ask(task, more, realm, rest.next(), false);
             }
           }
         });
   }
 
-  private static Rest rest(List<@Nullable Object> result) {
-    List<Change> forgotten = new ArrayList<>();
-    for (Object each : (List<?>) Objects.requireNonNull(result.get(0))) {
-      List<?> mark = (List<?>) each;
-      forgotten.add(
-          new Change(
-              Uri.of((String) mark.get(0)),
-              (Long) mark.get(1),
-              null,
-              nanos((Long) mark.get(2)),
-              mark.size() > 3 ? (Long) mark.get(3) : 0));
-    }
-    return new Rest(forgotten, (String) result.get(1));
+  private static Change change(Tombstone mark) {
+    long nanos = TimeUnit.MILLISECONDS.toNanos(mark.millis());
+    long revision = Objects.requireNonNullElse(mark.revision(), 0L);
+    return new Change(mark.topic(), mark.stamp(), null, nanos, revision);
   }
 
   private void end(Task task, boolean answered) {
@@ -240,61 +203,45 @@ final class MemoryExchange {
 
   // ------------------------------------------------------------------------------ answering
 
-  /** Answers a question of another node's exchange; false when it is none. */
-  boolean answer(RemoteNode from, Asked asked) {
-    if (asked.procedure().equals(REALMS)) {
-      from.send(loop.index(), new Replied(asked.question(), null, summaries()));
-      return true;
-    }
-    LocalRealm realm = asked.procedure().equals(MISSING) ? realms.apply(asked.realm()) : null;
+  /** Sends the events that another node lacks, and returns the rest of the answer. */
+  Rest sendMissing(MissingRetained request, Sender from) {
+    LocalRealm realm = realms.apply(from.realm());
     if (realm == null) {
-      return false;
+      throw from.noSuchRealm();
     }
-    List<Object> arguments = loop.nodeArguments(asked.payload());
-    if (isOfAnotherIncarnation(arguments, realm)) {
-      tell(from, realm, new Part(List.of(), null), asked.question());
-      return true;
+    if (request.incarnation() != null && request.incarnation() != realm.retained().incarnation()) {
+      return new Rest(List.of(), Optional.empty());
     }
-    long[] digest = ((List<?>) arguments.get(0)).stream().mapToLong(part -> (Long) part).toArray();
-    String after = (String) arguments.get(1);
-    Part part = realm.retained().missing(digest, after == null ? null : Uri.of(after), loop.now());
-    tell(from, realm, part, asked.question());
-    return true;
+    long[] digest = request.digest().stream().mapToLong(Long::longValue).toArray();
+    Part part = realm.retained().missing(digest, request.after().orElse(null), loop.now());
+    return send(from.node(), realm, part);
   }
 
-  /** Nodes of release 018b53a5 do not send the incarnation. */
-  private static boolean isOfAnotherIncarnation(List<Object> question, LocalRealm realm) {
-    return question.size() > 2 && (Long) question.get(2) != realm.retained().incarnation();
-  }
-
-  private Payload summaries() {
+  RetainedSums.All summaries() {
     for (Uri kept : nodes.histories().retained().realms()) {
       LocalRealm _ = realms.apply(kept); // Nobody may have used it yet.
     }
-    List<Object> summaries = new ArrayList<>();
+    List<RetainedSums.OfRealm> summaries = new ArrayList<>();
     for (Realm realm : nodes.realms()) {
       long sum = sum(realm.retained());
       if (sum != 0) {
-        summaries.add(List.of(realm.settings().uri(), sum));
+        summaries.add(new RetainedSums.OfRealm(realm.settings().uri(), sum));
       }
     }
-    return Payload.of(summaries, Map.of());
+    return new RetainedSums.All(summaries);
   }
 
-  private void tell(RemoteNode to, LocalRealm realm, Part part, long question) {
-    List<List<Object>> marks = new ArrayList<>();
+  private Rest send(RemoteNode to, LocalRealm realm, Part part) {
+    List<Tombstone> marks = new ArrayList<>();
     for (Change change : part.changes()) {
       KeptEvent event = change.event();
       if (event == null) {
-        marks.add(List.of(change.topic(), change.stamp(), change.millis(), change.revision()));
+        marks.add(
+            new Tombstone(change.topic(), change.stamp(), change.millis(), change.revision()));
       } else {
         to.send(loop.index(), event.toNodes(realm.clusterName(), change.stamp(), change.millis()));
       }
     }
-    to.send(loop.index(), new Replied(question, null, Payload.of(marks, part.next())));
-  }
-
-  private static long nanos(long millis) {
-    return TimeUnit.MILLISECONDS.toNanos(millis);
+    return new Rest(marks, Optional.ofNullable(part.next()));
   }
 }

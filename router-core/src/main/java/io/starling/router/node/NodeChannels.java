@@ -2,6 +2,7 @@ package io.starling.router.node;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.NodeQuestions;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.NodeChannel;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.RemoteNode;
@@ -41,7 +42,7 @@ final class NodeChannels {
       @Override
       public void send(RemoteNode node, List<?> values) {
         Payload payload = Payload.of(values, Map.of());
-        post(() -> questions.tell(List.of(node), OrphanedSessions.NO_REALM, name, payload));
+        post(() -> questions.tell(List.of(node), NodeRequests.NO_REALM, name, payload));
       }
     };
   }

@@ -3,12 +3,14 @@ package io.starling.router.node;
 import io.starling.router.broker.IngressBatch;
 import io.starling.router.dealer.CallsToNodes;
 import io.starling.router.dealer.Participant;
-import io.starling.router.dealer.StrandedCalls;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.SessionIds;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.NodeQuestions;
+import io.starling.router.meta.NodeRequests;
+import io.starling.router.meta.Refusal;
+import io.starling.router.meta.RequestTable;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Accepted;
@@ -23,16 +25,31 @@ import io.starling.router.port.NodeMessage.Released;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.NodeMessage.Yielded;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.protocol.NodeRequest.CopyEvents;
+import io.starling.router.protocol.NodeRequest.Done;
+import io.starling.router.protocol.NodeRequest.Dropped;
+import io.starling.router.protocol.NodeRequest.Epochs;
+import io.starling.router.protocol.NodeRequest.Flush;
+import io.starling.router.protocol.NodeRequest.Gaps;
+import io.starling.router.protocol.NodeRequest.Guard;
+import io.starling.router.protocol.NodeRequest.KeepUp;
+import io.starling.router.protocol.NodeRequest.MissingRetained;
+import io.starling.router.protocol.NodeRequest.RetainedSums;
+import io.starling.router.protocol.NodeRequest.Revive;
+import io.starling.router.protocol.NodeRequest.SessionMessage;
+import io.starling.router.protocol.NodeRequest.Stranded;
+import io.starling.router.protocol.RecordCodec;
+import io.starling.router.protocol.RequestType;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.NodeRelays;
 import io.starling.router.session.RemoteCalls;
 import io.starling.router.session.Session;
 import io.starling.router.session.Sessions;
 import io.starling.wamp.message.Payload;
-import io.starling.wamp.message.WampUris;
-import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +64,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeInbox {
 
+  private static final Uri STRANDED = RequestType.of(Stranded.class).name();
+
+  private final RequestTable<Sender> served = new RequestTable<>();
   private final OtherNodes nodes;
   private final Loop loop;
   private final Sessions sessions;
@@ -74,16 +94,38 @@ public final class NodeInbox {
     this.sessions = sessions;
     this.realms = realms;
     this.calls = new RemoteCalls(loop);
-    NodeQuestions questions = calls.questions();
-    this.intakes = new NodeIngress(loop, questions);
-    this.exchange = new MemoryExchange(loop, questions, realms, nodes);
-    this.guarded = new GuardedSessions(loop, sessions, questions);
-    this.orphanedSessions = new OrphanedSessions(loop, nodes, questions, realms);
-    this.copies = new HistoryCopies(loop, questions, realms, nodes::histories);
-    this.gaps = new GapExchange(loop, questions, nodes, this::realm);
-    this.traffic = new SessionTraffic(loop, questions, nodes, realms);
-    this.channels = new NodeChannels(loop, questions);
+    var requests = new NodeRequests(calls.questions(), NodeRequests.NO_REALM, Duration.ZERO);
+    this.intakes = new NodeIngress(loop, requests);
+    this.exchange = new MemoryExchange(loop, requests, realms, nodes);
+    this.guarded = new GuardedSessions(loop, sessions, requests);
+    this.orphanedSessions = new OrphanedSessions(loop, nodes, requests, realms);
+    this.copies = new HistoryCopies(loop, requests, realms, nodes::histories);
+    this.gaps = new GapExchange(loop, requests, nodes, this::realm);
+    this.traffic = new SessionTraffic(loop, requests, nodes, realms);
+    this.channels = new NodeChannels(loop, calls.questions());
     sessions.observe(guarded::changed);
+    serveRequests();
+  }
+
+  /** Adds the handlers that belong to the node. Each realm's are in its {@code MetaProcedures}. */
+  private void serveRequests() {
+    served.add(Guard.class, orphanedSessions::guard);
+    served.add(Revive.class, orphanedSessions::revive);
+    served.add(Epochs.class, orphanedSessions::epochs);
+    served.add(RetainedSums.class, (_, _, reply) -> reply.accept(exchange.summaries()));
+    served.add(
+        MissingRetained.class,
+        (request, from, reply) -> reply.accept(exchange.sendMissing(request, from)));
+    served.add(CopyEvents.class, copies::keep);
+    served.add(KeepUp.class, intakes::keepUp);
+    served.add(Gaps.class, (_, from, reply) -> reply.accept(gaps.take(from.node())));
+    served.add(Dropped.class, (report, from, _) -> gaps.dropped(report, from));
+    served.add(Stranded.class, (offer, _, _) -> calls.outgoing().stranded(offer.call()));
+    served.add(
+        Flush.class, (_, _, reply) -> nodes.afterMail(() -> post(_ -> reply.accept(new Done()))));
+    served.add(
+        SessionMessage.class,
+        (request, from, _) -> nodes.sessionPeers().received(from.node().name(), request.message()));
   }
 
   /** Returns what the loop has open with other nodes. */
@@ -123,7 +165,8 @@ public final class NodeInbox {
 
   private int homeOf(NodeMessage message) {
     return switch (message) {
-      case Asked asked when isStranded(asked) -> CallsToNodes.loopOf(strandedCall(asked));
+      case Asked asked when asked.procedure().equals(STRANDED) ->
+          CallsToNodes.loopOf(strandedCall(asked));
       case Published _, Asked _ -> loop.index();
       case Relayed relayed ->
           relayed.toClient() ? NodeRelays.loopOf(relayed.relay()) : loop.index();
@@ -138,12 +181,9 @@ public final class NodeInbox {
     };
   }
 
-  private static boolean isStranded(Asked asked) {
-    return asked.procedure().equals(StrandedCalls.STRANDED);
-  }
-
   private long strandedCall(Asked asked) {
-    return (Long) loop.payloads().args(asked.payload(), new ValueBound()).getFirst();
+    List<?> args = loop.nodeArguments(asked.payload());
+    return ((Stranded) RecordCodec.decode(Stranded.class, args, Map.of())).call();
   }
 
   private void handle(RemoteNode from, NodeMessage message) {
@@ -165,7 +205,6 @@ public final class NodeInbox {
       case Rejected rejected -> calls.outgoing().rejected(rejected);
       case Yielded yielded -> calls.outgoing().yielded(yielded);
       case Failed failed -> calls.outgoing().failed(failed);
-      case Asked asked when isStranded(asked) -> calls.outgoing().stranded(strandedCall(asked));
       case Asked asked -> answer(from, asked);
       case Replied replied -> calls.questions().replied(from, replied);
       case Relayed relayed -> sessions.relays().take(from, relayed);
@@ -192,13 +231,7 @@ public final class NodeInbox {
   }
 
   private void answer(RemoteNode from, Asked asked) {
-    if (exchange.answer(from, asked)
-        || orphanedSessions.answer(from, asked)
-        || intakes.answer(from, asked)
-        || traffic.answer(from, asked)
-        || gaps.answer(from, asked)
-        || nodes.offerToChannel(loop, from, asked)
-        || copies.answer(from, asked)) {
+    if (nodes.offerToChannel(loop, from, asked)) {
       return;
     }
     MetaCall.Answers answers =
@@ -213,11 +246,20 @@ public final class NodeInbox {
             from.send(loop.index(), new Replied(asked.question(), error, payload));
           }
         };
-    LocalRealm realm = realm(from, asked.realm());
-    if (realm == null) {
-      answers.error(WampUris.NO_SUCH_REALM, "no such realm: " + ClusterNames.realm(asked.realm()));
-    } else {
+    Sender sender = new Sender(from, asked.realm());
+    RequestTable.Entry<Sender> entry = served.find(asked.procedure());
+    try {
+      if (entry != null) {
+        entry.handle(loop.nodeArguments(asked.payload()), Map.of(), sender, answers::result);
+        return;
+      }
+      LocalRealm realm = realm(from, asked.realm());
+      if (realm == null) {
+        throw sender.noSuchRealm();
+      }
       realm.answer(asked.procedure(), asked.payload(), answers);
+    } catch (Refusal refusal) {
+      answers.error(refusal.error(), refusal.payload());
     }
   }
 

@@ -2,18 +2,18 @@ package io.starling.router.node;
 
 import io.starling.router.broker.IngressBatch;
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.NodeQuestions;
 import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.IngressWait;
-import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Published;
-import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.RemoteNode;
-import io.starling.wamp.message.Payload;
+import io.starling.router.protocol.NodeRequest.Done;
+import io.starling.router.protocol.NodeRequest.KeepUp;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,19 +29,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeIngress {
 
-  private static final Uri KEEP_UP = Uri.of("starling.nodes.keep_up");
-
   private record Key(RemoteNode from, long number) {}
 
   private final Loop loop;
-  private final NodeQuestions questions;
+  private final NodeRequests requests;
 
   /** What other nodes have not asked about yet. */
   private final Map<Key, IngressBatch> open = new HashMap<>();
 
-  NodeIngress(Loop loop, NodeQuestions questions) {
+  NodeIngress(Loop loop, NodeRequests requests) {
     this.loop = loop;
-    this.questions = questions;
+    this.requests = requests;
   }
 
   /**
@@ -52,13 +50,10 @@ final class NodeIngress {
   void end(Uri realm, IngressBatch ingressBatch, Runnable then) {
     if (!ingressBatch.nodes().isEmpty()) {
       ingressBatch.begin();
-      questions.ask(
+      NodeRequests patient = requests.in(realm).waiting(ingressBatch.patience());
+      patient.ask(
           ingressBatch.nodes(),
-          realm,
-          KEEP_UP,
-          Payload.of(ingressBatch.awaited().intake()),
-          ingressBatch.patience(),
-          _ -> true,
+          new KeepUp(ingressBatch.awaited().intake()),
           replies -> {
             ingressBatch.nodes().stream()
                 .filter(node -> !node.isReachable() && isSilent(node, replies))
@@ -69,7 +64,7 @@ final class NodeIngress {
     ingressBatch.end(then);
   }
 
-  private static boolean isSilent(RemoteNode node, List<Reply<Boolean>> replies) {
+  private static boolean isSilent(RemoteNode node, List<Reply<Done>> replies) {
     return replies.stream().anyMatch(reply -> reply.isSilent() && reply.node().equals(node.name()));
   }
 
@@ -82,20 +77,14 @@ final class NodeIngress {
             new Key(from, ingressWait.intake()), _ -> new IngressBatch(ingressWait));
   }
 
-  /** Answers when the subscribers of this node keep up; false for another question. */
-  boolean answer(RemoteNode from, Asked asked) {
-    if (!asked.procedure().equals(KEEP_UP)) {
-      return false;
-    }
-    Long number = (Long) loop.nodeArguments(asked.payload()).getFirst();
-    Replied reply = new Replied(asked.question(), null, Payload.EMPTY);
-    IngressBatch ingressBatch = open.remove(new Key(from, number));
+  /** Answers when the subscribers of this node keep up. */
+  void keepUp(KeepUp request, Sender from, Consumer<Done> reply) {
+    IngressBatch ingressBatch = open.remove(new Key(from.node(), request.batch()));
     if (ingressBatch == null) {
-      from.send(loop.index(), reply);
+      reply.accept(new Done());
     } else {
-      ingressBatch.end(() -> Loop.postFromOutside(loop, () -> from.send(loop.index(), reply), 0));
+      ingressBatch.end(() -> Loop.postFromOutside(loop, () -> reply.accept(new Done()), 0));
     }
-    return true;
   }
 
   /** A node cannot be reached any more. */

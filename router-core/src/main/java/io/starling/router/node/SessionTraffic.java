@@ -1,17 +1,16 @@
 package io.starling.router.node;
 
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.NodeQuestions;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.ClusterNames;
-import io.starling.router.port.NodeMessage.Asked;
-import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.SessionPeers;
+import io.starling.router.protocol.NodeRequest.Flush;
+import io.starling.router.protocol.NodeRequest.SessionMessage;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.RouterPeer;
 import io.starling.wamp.message.Ids;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -25,21 +24,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionTraffic implements SessionPeers.Services {
 
-  private static final Uri MESSAGE = Uri.of("starling.nodes.sessions");
-  private static final Uri FLUSH = Uri.of("starling.nodes.flush");
-
   private final Loop loop;
-  private final NodeQuestions questions;
+  private final NodeRequests requests;
   private final OtherNodes nodes;
   private final Function<Uri, @Nullable LocalRealm> realms;
 
   SessionTraffic(
       Loop loop,
-      NodeQuestions questions,
+      NodeRequests requests,
       OtherNodes nodes,
       Function<Uri, @Nullable LocalRealm> realms) {
     this.loop = loop;
-    this.questions = questions;
+    this.requests = requests;
     this.nodes = nodes;
     this.realms = realms;
   }
@@ -48,11 +44,9 @@ final class SessionTraffic implements SessionPeers.Services {
   public void send(String node, byte[] message) {
     post(
         () ->
-            questions.tell(
+            requests.tell(
                 peers().stream().filter(peer -> peer.name().equals(node)).toList(),
-                OrphanedSessions.NO_REALM,
-                MESSAGE,
-                Payload.of((Object) message)));
+                new SessionMessage(message)));
   }
 
   @Override
@@ -74,15 +68,7 @@ final class SessionTraffic implements SessionPeers.Services {
 
   /** Runs an action on any loop, once this loop's events so far have reached all nodes' loops. */
   public void afterDelivery(Runnable then) {
-    post(
-        () -> {
-          List<RemoteNode> peers = peers();
-          if (peers.isEmpty()) {
-            nodes.afterMail(then);
-          } else {
-            flush(peers, () -> nodes.afterMail(then));
-          }
-        });
+    post(() -> flush(peers(), () -> nodes.afterMail(then)));
   }
 
   /**
@@ -90,23 +76,7 @@ final class SessionTraffic implements SessionPeers.Services {
    * protocol replies with an error, which proves the same.
    */
   void flush(List<RemoteNode> peers, Runnable then) {
-    questions.ask(
-        peers, OrphanedSessions.NO_REALM, FLUSH, Payload.EMPTY, _ -> true, _ -> then.run());
-  }
-
-  /** Handles a question of another node. Returns false if it is not about client sessions. */
-  boolean answer(RemoteNode from, Asked asked) {
-    if (asked.procedure().equals(MESSAGE)) {
-      byte[] message = (byte[]) loop.nodeArguments(asked.payload()).getFirst();
-      nodes.sessionPeers().received(from.name(), message);
-      return true;
-    }
-    if (asked.procedure().equals(FLUSH)) {
-      Replied reply = new Replied(asked.question(), null, Payload.EMPTY);
-      nodes.afterMail(() -> post(() -> from.send(loop.index(), reply)));
-      return true;
-    }
-    return false;
+    requests.ask(peers, new Flush(), _ -> then.run());
   }
 
   private List<RemoteNode> peers() {

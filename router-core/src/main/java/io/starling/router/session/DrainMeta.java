@@ -1,20 +1,21 @@
 package io.starling.router.session;
 
 import io.starling.router.loop.SessionIds;
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.LoopPoll;
 import io.starling.router.meta.LoopPoll.Question;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
+import io.starling.router.protocol.NodeRequest.Done;
+import io.starling.router.protocol.NodeRequest.DrainSession;
+import io.starling.router.protocol.NodeRequest.SpreadRoutes;
 import io.starling.router.realm.ReservedUris;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -24,10 +25,6 @@ import java.util.function.Consumer;
  * <p>Threads: belongs to one loop.
  */
 final class DrainMeta {
-
-  private static final String DRAIN = "starling.nodes.drain";
-  private static final String SPREAD_ROUTES = "starling.nodes.spread_routes";
-  private static final Signature ID = Signature.of(Argument.ID);
 
   private final Realm realm;
   private final MetaProcedures meta;
@@ -40,9 +37,11 @@ final class DrainMeta {
   void addProcedures() {
     meta.add(
         ReservedUris.DRAIN_SELF.text(), Signature.NONE.onlyKeywords("moved"), DrainMeta::drainSelf);
-    meta.addInside(DRAIN, ID, this::drainAnywhere);
-    meta.addPart(DRAIN, ID, call -> drainHere(call, call::result));
-    meta.addPart(SPREAD_ROUTES, Signature.NONE, call -> call.loop().whenRoutesActive(call::result));
+    meta.addInside(DrainSession.class, this::drainAnywhere);
+    meta.serve(DrainSession.class, this::drainHere);
+    meta.serve(
+        SpreadRoutes.class,
+        (_, call, reply) -> call.loop().whenRoutesActive(() -> reply.accept(new Done())));
   }
 
   private static void drainSelf(MetaCall call) {
@@ -61,29 +60,21 @@ final class DrainMeta {
 
   private static SessionDrain begin(Session session) {
     SessionDrain drain = session.drain();
+    NodeRequests requests = session.realm().meta().requests();
     drain.begin(
-        then ->
-            session
-                .realm()
-                .meta()
-                .askOthers(
-                    session.loop(), SPREAD_ROUTES, Payload.EMPTY, _ -> true, _ -> then.run()));
+        then -> requests.ask(session.loop().nodes().nodes(), new SpreadRoutes(), _ -> then.run()));
     return drain;
   }
 
-  private void drainAnywhere(MetaCall call) {
+  private void drainAnywhere(DrainSession request, MetaCall call) {
     drainHere(
+        request,
         call,
         here -> {
           if (!here.isEmpty()) {
             call.result(here);
           } else {
-            meta.<Map<?, ?>>askOthers(
-                call,
-                DRAIN,
-                Payload.of(call.id(0)),
-                result -> (Map<?, ?>) Objects.requireNonNull(result.getFirst()),
-                replies -> answer(call, replies));
+            meta.askOthers(call, request, replies -> answer(call, replies));
           }
         });
   }
@@ -108,8 +99,8 @@ final class DrainMeta {
   }
 
   /** Passes the session's details, or an empty map if this node does not have the session. */
-  private void drainHere(MetaCall call, Consumer<Map<?, ?>> then) {
-    long id = call.id(0);
+  private void drainHere(DrainSession request, MetaCall call, Consumer<Map<?, ?>> then) {
+    long id = request.session();
     LocalRealm home = id <= 0 ? null : realm.local(SessionIds.loopOf(id));
     if (home == null) {
       then.accept(Map.of());

@@ -1,23 +1,20 @@
 package io.starling.router.session;
 
 import io.starling.router.loop.Peer;
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.LoopPoll;
 import io.starling.router.meta.LoopPoll.Question;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
-import io.starling.router.meta.Signature;
 import io.starling.router.port.Principal.Rights;
+import io.starling.router.protocol.NodeRequest.ListSubscribers;
 import io.starling.router.realm.Rules;
-import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: belongs to one loop.
  */
 final class EventProspects {
-
-  private static final String SUBSCRIBERS = "starling.nodes.subscribers";
-  private static final Signature TOPIC_AND_WHOM = Signature.of(Argument.TEXT, Argument.TEXT);
 
   /** So many sessions of a user show what the others are like. */
   private static final int SESSIONS_MAX = 20;
@@ -44,20 +38,7 @@ final class EventProspects {
   }
 
   void addTo(MetaProcedures meta) {
-    meta.addPart(SUBSCRIBERS, TOPIC_AND_WHOM, call -> ofThisNode(call, call::result));
-    meta.addInside(
-        SUBSCRIBERS,
-        TOPIC_AND_WHOM,
-        call ->
-            ofThisNode(
-                call,
-                here ->
-                    meta.<List<?>>askOthers(
-                        call,
-                        SUBSCRIBERS,
-                        Payload.of(call.text(0), call.text(1)),
-                        result -> (List<?>) Objects.requireNonNull(result.getFirst()),
-                        replies -> answer(call, here, replies))));
+    meta.gather(ListSubscribers.class, this::ofThisNode, this::answer);
   }
 
   private void answer(MetaCall call, List<?> here, List<Reply<List<?>>> replies) {
@@ -69,9 +50,7 @@ final class EventProspects {
     call.result(answer, replies);
   }
 
-  private void ofThisNode(MetaCall call, Consumer<List<Object>> then) {
-    Uri topic = Uri.of(call.text(0));
-    String whom = call.text(1);
+  private void ofThisNode(ListSubscribers request, MetaCall call, Consumer<List<?>> then) {
     List<Question<List<Object>>> questions = new ArrayList<>();
     for (LocalRealm local : realm.locals()) {
       questions.add(
@@ -79,9 +58,9 @@ final class EventProspects {
               local.loop(),
               () ->
                   local.sessions().stream()
-                      .filter(session -> isMeant(session, whom))
+                      .filter(session -> isMeant(session, request.client()))
                       .limit(SESSIONS_MAX)
-                      .<Object>map(session -> told(session, topic))
+                      .<Object>map(session -> told(session, request.topic()))
                       .toList()));
     }
     LoopPoll.ask(

@@ -145,7 +145,6 @@ public final class LocalRealm {
             broker,
             ports.descriptions(),
             ports.policies(),
-            calls.questions(),
             calls.outgoing(),
             calls.incoming(),
             realm.dealers());
@@ -275,7 +274,7 @@ public final class LocalRealm {
 
   /** Like {@link #call}. Returns the action that cancels the call, on this loop. */
   Runnable startCall(CallRequest request, Consumer<CallOutcome> then) {
-    if (request.procedure().text().equals(TraceMeta.REPORT)) {
+    if (request.procedure().equals(TraceMeta.REPORT)) {
       TraceMeta.collectReports(meta, loop, request.payload(), then);
       return () -> {};
     }

@@ -4,10 +4,13 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
+import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.meta.NodeRequests;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
+import io.starling.router.protocol.NodeRequest.Reauthorize;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
@@ -29,7 +32,6 @@ import java.util.regex.Pattern;
  */
 final class ReauthorizeMeta {
 
-  private static final String PART = "starling.nodes.reauthorize";
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /**
@@ -52,7 +54,7 @@ final class ReauthorizeMeta {
         "starling.session.reauthorize",
         Signature.NONE.onlyKeywords("authid", "uri"),
         this::onAllNodes);
-    meta.addPart(PART, Signature.NONE, call -> onThisNode(call.loop(), scope(call), call::result));
+    meta.serve(Reauthorize.class, (_, call, reply) -> onThisNode(call.loop(), scope(call), reply));
   }
 
   private AccessScope scope(MetaCall call) {
@@ -91,15 +93,13 @@ final class ReauthorizeMeta {
           }
           nodes.arrived(isConfirmed);
         };
+    NodeRequests requests = meta.requests().waiting(TIMEOUT);
     for (RemoteNode node : cluster.nodes()) {
       nodes.expect();
-      meta.askPatiently(
-          node,
-          PART,
-          call.forOthers(List.of()),
-          TIMEOUT,
-          result -> Boolean.TRUE.equals(result.getFirst()),
-          reply -> replied.accept(reply.node(), Boolean.TRUE.equals(reply.result())));
+      requests.ask(
+          List.of(node),
+          new Reauthorize(call.keywords()),
+          replies -> replied.accept(node.name(), Reply.results(replies).contains(true)));
     }
     onThisNode(call.loop(), scope, isConfirmed -> replied.accept(cluster.ownName(), isConfirmed));
   }

@@ -10,13 +10,12 @@ import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.RemoteNode;
-import io.starling.wamp.message.Payload;
+import io.starling.router.protocol.NodeRequest.InspectSession;
 import io.starling.wamp.message.WampUris;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -27,7 +26,6 @@ import java.util.function.Consumer;
  */
 final class SessionInspection {
 
-  private static final String INSPECT = "starling.nodes.session";
   private static final String HOME = "starling.nodes.session_home";
   private static final Signature ID = Signature.of(Argument.ID);
 
@@ -44,16 +42,16 @@ final class SessionInspection {
 
   void addTo(MetaProcedures meta) {
     meta.addInside(HOME, ID, SessionInspection::findNode);
-    meta.addPart(INSPECT, ID, call -> findHere(call, call::result));
+    meta.serve(InspectSession.class, this::findHere);
     meta.addInside(
-        INSPECT,
-        ID,
-        call ->
+        InspectSession.class,
+        (request, call) ->
             findHere(
+                request,
                 call,
                 here -> {
                   if (here.isEmpty()) {
-                    findElsewhere(meta, call);
+                    findElsewhere(meta, request, call);
                   } else {
                     call.result(here);
                   }
@@ -74,12 +72,10 @@ final class SessionInspection {
   }
 
   /** The result has the key {@code node} only if the session is on another node. */
-  private static void findElsewhere(MetaProcedures meta, MetaCall call) {
-    meta.<Map<?, ?>>askOthers(
+  private static void findElsewhere(MetaProcedures meta, InspectSession request, MetaCall call) {
+    meta.askOthers(
         call,
-        INSPECT,
-        Payload.of(call.id(0)),
-        result -> (Map<?, ?>) Objects.requireNonNull(result.getFirst()),
+        request,
         replies -> {
           for (Reply<Map<?, ?>> reply : replies) {
             Map<?, ?> found = reply.result();
@@ -95,8 +91,8 @@ final class SessionInspection {
   }
 
   /** Passes an empty map if this node does not have the session. */
-  private void findHere(MetaCall call, Consumer<Map<String, Object>> then) {
-    long id = call.id(0);
+  private void findHere(InspectSession request, MetaCall call, Consumer<Map<?, ?>> then) {
+    long id = request.session();
     LocalRealm home = id <= 0 ? null : realm.local(SessionIds.loopOf(id));
     if (home == null) {
       then.accept(Map.of());

@@ -6,14 +6,14 @@ import io.starling.router.diagnostics.traffic.Traffic;
 import io.starling.router.diagnostics.traffic.Traffic.Measure;
 import io.starling.router.diagnostics.traffic.Traffic.Subject;
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.LoopPoll;
 import io.starling.router.meta.LoopPoll.Question;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
-import io.starling.router.meta.Signature;
 import io.starling.router.port.Passage.Party;
+import io.starling.router.protocol.NodeRequest.RankTraffic;
+import io.starling.router.protocol.NodeRequest.RankTraffic.Row;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("EnumOrdinal") // Sums are in the order of their measures.
 final class TrafficMeta {
-
-  private static final String TRAFFIC = "starling.traffic";
-  private static final Signature REALM = Signature.NONE.optionally(Argument.TEXT);
 
   /** So many by each measure are told to others, who add them up and have fewer in the end. */
   private static final int TOLD = 50;
@@ -51,29 +48,28 @@ final class TrafficMeta {
   }
 
   void addTo(MetaProcedures procedures) {
-    procedures.addPart(
-        TRAFFIC, REALM, call -> ofThisNode(call, here -> call.result(here.first(TOLD).values())));
-    procedures.addInside(
-        TRAFFIC,
-        REALM,
-        call ->
+    procedures.serve(
+        RankTraffic.class,
+        (request, call, reply) ->
             ofThisNode(
+                request.realm(), call, here -> reply.accept(here.first(TOLD).rows(Row::new))));
+    procedures.addInside(
+        RankTraffic.class,
+        (request, call) ->
+            ofThisNode(
+                request.realm(),
                 call,
                 here ->
-                    procedures.askOthers(
-                        call,
-                        TRAFFIC,
-                        call.forOthers(call.has(0) ? List.of(call.text(0)) : List.of()),
-                        Busiest::of,
-                        replies -> {
-                          Reply.results(replies).forEach(here::addAll);
-                          int most = (int) Math.min(TOLD, call.positiveKeyword("limit", USUAL));
-                          call.result(here.first(most).view(), replies);
-                        })));
+                    procedures.askOthers(call, request, replies -> answer(call, here, replies))));
   }
 
-  private void ofThisNode(MetaCall call, Consumer<Busiest> then) {
-    Uri realm = call.has(0) ? Uri.of(call.text(0)) : null;
+  private static void answer(MetaCall call, Busiest here, List<Reply<List<Row>>> replies) {
+    Reply.results(replies).forEach(rows -> rows.forEach(row -> here.add(row.label(), row.sums())));
+    int most = (int) Math.min(TOLD, call.positiveKeyword("limit", USUAL));
+    call.result(here.first(most).view(), replies);
+  }
+
+  private void ofThisNode(@Nullable Uri realm, MetaCall call, Consumer<Busiest> then) {
     LoopPoll.ask(
         call,
         sessions.ofAllLoops().stream()

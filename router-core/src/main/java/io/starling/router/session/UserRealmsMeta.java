@@ -1,15 +1,12 @@
 package io.starling.router.session;
 
-import io.starling.router.meta.Argument;
 import io.starling.router.meta.LoopPoll;
 import io.starling.router.meta.LoopPoll.Question;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
-import io.starling.router.meta.Signature;
-import io.starling.wamp.message.Payload;
+import io.starling.router.protocol.NodeRequest.RealmsJoined;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -22,9 +19,6 @@ import java.util.function.Consumer;
  */
 final class UserRealmsMeta {
 
-  private static final String REALMS = "starling.nodes.realms_joined";
-  private static final Signature USER_OR_SESSION = Signature.of(Argument.TEXT);
-
   private final Sessions sessions;
 
   UserRealmsMeta(Sessions sessions) {
@@ -32,35 +26,26 @@ final class UserRealmsMeta {
   }
 
   void addTo(MetaProcedures meta) {
-    meta.addPart(
-        REALMS, USER_OR_SESSION, call -> ofThisNode(call, here -> call.result(List.copyOf(here))));
-    meta.addInside(
-        REALMS, USER_OR_SESSION, call -> ofThisNode(call, here -> askOthers(meta, call, here)));
-  }
-
-  private static void askOthers(MetaProcedures meta, MetaCall call, Set<String> realms) {
-    meta.<List<?>>askOthers(
-        call,
-        REALMS,
-        Payload.of(call.text(0)),
-        result -> (List<?>) Objects.requireNonNull(result.getFirst()),
-        replies -> {
-          Reply.results(replies).forEach(node -> node.forEach(uri -> realms.add((String) uri)));
+    meta.gather(
+        RealmsJoined.class,
+        this::ofThisNode,
+        (call, here, replies) -> {
+          Set<String> realms = new TreeSet<>(here);
+          Reply.results(replies).forEach(realms::addAll);
           call.result(List.copyOf(realms));
         });
   }
 
-  private void ofThisNode(MetaCall call, Consumer<Set<String>> then) {
-    String wanted = call.text(0);
+  private void ofThisNode(RealmsJoined request, MetaCall call, Consumer<List<String>> then) {
     LoopPoll.ask(
         call,
         sessions.ofAllLoops().stream()
-            .map(each -> new Question<>(each.loop(), () -> ofLoop(each, wanted)))
+            .map(each -> new Question<>(each.loop(), () -> ofLoop(each, request.client())))
             .toList(),
         loops -> {
           Set<String> realms = new TreeSet<>();
           loops.forEach(realms::addAll);
-          then.accept(realms);
+          then.accept(List.copyOf(realms));
         });
   }
 

@@ -2,7 +2,7 @@ package io.starling.router.diagnostics.traffic;
 
 import io.starling.router.diagnostics.traffic.Traffic.Measure;
 import io.starling.router.port.Passage.Party;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,9 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +27,6 @@ public final class Busiest {
 
   private static final Measure[] MEASURES = Measure.values();
   private static final List<Measure> OF_CLIENTS = List.of(MEASURES);
-
-  /** What stands in front of the sums. */
-  private static final int NAMES = 5;
 
   /** What has traffic: the name of its list, that of its own, and what is counted. */
   @SuppressWarnings("ImmutableEnumChecker") // The lists are immutable.
@@ -221,42 +219,32 @@ public final class Busiest {
 
   // ----------------------------------------------------------------------- between nodes
 
-  /** Returns the same as values for another node. */
-  public List<List<@Nullable Object>> values() {
-    return rows.values().stream().map(Busiest::values).toList();
+  /** Identifies a row for another node. Its components are part of the cluster protocol. */
+  public record Label(
+      String kind, String realm, String name, String authid, Optional<String> address) {}
+
+  /** Converts each row's label and sums. */
+  public <T> List<T> rows(BiFunction<Label, List<Long>, T> convert) {
+    return rows.values().stream()
+        .map(row -> convert.apply(label(row), Arrays.stream(row.sums).boxed().toList()))
+        .toList();
   }
 
-  private static List<@Nullable Object> values(Row row) {
-    List<@Nullable Object> values = new ArrayList<>();
-    values.add(row.name.kind.list);
-    values.add(row.name.realm);
-    values.add(row.name.text);
-    values.add(row.authid);
-    values.add(row.address);
-    for (long sum : row.sums) {
-      values.add(sum);
-    }
-    return values;
+  private static Label label(Row row) {
+    Name name = row.name;
+    return new Label(
+        name.kind.list, name.realm, name.text, row.authid, Optional.ofNullable(row.address));
   }
 
-  /** Reads what another node has told. */
-  public static Busiest of(List<@Nullable Object> result) {
-    Busiest busiest = new Busiest();
-    for (Object row : (List<?>) Objects.requireNonNull(result.getFirst())) {
-      List<?> values = (List<?>) row;
-      long[] sums = new long[MEASURES.length];
-      for (int i = 0; i < sums.length; i++) {
-        sums[i] = (Long) values.get(NAMES + i);
-      }
-      for (Kind kind : Kind.values()) {
-        if (kind.list.equals(values.get(0))) {
-          String authid = (String) values.get(3);
-          String user = kind == Kind.CALLER ? authid : "";
-          Name name = new Name(kind, (String) values.get(1), (String) values.get(2), user);
-          busiest.add(new Row(name, authid, (String) values.get(4), sums));
-        }
+  /** Adds another node's row. Unknown kinds and measures are ignored. */
+  public void add(Label label, List<Long> values) {
+    long[] sums = Arrays.copyOf(values.stream().mapToLong(it -> it).toArray(), MEASURES.length);
+    for (Kind kind : Kind.values()) {
+      if (kind.list.equals(label.kind)) {
+        Name name =
+            new Name(kind, label.realm, label.name, kind == Kind.CALLER ? label.authid : "");
+        add(new Row(name, label.authid, label.address.orElse(null), sums));
       }
     }
-    return busiest;
   }
 }

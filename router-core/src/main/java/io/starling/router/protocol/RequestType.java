@@ -1,0 +1,43 @@
+package io.starling.router.protocol;
+
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.uri.Uri;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What the declaration of a {@link NodeRequest} states, apart from its components. */
+public record RequestType(Uri name, int since, Type reply) {
+
+  /** Names a request. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Declared {
+    String name();
+
+    /** The first cluster protocol with this request. An older node replies with an error. */
+    int since();
+  }
+
+  private static final Map<Class<?>, RequestType> TYPES = new ConcurrentHashMap<>();
+
+  public static RequestType of(NodeRequest<?> request) {
+    return of(request.getClass());
+  }
+
+  public static RequestType of(Class<?> request) {
+    return TYPES.computeIfAbsent(request, RequestType::declaredBy);
+  }
+
+  private static RequestType declaredBy(Class<?> request) {
+    Declared declared = Objects.requireNonNull(request.getAnnotation(Declared.class));
+    Type reply = RecordCodec.parameter(request.getGenericInterfaces()[0]);
+    return new RequestType(Uri.of(declared.name()), declared.since(), reply);
+  }
+
+  public Payload encodeReply(Object value) {
+    return RecordCodec.encode(reply, value);
+  }
+}
