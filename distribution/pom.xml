@@ -469,7 +469,6 @@
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
               <systemPropertyVariables>
                 <starling.tree>${starling.tree}</starling.tree>
-                <starling.fork>$${surefire.forkNumber}</starling.fork>
               </systemPropertyVariables>
             </configuration>
           </execution>

@@ -4,10 +4,8 @@ import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.HttpGet;
+import io.starling.testing.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,15 +22,6 @@ import java.util.stream.Collectors;
  */
 final class ClusterDaemon implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
-
-  private static final int PORTS_PER_FORK = 1000;
-
-  /**
-   * Nothing else may take the ports of a node while it is offline. So they are below those that the
-   * system gives to connections, and each JVM that runs tests in parallel has its own range.
-   */
-  private static final int FIRST_PORT =
-      20_000 + Integer.getInteger("starling.fork", 0) % 12 * PORTS_PER_FORK;
 
   private final Path directory;
   private final String name;
@@ -75,33 +64,11 @@ final class ClusterDaemon implements AutoCloseable {
   }
 
   private static List<Ports> freePorts(int count) throws IOException {
-    List<ServerSocket> taken = new ArrayList<>();
-    try {
-      // The process id keeps the builds of several checkouts apart.
-      for (long next = ProcessHandle.current().pid(); taken.size() < 3 * count; next++) {
-        int port = FIRST_PORT + (int) (next % PORTS_PER_FORK);
-        ServerSocket socket = new ServerSocket();
-        taken.add(socket);
-        try {
-          socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
-        } catch (IOException _) {
-          taken.removeLast().close();
-        }
-      }
-      List<Ports> ports = new ArrayList<>();
-      for (int i = 0; i < taken.size(); i += 3) {
-        ports.add(
-            new Ports(
-                taken.get(i).getLocalPort(),
-                taken.get(i + 1).getLocalPort(),
-                taken.get(i + 2).getLocalPort()));
-      }
-      return ports;
-    } finally {
-      for (ServerSocket socket : taken) {
-        socket.close();
-      }
+    List<Ports> ports = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      ports.add(new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next()));
     }
+    return ports;
   }
 
   /** Starts the daemon; {@link #awaitReady()} follows. */

@@ -1,5 +1,6 @@
 package io.starling.kafka;
 
+import io.starling.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -16,9 +17,7 @@ final class LateBroker implements AutoCloseable {
   private ServerSocket server;
 
   LateBroker() throws IOException {
-    server = TestBroker.onFreePort();
-    port = server.getLocalPort();
-    server.close();
+    port = FreePorts.next();
   }
 
   String address() {
@@ -60,6 +59,8 @@ final class LateBroker implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    server.close();
+    if (server != null) {
+      server.close();
+    }
   }
 }

@@ -1,12 +1,11 @@
 package io.starling.kafka;
 
+import io.starling.testing.FreePorts;
 import io.starling.testing.TierGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,9 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -60,13 +57,6 @@ public final class TestBroker implements AutoCloseable {
   /** What logs clients in with a name and a password. */
   static final String SCRAM_LOGIN = "org.apache.kafka.common.security.scram.ScramLoginModule";
 
-  private static final int FIRST_PORT = 20_000;
-  private static final int PORT_COUNT = 12_000;
-
-  /** Counts up, so that concurrent tests never get the same port. */
-  private static final AtomicInteger PORT_OFFSET =
-      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_COUNT));
-
   private static @Nullable TestBroker shared;
 
   private final Path directory;
@@ -88,34 +78,13 @@ public final class TestBroker implements AutoCloseable {
     this.directory = directory;
     List<String> names = new ArrayList<>(List.of("PLAINTEXT", "CONTROLLER"));
     names.addAll(protocols.keySet());
-    List<ServerSocket> sockets = new ArrayList<>();
     try {
       for (String name : names) {
-        ServerSocket socket = onFreePort();
-        sockets.add(socket);
-        ports.put(name, socket.getLocalPort());
-      }
-      for (ServerSocket socket : sockets) {
-        socket.close();
+        ports.put(name, FreePorts.next());
       }
       configure(protocols, properties);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  /**
-   * The broker opens its ports seconds later. These are below those that systems give to clients,
-   * of which one could have it by then.
-   */
-  static ServerSocket onFreePort() throws IOException {
-    while (true) {
-      int port = FIRST_PORT + PORT_OFFSET.getAndIncrement() % PORT_COUNT;
-      try {
-        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
-      } catch (BindException taken) {
-        // The next one may be free.
-      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.starling.cluster.link;
 
+import io.starling.testing.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -13,6 +13,7 @@ import io.starling.router.port.NodeMessage.Offered;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
+import io.starling.testing.FreePorts;
 import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
 import io.starling.wamp.message.Payload;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.router.port.RemoteNode;
+import io.starling.testing.FreePorts;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.time.Duration;

@@ -26,6 +26,7 @@ import io.starling.store.Store;
 import io.starling.store.StoreSettings;
 import io.starling.store.disk.FileDisk;
 import io.starling.store.disk.SimulatedDisk;
+import io.starling.testing.FreePorts;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.TransportSettings;
 import java.io.IOException;

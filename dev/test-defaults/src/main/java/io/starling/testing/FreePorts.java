@@ -1,4 +1,4 @@
-package io.starling.cluster.link;
+package io.starling.testing;
 
 import java.io.IOException;
 import java.net.BindException;
@@ -9,22 +9,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loopback ports that no other test uses, even after they are released.
  *
- * <p>Nodes keep dialling a stopped member, and would join the cluster of another test that got its
- * port. The ports are therefore below the ephemeral range, and each process takes them from a block
- * of its own. A process reserves a block by listening on the block's first port until it exits.
+ * <p>A new process opens its ports seconds after a test has chosen them. Nodes also keep dialling a
+ * stopped member, and would join the cluster of another test that got its port. The ports are
+ * therefore below the ephemeral range, and each process takes them from a block of its own. A
+ * process reserves a block by listening on the block's first port until it exits.
  */
-final class FreePorts {
+public final class FreePorts {
 
-  private static final int FIRST = 12_000;
-  private static final int END = 18_000;
-  private static final int BLOCK_SIZE = 1_000;
+  private static final int FIRST = 22_000;
+  private static final int END = 32_000;
+  private static final int BLOCK_SIZE = 500;
 
   private static @Nullable ServerSocket reservation;
   private static int offset;
 
   private FreePorts() {}
 
-  static int[] next(int count) throws IOException {
+  public static int[] next(int count) throws IOException {
     int[] ports = new int[count];
     for (int i = 0; i < count; i++) {
       ports[i] = next();
@@ -32,7 +33,7 @@ final class FreePorts {
     return ports;
   }
 
-  static synchronized int next() throws IOException {
+  public static synchronized int next() throws IOException {
     if (reservation == null) {
       reservation = reserveBlock();
     }
