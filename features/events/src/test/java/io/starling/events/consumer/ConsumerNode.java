@@ -197,6 +197,14 @@ public final class ConsumerNode implements AutoCloseable {
     return (Map<String, Object>) Objects.requireNonNull(call(root, "get", name).value());
   }
 
+  /**
+   * Returns whether the consumer {@code billing} has an answer for every event. A worker sees an
+   * event before the node has its answer, and a restart in between repeats the event.
+   */
+  boolean hasAllAnswers() {
+    return get("billing").get("pending").equals(0L);
+  }
+
   void register(InvocationHandler worker) {
     join().register(PROCEDURE, worker).join();
   }

@@ -56,10 +56,6 @@ class ConsumersTest {
         Objects.requireNonNull(joinAsAnn().call("starling.consumer.get", "billing").join().value());
   }
 
-  private boolean hasAllAnswers() {
-    return shop.get("billing").get("pending").equals(0L);
-  }
-
   private static void register(WampClient client, InvocationHandler handler) {
     client.register("com.billing.on_sold", handler).join();
   }
@@ -132,7 +128,7 @@ class ConsumersTest {
     List<Object> done = new CopyOnWriteArrayList<>();
     register(join(), invocation -> done.add(invocation.args().getFirst()));
     publish(1, 10);
-    await().until(() -> done.size() == 10 && hasAllAnswers());
+    await().until(() -> done.size() == 10 && shop.hasAllAnswers());
 
     shop.restart();
     publish(11, 20);
@@ -240,7 +236,7 @@ class ConsumersTest {
     await().until(() -> history.readers() == 0);
 
     ann.call("starling.consumer.resume", "billing").join();
-    await().until(() -> done.size() == 3 && hasAllAnswers());
+    await().until(() -> done.size() == 3 && shop.hasAllAnswers());
     ann.call("starling.consumer.seek", "billing", "earliest").join();
     await().until(() -> done.size() == 6);
     // The deletion is refused until the worker's last answer has reached the node.

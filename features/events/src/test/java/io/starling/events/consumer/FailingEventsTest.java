@@ -147,7 +147,7 @@ class FailingEventsTest {
     shop.history.publish(1L, Map.of());
     await().until(() -> shop.get("noisy").get("last_error") != null);
     List<Object> before = shop.work();
-    await().until(() -> before.size() == 1);
+    await().until(() -> before.size() == 1 && shop.hasAllAnswers());
 
     shop.restart();
     List<Object> after = shop.work();

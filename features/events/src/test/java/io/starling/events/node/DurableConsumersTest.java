@@ -62,6 +62,10 @@ class DurableConsumersTest {
             .value();
   }
 
+  private static void awaitAllAnswers(TestNode node) {
+    await().until(() -> admin(node, "get", "billing").get("pending").equals(0L));
+  }
+
   private static void register(WampClient client, InvocationHandler handler) {
     client
         .register(
@@ -95,6 +99,7 @@ class DurableConsumersTest {
       register(join(node), invocation -> done.add(invocation.args().getFirst()));
       publish(join(node), 1, 100);
       await().until(() -> done.size() >= 100);
+      awaitAllAnswers(node);
     }
     try (TestNode node = TestNode.start(directory, REALMS)) {
       publish(join(node), 101, 200);
@@ -121,6 +126,7 @@ class DurableConsumersTest {
       register(join(node), invocation -> done.add(invocation.args().getFirst()));
 
       await().atMost(PATIENCE).until(() -> isTaken(shop, "com.shop.seen"));
+      await().until(() -> done.size() >= 20); // The first answer already makes room.
       assertThat(done).isEqualTo(numbers(1, 20));
       assertThat(admin(node, "get", "billing").get("missed")).isEqualTo(0L);
     }
