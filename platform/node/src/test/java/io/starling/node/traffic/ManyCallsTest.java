@@ -1,6 +1,7 @@
 package io.starling.node.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
@@ -45,11 +46,14 @@ class ManyCallsTest {
       for (int item = 0; item < calls; item++) {
         open.add(caller.call("com.item", item));
       }
-      // Answers come in the order of the calls: with this one, those of refused calls are there.
+      // After this answer, the router has accepted or refused all earlier calls.
       caller.call("com.nobody").handle((result, error) -> true).join();
+      answer.complete(7);
+      // The client completes its futures in any order.
+      await().until(() -> open.stream().allMatch(CompletableFuture::isDone));
       List<CompletableFuture<?>> refused =
           open.stream().filter(CompletableFuture::isCompletedExceptionally).toList();
-      answer.complete(7);
+      assertThat(refused).allMatch(call -> errorOf(refused.getFirst()).equals(errorOf(call)));
       open.removeAll(Set.copyOf(refused));
       assertThat(open).allSatisfy(call -> assertThat(call.join()).isNotNull());
       return open.size() + (refused.isEmpty() ? "" : " " + errorOf(refused.getFirst()));
