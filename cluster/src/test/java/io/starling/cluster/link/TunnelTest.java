@@ -69,7 +69,8 @@ class TunnelTest {
     a.awaitLinks("b", "c");
     b.awaitLinks("a", "c");
 
-    assertThat(c.mesh.counters().tunnels()).isEqualTo(1);
+    // If both nodes dial at once, there are two tunnels until the redundant one has closed.
+    await().untilAsserted(() -> assertThat(c.mesh.counters().tunnels()).isEqualTo(1));
     await()
         .atMost(PATIENCE)
         .untilAsserted(
