@@ -76,7 +76,7 @@ def test_a_call_reaches_the_callee_of_another_node(nodes):
         async with joined(nodes['b']) as [caller]:
             assert await answer(caller, 'e2e.cluster.js.echo', 1, 'two', [3], four={'five': 5}) == (
                 [1, 'two', [3], 'and back'], {'four': {'five': 5}})
-            assert await caller.call('e2e.cluster.js.by.prefix') == (['e2e.cluster.js.by.prefix'], {})
+            assert await answer(caller, 'e2e.cluster.js.by.prefix') == (['e2e.cluster.js.by.prefix'], {})
 
     autobahn.run(case())
 
@@ -195,8 +195,10 @@ def test_the_meta_api_answers_alike_on_all_nodes(nodes):
             name = uri('described')
             await peers[0].register(name, lambda *_: None)
             await peers[1].subscribe(name, lambda _: None)
+            await peers[1].register(probe := uri('probe'), lambda *_: None)  # other nodes get it after the subscription
             for peer in peers:
                 await answer(peer, name)
+                await answer(peer, probe)
 
             async def ask(peer, procedure, *args):
                 (found, *_), _ = await peer.call(procedure, *args)

@@ -431,7 +431,7 @@ def test_agree_that_the_callee_returned_an_error(scene, tools):
     callee.send(ERROR, INVOCATION, callee.expect(INVOCATION)[1], {}, 'com.shop.sold_out')
 
     until(lambda: find(tools.trace, uri=scene.uri, node='a', type='ERROR'))
-    assert find(tools.trace, uri=scene.uri, outcome='error', error='com.shop.sold_out')
+    until(lambda: find(tools.trace, uri=scene.uri, outcome='error', error='com.shop.sold_out'))
     assert not find(tools.trace, uri=scene.uri, type='ERROR', outcome='delivered')
     tools.await_top('procedures', 'errors', uri=scene.uri)
     assert tools.why_call(scene.uri)['arrives']
@@ -488,7 +488,7 @@ def test_agree_that_a_bridge_overflows(three, scene, tools):
 
         tools.await_loss(uri=scene.uri, to='bridge narrow', cause='backlog_full')
         tools.await_top('losses', 'number', to='bridge narrow', cause='backlog_full')
-        assert any('cause="backlog_full"' in node.log() for node in three.values())
+        until(lambda: any('cause="backlog_full"' in node.log() for node in three.values()))
 
 
 @pytest.mark.long
