@@ -1,5 +1,6 @@
 package io.starling.distribution.logins;
 
+import static io.starling.node.NodeInternals.awaitSpread;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -216,7 +217,10 @@ class EndedLoginsTest {
     expected.put("refresh", refreshToken);
     expected.put("client's", clientsToken);
 
+    // A node revokes only the tokens and keys that it knows.
+    awaitSpread(there.node(), here.node());
     end(what, "com." + where, access, refresh.get());
+    awaitSpread(here.node(), there.node());
 
     Map<String, BooleanSupplier> staying = new LinkedHashMap<>(open);
     staying.keySet().removeIf(name -> ends(name, expected.get(name.split(" ", 2)[0])));

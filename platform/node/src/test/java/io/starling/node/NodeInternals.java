@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 import io.starling.administration.AdminProcedures;
 import io.starling.kit.Condition;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.store.Clock;
 import io.starling.store.Store;
+import io.starling.store.Transaction;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -53,6 +55,18 @@ public final class NodeInternals {
       int loops = node.onEachLoop(loop -> loop.afterDelivery(delivered::release));
       await().until(() -> delivered.availablePermits() == loops);
     }
+  }
+
+  /**
+   * Returns once another node acts on a node's stored changes and events so far. A response does
+   * not prove that. An administrative call waits only for another node's disk, and a token request
+   * or an ordinary publication does not wait for other nodes at all.
+   */
+  public static void awaitSpread(Node from, Node to) {
+    Clock written = store(from).view().sharedClock();
+    await().until(() -> store(to).view().sharedClock().covers(written));
+    store(to).commit(new Transaction()).join(); // The store's listeners run before this completes.
+    awaitDelivery(from);
   }
 
   /** Returns the folder of each {@code StoredData} that the node and its features declare. */

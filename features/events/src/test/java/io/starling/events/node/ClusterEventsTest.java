@@ -1,7 +1,7 @@
 package io.starling.events.node;
 
+import static io.starling.node.NodeInternals.awaitSpread;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
@@ -77,7 +77,8 @@ class ClusterEventsTest {
     String path = "/realms/realm1/histories";
     assertThat(administrator(first).tells("PUT", path, Map.of("uri", "com.log")))
         .startsWith("200 ");
-    await().until(() -> administrator(second).get(path + "/com.log").statusCode(), is -> is == 200);
+    awaitSpread(first, second);
+    assertThat(administrator(second).get(path + "/com.log").statusCode()).isEqualTo(200);
     for (Node node : List.of(first, second)) {
       try (WampClient client = client(node)) {
         client.publish(PublishRequest.to("com.log").withAcknowledge()).join();

@@ -1,5 +1,6 @@
 package io.starling.events.node;
 
+import static io.starling.node.NodeInternals.awaitSpread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -113,6 +114,7 @@ class RetainedEventsTest {
     try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a"))) {
       try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
         retain(one, "com.shop.open", "yes");
+        awaitSpread(one.node(), other.node());
         retain(other, "com.shop.price", "5");
         retain(other, "com.shop.owner", "ann");
         assertThat(retained(other)).containsExactly("yes", "5", "ann");
