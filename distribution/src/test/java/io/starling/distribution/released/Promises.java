@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * What users may rely on, as text that people can read and {@code diff} can compare: names at the
@@ -57,6 +58,11 @@ public final class Promises {
   /** Adds a name with something that is asked of its users. */
   public void ask(String name, String line) {
     add(name, ASKED + line);
+  }
+
+  /** Removes some names, with all that holds for them. */
+  void removeIf(Predicate<String> names) {
+    lines.keySet().removeIf(names);
   }
 
   /** All names. */

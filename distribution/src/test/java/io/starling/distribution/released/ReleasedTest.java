@@ -11,6 +11,7 @@ import io.starling.testkit.EmbeddedRouter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,15 @@ class ReleasedTest {
   }
 
   @Test
+  void theListsGainNoInternalTypes() throws IOException {
+    assertThat(released("client").names()).isNotEmpty().noneMatch(ReleasedTest::isInternal);
+    assertThat(released("testkit").names())
+        .filteredOn(ReleasedTest::isInternal)
+        .as("a listed type can never change, so list no more types of the router")
+        .hasSize(184);
+  }
+
+  @Test
   void configuration() throws IOException {
     check("configuration", KeyListing.promises());
   }
@@ -85,9 +95,15 @@ class ReleasedTest {
 
   private static void check(String name, Promises now) throws IOException {
     if ("write".equals(System.getProperty("released"))) {
+      Set<String> listed = released(name).names();
+      now.removeIf(type -> isInternal(type) && !listed.contains(type));
       Files.writeString(file(name), now.text());
     }
     assertThat(released(name).brokenBy(now)).as("promised by " + file(name)).isEmpty();
+  }
+
+  private static boolean isInternal(String name) {
+    return name.matches("io\\.starling\\.(?!(client|testkit|wamp)\\.).*");
   }
 
   private static Promises released(String name) throws IOException {
