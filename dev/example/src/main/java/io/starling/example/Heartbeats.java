@@ -1,7 +1,6 @@
 package io.starling.example;
 
 import io.starling.example.HeartbeatKind.Heartbeat;
-import io.starling.kit.ClusterReports;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
@@ -12,6 +11,7 @@ import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.job.Job;
+import io.starling.kit.job.JobReports;
 import io.starling.kit.job.JobRunner;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Status;
@@ -22,7 +22,6 @@ import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +40,7 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   private static final Metric BEATS = METRICS.counter("beats", "Heartbeats that were published.");
   private static final Uri TOPIC = Uri.of("starling.heartbeat");
 
-  private record Timer(Future<?> schedule) implements Job {
+  private record Timer(Subject subject, Future<?> schedule) implements Job {
 
     @Override
     public void stop() {
@@ -50,12 +49,18 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
 
     @Override
     public void awaitEnd() {}
+
+    @Override
+    public List<Status> statuses() {
+      return List.of(new Status(subject, Status.State.FLOWING, ""));
+    }
   }
 
   private final HeartbeatSettings settings;
   private final FeatureContext node;
   private final DocumentStore<Heartbeat> store;
   private final JobRunner<Heartbeat, Timer> timers;
+  private final JobReports<Heartbeat> reports;
   private final LongAdder beats = new LongAdder();
   private final CompletableFuture<Router> router = new CompletableFuture<>();
 
@@ -70,6 +75,13 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
             "heartbeat",
             (_, nodes) -> Collections.min(nodes),
             this::startTimer);
+    this.reports =
+        new JobReports<>(
+            node.reports(),
+            "heartbeat.status",
+            timers,
+            Subject::toString,
+            (document, _) -> timers.job(document) == null ? null : Map.of("state", "flowing"));
     store.open();
   }
 
@@ -106,6 +118,7 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   private Timer startTimer(Document<Heartbeat> document, Map<String, String> checkpoint) {
     Duration interval = document.content().interval();
     return new Timer(
+        subject(document),
         Periodic.on(
             node.messaging().loop(), "heartbeat", interval, interval, () -> beat(document)));
   }
@@ -121,12 +134,11 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
             new ValuePayload(List.of(document.id(), node.cluster().nodeName()), Map.of()));
   }
 
-  /** Every node computes the same owner, so this needs no {@link ClusterReports#ask}. */
   @Override
   public Map<String, @Nullable Object> status(Document<Heartbeat> document) {
-    Map<String, @Nullable Object> row = new LinkedHashMap<>();
-    row.put("node", timers.owner(document));
-    return JobStatus.of(stateOf(document), 0L, 0L).addTo(row);
+    Map<String, @Nullable Object> row =
+        reports.row(reports.ask(), document, subject(document), "unknown");
+    return new JobStatus("unknown", 0L, 0L, null).addTo(row);
   }
 
   @Override
@@ -136,17 +148,11 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
 
   @Override
   public List<Status> statuses() {
-    return store.all().stream()
-        .filter(document -> timers.owner(document).equals(node.cluster().nodeName()))
-        .map(Heartbeats::stateOf)
-        .toList();
+    return timers.statuses();
   }
 
-  private static Status stateOf(Document<Heartbeat> document) {
-    return new Status(
-        new Subject(document.realm(), "heartbeat", document.id()),
-        document.isPaused() ? Status.State.PAUSED : Status.State.FLOWING,
-        "");
+  private static Subject subject(Document<Heartbeat> document) {
+    return new Subject(document.realm(), "heartbeat", document.id());
   }
 
   @Override

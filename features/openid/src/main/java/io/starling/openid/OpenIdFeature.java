@@ -14,6 +14,7 @@ import io.starling.kit.document.Edit;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.job.JobRunner;
 import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
 import io.starling.openid.ProviderHealth.Refusal;
 import io.starling.router.Router;
 import io.starling.security.authentication.CookieLogins;
@@ -386,11 +387,10 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
 
   private Map<String, String> failures(UnaryOperator<String> wording) {
     Map<String, String> failures = new TreeMap<>();
-    for (RunningProvider provider : providers.all()) {
-      String reason = provider.health().failure();
-      if (reason != null) {
-        failures.put(
-            subjectOf(provider.realm(), provider.settings().name()), wording.apply(reason));
+    for (Status status : statuses()) {
+      if (status.state() == Status.State.BLOCKED) {
+        Subject provider = status.subject();
+        failures.put(subjectOf(provider.realm(), provider.name()), wording.apply(status.detail()));
       }
     }
     return failures;
@@ -402,7 +402,12 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
 
   @Override
   public List<Status> statuses() {
-    return providers.all().stream().map(provider -> provider.health().status()).toList();
+    Map<Subject, Status> all = new LinkedHashMap<>();
+    Stream.concat(
+            providers.all().stream().map(provider -> provider.health().status()),
+            refreshers.failedStarts().stream())
+        .forEach(status -> all.put(status.subject(), status));
+    return List.copyOf(all.values());
   }
 
   @Override

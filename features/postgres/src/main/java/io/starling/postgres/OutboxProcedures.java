@@ -8,6 +8,7 @@ import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.document.DocumentShapes;
+import io.starling.kit.job.JobReports;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
@@ -15,7 +16,6 @@ import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The procedures that show an outbox's state and repair its rows. They work on every node. */
 final class OutboxProcedures {
-
-  static final String REPORT = "postgres.status";
 
   private static final int FAILED_PER_PAGE = 100;
 
@@ -44,7 +42,7 @@ final class OutboxProcedures {
     Object run(Table table) throws IOException;
   }
 
-  private final ClusterReports reports;
+  private final JobReports<OutboxKeys> reports;
   private final Losses losses;
   private final Databases databases;
   private final Outboxes outboxes;
@@ -53,10 +51,16 @@ final class OutboxProcedures {
   private final Set<Uri> connected = ConcurrentHashMap.newKeySet();
 
   OutboxProcedures(ClusterReports reports, Losses losses, Databases databases, Outboxes outboxes) {
-    this.reports = reports;
     this.losses = losses;
     this.databases = databases;
     this.outboxes = outboxes;
+    this.reports =
+        new JobReports<>(
+            reports,
+            "postgres.status",
+            outboxes.runner,
+            subject -> subject.realm() + " " + subject.name(),
+            (outbox, _) -> outboxes.runner.owns(outbox) ? columns(outbox) : null);
   }
 
   List<AdminProcedure> all() {
@@ -75,48 +79,36 @@ final class OutboxProcedures {
             .at("POST /postgres_outboxes/{name}/retries"));
   }
 
-  /** Returns the status columns of this node's outboxes. */
-  Object report() {
-    Map<String, Object> all = new HashMap<>();
-    for (Document<OutboxKeys> outbox : outboxes.owned()) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      Optional<Status> status = outboxes.state(outbox);
-      row.put("state", status.map(it -> it.state().label()).orElse("starting"));
-      row.put("published", outboxes.totals(outbox).published.sum());
-      row.put("superseded", outboxes.totals(outbox).superseded.sum());
-      outboxes
-          .counts(outbox)
-          .ifPresent(
-              counts -> {
-                row.put("pending", counts.pending());
-                row.put("failed", counts.failed());
-                row.put("oldest_pending_seconds", counts.oldestPendingSeconds());
-              });
-      status
-          .map(Status::detail)
-          .filter(it -> !it.isEmpty())
-          .ifPresent(it -> row.put("problem", it));
-      all.put(outbox.realm() + " " + outbox.id(), row);
-    }
-    return all;
+  private Map<String, @Nullable Object> columns(Document<OutboxKeys> outbox) {
+    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+    Optional<Status> status = outboxes.state(outbox);
+    row.put("state", status.map(it -> it.state().label()).orElse("starting"));
+    row.put("published", outboxes.totals(outbox).published.sum());
+    row.put("superseded", outboxes.totals(outbox).superseded.sum());
+    outboxes
+        .counts(outbox)
+        .ifPresent(
+            counts -> {
+              row.put("pending", counts.pending());
+              row.put("failed", counts.failed());
+              row.put("oldest_pending_seconds", counts.oldestPendingSeconds());
+            });
+    status.map(Status::detail).filter(it -> !it.isEmpty()).ifPresent(it -> row.put("problem", it));
+    return row;
   }
 
   private Object status(AdminCall call) {
-    NodeAnswers answers = reports.ask(REPORT);
+    NodeAnswers answers = reports.ask();
     List<Map<String, @Nullable Object>> rows =
         outboxes.documents.status(DocumentEditor.Request.of(call));
     for (Map<String, @Nullable Object> row : rows) {
       row.put("state", "unknown");
-      if (row.get("node") instanceof String owner
-          && answers.byNode().get(owner) instanceof Map<?, ?> report
-          && report.get(row.get("realm") + " " + row.get("name")) instanceof Map<?, ?> columns) {
-        columns.forEach((name, value) -> row.put((String) name, value));
-      }
       Subject subject =
           new Subject(
               Uri.of(String.valueOf(row.get("realm"))),
               OutboxKind.NAME,
               String.valueOf(row.get("name")));
+      row.putAll(reports.columns(answers, subject, node -> node.equals(row.get("node"))));
       JobStatus.complete(row, "pending", losses.total(subject));
     }
     return rows;

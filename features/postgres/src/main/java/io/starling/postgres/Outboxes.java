@@ -77,13 +77,6 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
     return relay;
   }
 
-  /** Returns the outboxes that this node runs, or would run if they were not paused. */
-  List<Document<OutboxKeys>> owned() {
-    return documents.all().stream()
-        .filter(it -> runner.owner(it).equals(cluster.nodeName()))
-        .toList();
-  }
-
   Relay.Totals totals(Document<OutboxKeys> outbox) {
     return totals.computeIfAbsent(subject(outbox), _ -> new Relay.Totals());
   }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /** Connects the outboxes to the node: their procedures, metrics, status and alarms. */
 final class PostgresFeature implements Feature {
@@ -55,19 +54,14 @@ final class PostgresFeature implements Feature {
   }
 
   @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(OutboxProcedures.REPORT, procedures::report);
-  }
-
-  @Override
   public List<Status> statuses() {
-    return outboxes.owned().stream().flatMap(it -> outboxes.state(it).stream()).toList();
+    return outboxes.runner.statuses();
   }
 
   @Override
   public List<Measure> measures() {
     List<Measure> all = new ArrayList<>();
-    for (Document<OutboxKeys> outbox : outboxes.owned()) {
+    for (Document<OutboxKeys> outbox : outboxes.runner.owned()) {
       String[] labels = {outbox.id(), outbox.realm().text()};
       Relay.Totals totals = outboxes.totals(outbox);
       all.add(PUBLISHED.of(totals.published.sum(), labels));
@@ -105,7 +99,7 @@ final class PostgresFeature implements Feature {
 
   private Map<String, String> withFailedRows() {
     Map<String, String> all = new TreeMap<>();
-    for (Document<OutboxKeys> outbox : outboxes.owned()) {
+    for (Document<OutboxKeys> outbox : outboxes.runner.owned()) {
       if (outboxes.counts(outbox).filter(it -> it.failed() > 0).isPresent()) {
         all.put(
             outbox.id(),

@@ -15,6 +15,7 @@ import io.starling.router.port.Reservation;
 import io.starling.wamp.retry.Backoff;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -341,6 +342,12 @@ final class Relay implements Job {
     // The current batch may finish. Interrupting a virtual thread closes its socket.
     CompletableFuture.delayedExecutor(STOP_MAX.toMillis(), TimeUnit.MILLISECONDS)
         .execute(thread::interrupt);
+  }
+
+  @Override
+  public List<Status> statuses() {
+    Status now = status();
+    return now == null ? List.of() : List.of(now);
   }
 
   @Override

@@ -77,7 +77,7 @@ final class RabbitFeature implements Feature {
             node.messaging(),
             node.features(),
             Map.copyOf(brokers));
-    this.status = new RuleStatus(rules, node.reports(), node.realms().losses());
+    this.status = RuleStatus.open(rules, node.reports(), node.realms().losses());
   }
 
   @Override
@@ -96,29 +96,19 @@ final class RabbitFeature implements Feature {
   }
 
   @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(RuleStatus.REPORT, status::report);
-  }
-
-  @Override
   public void start(Router router) {
     rules.start(router);
   }
 
   @Override
   public List<Status> statuses() {
-    List<Status> all = new ArrayList<>();
-    rules.runner().jobs().forEach(job -> all.add(job.status()));
-    rules.owned().stream()
-        .filter(Document::isPaused)
-        .forEach(rule -> all.add(new Status(Rules.subject(rule), Status.State.PAUSED, "")));
-    return all;
+    return rules.runner().statuses();
   }
 
   @Override
   public List<Measure> measures() {
     List<Measure> all = new ArrayList<>();
-    for (Document<Rule> rule : rules.owned()) {
+    for (Document<Rule> rule : rules.runner().owned()) {
       String[] labels = {rule.id(), rule.realm().text()};
       RuleCounts counts = rules.counts(rule);
       Pending pending =
@@ -155,6 +145,10 @@ final class RabbitFeature implements Feature {
       if (problem != null) {
         all.put(rule.id(), "RabbitMQ rule " + rule.id() + " is blocked: " + problem);
       }
+    }
+    for (Status failed : rules.runner().failedStarts()) {
+      String name = failed.subject().name();
+      all.put(name, "RabbitMQ rule " + name + " " + failed.detail());
     }
     return all;
   }

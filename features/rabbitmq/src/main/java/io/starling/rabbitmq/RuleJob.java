@@ -127,6 +127,11 @@ final class RuleJob implements Job {
     return links.stream().mapToInt(Link::inFlight).sum();
   }
 
+  @Override
+  public List<Status> statuses() {
+    return List.of(status());
+  }
+
   Status status() {
     String problem = problem();
     if (problem != null || !links.stream().allMatch(Link::isConnected)) {

@@ -5,9 +5,11 @@ import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.history.BacklogGauge;
+import io.starling.kit.job.JobReports;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,9 +21,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The procedure {@code starling.rabbitmq.status}, which covers the whole cluster. */
-record RuleStatus(Rules rules, ClusterReports reports, Losses losses) {
+record RuleStatus(Rules rules, JobReports<Rule> reports, Losses losses) {
 
-  static final String REPORT = "rabbitmq.status";
   static final String CHECKPOINT = "checkpoint";
 
   static final String FIELDS =
@@ -34,21 +35,21 @@ record RuleStatus(Rules rules, ClusterReports reports, Losses losses) {
       }
       """;
 
-  /** Returns what this node reports about the rules that it runs. */
-  Object report() {
-    Map<String, Object> all = new HashMap<>();
-    for (Document<Rule> rule : rules.documents().all()) {
-      RuleJob job = rules.runner().job(rule);
-      if (job != null) {
-        all.put(Rules.subject(rule).toString(), job.report());
-      }
-    }
-    return all;
+  static RuleStatus open(Rules rules, ClusterReports reports, Losses losses) {
+    JobReports.Columns<Rule> columns =
+        (rule, _) -> {
+          RuleJob job = rules.runner().job(rule);
+          return job == null ? null : job.report();
+        };
+    return new RuleStatus(
+        rules,
+        new JobReports<>(reports, "rabbitmq.status", rules.runner(), Subject::toString, columns),
+        losses);
   }
 
   /** Returns a row for each rule that the caller can see. Backlogs are counted concurrently. */
   List<Map<String, @Nullable Object>> rows(AdminCall call) {
-    NodeAnswers answers = reports.ask(REPORT);
+    NodeAnswers answers = reports.ask();
     answers.warnings().forEach(call::warn);
     Predicate<Uri> realms = rules.documents().editor().realmsOf(DocumentEditor.Request.of(call));
     List<CompletableFuture<Map<String, @Nullable Object>>> rows = new ArrayList<>();
@@ -76,21 +77,11 @@ record RuleStatus(Rules rules, ClusterReports reports, Losses losses) {
 
   private CompletableFuture<Map<String, @Nullable Object>> row(
       Document<Rule> rule, NodeAnswers answers) {
-    String owner = rules.runner().owner(rule);
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
     row.put("name", rule.id());
     row.put("realm", rule.realm().text());
-    row.put("node", owner);
     row.put("paused", rule.isPaused());
-    row.put(
-        "state",
-        rule.isPaused() ? "paused" : answers.byNode().containsKey(owner) ? "starting" : "unknown");
-    for (Object answer : answers.byNode().values()) {
-      if (answer instanceof Map<?, ?> all
-          && all.get(Rules.subject(rule).toString()) instanceof Map<?, ?> columns) {
-        columns.forEach((name, value) -> row.put((String) name, value));
-      }
-    }
+    row.putAll(reports.row(answers, rule, Rules.subject(rule), "unknown"));
     if ("starting".equals(row.get("state"))) {
       row.put("problem", RuleJob.CONNECTING);
     }

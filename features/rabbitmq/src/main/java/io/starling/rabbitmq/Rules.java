@@ -104,14 +104,7 @@ final class Rules implements DocumentHandler<Rule> {
   }
 
   private synchronized void updateSubscriptions() {
-    liveEvents.own(isRunning ? owned() : List.of());
-  }
-
-  /** Returns the rules that this node runs, or would run if they were not paused. */
-  List<Document<Rule>> owned() {
-    return documents.all().stream()
-        .filter(it -> runner.owner(it).equals(cluster.nodeName()))
-        .toList();
+    liveEvents.own(isRunning ? runner.owned() : List.of());
   }
 
   private RuleJob run(Document<Rule> document, Map<String, String> checkpoint) {

@@ -2,6 +2,7 @@ package io.starling.bridge;
 
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
+import io.starling.kit.report.Status;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -66,6 +67,10 @@ final class BridgeAlarms {
             alarms.put(id.toString(), describe(id) + " " + state.describe());
           }
         });
+    for (Status failed : bridges.runner().failedStarts()) {
+      SpanId id = SpanId.of(failed.subject());
+      alarms.put(id.toString(), describe(id) + " " + failed.detail());
+    }
     return alarms;
   }
 

@@ -1,6 +1,5 @@
 package io.starling.bridge;
 
-import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.Edit;
 import io.starling.kit.history.Backlog;
@@ -17,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * What a change of a bridge means for its durable entries: where they start afterwards, and which
  * waiting events it discards.
  */
-record BridgeEdit(
-    Bridges bridges, ClusterReports reports, SecurityDirectory directory, Edit<StoredBridge> edit) {
+record BridgeEdit(Bridges bridges, SecurityDirectory directory, Edit<StoredBridge> edit) {
 
   /** Completes the edit; blocks while it reads backlogs. */
   void prepare() {
@@ -120,7 +118,7 @@ record BridgeEdit(
     if (entry.direction() == Direction.IN) {
       // The remote backlog cannot be read from here. An open bridge is receiving it.
       SpanId id = edit.document().content().id(old);
-      return new BridgeStatus(bridges, reports).isOpen(id) ? Pending.NONE : Pending.UNKNOWN;
+      return new BridgeStatus(bridges).isOpen(id) ? Pending.NONE : Pending.UNKNOWN;
     }
     Backlog backlog = bridges.backlogs(old, span.positions()).get(entry);
     return backlog == null

@@ -2,7 +2,6 @@ package io.starling.bridge;
 
 import io.starling.administration.Check;
 import io.starling.administration.Explainer;
-import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.Fate;
@@ -11,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Names the bridge that should provide a procedure without a callee, for {@code why call}. */
-record BridgeExplainer(Bridges bridges, ClusterReports reports) implements Explainer {
+record BridgeExplainer(Bridges bridges) implements Explainer {
 
   @Override
   public List<Check> onMissingCallee(Uri realm, Uri procedure) {
@@ -40,7 +39,7 @@ record BridgeExplainer(Bridges bridges, ClusterReports reports) implements Expla
     if (bridge.isPaused()) {
       return fails(text + "is paused", "starling bridge resume " + bridge.id());
     }
-    return new BridgeStatus(bridges, reports).isOpen(bridge.content().id(shared))
+    return new BridgeStatus(bridges).isOpen(bridge.content().id(shared))
         ? fails(text + "has not registered it", "see REFUSED in `starling bridge status`")
         : fails(text + "is down", "see PROBLEM in `starling bridge status`");
   }

@@ -20,7 +20,6 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** Bridges to other clusters. */
 public final class BridgeFeature implements Feature {
@@ -69,7 +68,7 @@ public final class BridgeFeature implements Feature {
   }
 
   private Object status(AdminCall call) {
-    BridgeStatus status = new BridgeStatus(bridges, node.reports());
+    BridgeStatus status = new BridgeStatus(bridges);
     status.warnings().forEach(call::warn);
     return status.rows();
   }
@@ -101,7 +100,7 @@ public final class BridgeFeature implements Feature {
 
   @Override
   public Explainer explainer() {
-    return new BridgeExplainer(bridges, node.reports());
+    return new BridgeExplainer(bridges);
   }
 
   @Override
@@ -110,23 +109,8 @@ public final class BridgeFeature implements Feature {
   }
 
   @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(
-        BridgeStatus.REPORT, () -> BridgeStatus.report(bridges, node.cluster().nodeName()));
-  }
-
-  @Override
   public List<Status> statuses() {
-    List<Status> all = new ArrayList<>();
-    bridges.spans().forEach(span -> all.add(span.status()));
-    for (Document<StoredBridge> bridge : bridges.documents().all()) {
-      if (bridge.isPaused() && bridges.owner(bridge).equals(node.cluster().nodeName())) {
-        for (SpanDocument shared : bridge.content().bridge().realms()) {
-          all.add(new Status(bridge.content().id(shared).subject(), Status.State.PAUSED, ""));
-        }
-      }
-    }
-    return all;
+    return bridges.runner().statuses();
   }
 
   @Override

@@ -1,11 +1,9 @@
 package io.starling.bridge;
 
-import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
 import io.starling.kit.history.Pending;
 import io.starling.kit.report.NodeAnswers;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of all bridges in the cluster. Creating an instance asks all nodes, and blocks. */
 final class BridgeStatus {
-
-  /** The name of the report in which a node describes the spans that it runs. */
-  static final String REPORT = "bridge.status";
 
   private static final String POSITIONS = "positions";
 
@@ -37,40 +32,32 @@ final class BridgeStatus {
   private final Bridges bridges;
   private final NodeAnswers answers;
 
-  /** What the nodes have reported, by {@link SpanId}. */
-  private final Map<Object, Map<?, ?>> reported = new HashMap<>();
-
-  BridgeStatus(Bridges bridges, ClusterReports reports) {
+  BridgeStatus(Bridges bridges) {
     this.bridges = bridges;
-    this.answers = reports.ask(REPORT);
-    for (Object answer : answers.byNode().values()) {
-      if (answer instanceof Map<?, ?> spans) {
-        spans.forEach((span, row) -> reported.put(span, (Map<?, ?>) row));
-      }
-    }
+    this.answers = bridges.reports().ask();
   }
 
-  /** Returns this node's report. */
-  static Object report(Bridges bridges, String node) {
-    Map<String, Object> spans = new TreeMap<>();
-    for (Span span : bridges.spans()) {
-      SpanState state = span.state();
-      Ledger ledger = span.ledger();
-      Map<String, @Nullable Object> row = new LinkedHashMap<>();
-      row.put("node", node);
-      row.put("state", state.kind().label());
-      row.put("since", state.since().toString());
-      row.put("problem", state.problem());
-      row.put("refused", state.refused());
-      row.put("in_flight", span.inFlight());
-      row.put("dead_letters", ledger.out().deadLetters() + ledger.in().deadLetters());
-      row.put("rate", ledger.rate());
-      row.put("out", ledger.out().view());
-      row.put("in", ledger.in().view());
-      row.put(POSITIONS, span.places());
-      spans.put(span.id().toString(), row);
+  /** Returns what this node reports about a span; null if it is not among the running ones. */
+  static @Nullable Map<String, @Nullable Object> columns(List<Span> spans, SpanId id, String node) {
+    Span span = spans.stream().filter(it -> it.id().equals(id)).findAny().orElse(null);
+    if (span == null) {
+      return null;
     }
-    return spans;
+    SpanState state = span.state();
+    Ledger ledger = span.ledger();
+    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+    row.put("node", node);
+    row.put("state", state.kind().label());
+    row.put("since", state.since().toString());
+    row.put("problem", state.problem());
+    row.put("refused", state.refused());
+    row.put("in_flight", span.inFlight());
+    row.put("dead_letters", ledger.out().deadLetters() + ledger.in().deadLetters());
+    row.put("rate", ledger.rate());
+    row.put("out", ledger.out().view());
+    row.put("in", ledger.in().view());
+    row.put(POSITIONS, span.places());
+    return row;
   }
 
   /** Returns a warning for each node that has not answered. */
@@ -83,7 +70,7 @@ final class BridgeStatus {
   }
 
   private Map<?, ?> reportOn(SpanId span) {
-    return reported.getOrDefault(span.toString(), Map.of());
+    return bridges.reports().columns(answers, span.subject(), _ -> true);
   }
 
   /** Returns a row for each realm of each bridge. All backlogs are counted concurrently. */
@@ -106,14 +93,10 @@ final class BridgeStatus {
 
   private Map<String, @Nullable Object> row(
       Document<StoredBridge> bridge, SpanId id, Map<String, CompletableFuture<Pending>> counts) {
-    String owner = bridges.owner(bridge);
-    String idle = answers.byNode().containsKey(owner) ? "starting" : "on another node";
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
     row.put("bridge", id.bridge());
     row.put("realm", id.realm());
-    row.put("node", owner);
-    row.put("state", bridge.isPaused() ? "paused" : idle);
-    reportOn(id).forEach((name, value) -> row.put((String) name, value));
+    row.putAll(bridges.reports().row(answers, bridge, id.subject(), "on another node"));
     row.remove(POSITIONS);
     Pending total = Pending.NONE;
     Map<String, String> waits = new TreeMap<>();

@@ -13,7 +13,10 @@ import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.history.Clearings;
 import io.starling.kit.job.Job;
+import io.starling.kit.job.JobReports;
 import io.starling.kit.job.JobRunner;
+import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
@@ -58,13 +61,18 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     }
 
     @Override
+    public List<Status> statuses() {
+      return spans.stream().map(Span::status).toList();
+    }
+
+    @Override
     public boolean isSuperseded() {
       return spans.stream().anyMatch(Span::isSuperseded);
     }
   }
 
   private final BridgeKind kind = new BridgeKind();
-  private final ClusterReports reports;
+  private final JobReports<StoredBridge> reports;
   private final RealmStore realms;
   private final OtherFeatures features;
   private final Span.Services services;
@@ -82,7 +90,6 @@ final class Bridges implements DocumentHandler<StoredBridge> {
       RealmStore realms,
       Messaging messaging,
       OtherFeatures features) {
-    this.reports = reports;
     this.realms = realms;
     this.features = features;
     this.services =
@@ -97,6 +104,15 @@ final class Bridges implements DocumentHandler<StoredBridge> {
             new RealmBindings<>(kind.name(), realms.documents(), StoredBridge::realms));
     this.runner =
         new JobRunner<>(cluster, realms, kind.name(), LegacyOwners::owner, (each, _) -> run(each));
+    runner.setSubjects(Bridges::subjects);
+    this.reports =
+        new JobReports<>(
+            reports,
+            "bridge.status",
+            runner,
+            subject -> SpanId.of(subject).toString(),
+            (bridge, subject) ->
+                BridgeStatus.columns(spans(bridge), SpanId.of(subject), cluster.nodeName()));
     this.documents = new DocumentStore<>(kind, realms.documents(), this);
     documents.open();
     services.users().follow(documents);
@@ -120,10 +136,17 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     services.runs().register();
     services.bindings().adopt(List.of(document));
     StoredBridge stored = document.content();
-    return new Running(
+    List<Span> spans =
         stored.bridge().realms().stream()
-            .map(shared -> Span.start(stored, shared, ledger(stored.id(shared)), services))
-            .toList());
+            .map(shared -> new Span(stored, shared, ledger(stored.id(shared)), services))
+            .toList();
+    spans.forEach(Span::start); // Only now, so that a failed start leaves nothing running.
+    return new Running(spans);
+  }
+
+  private static List<Subject> subjects(Document<StoredBridge> document) {
+    StoredBridge stored = document.content();
+    return stored.bridge().realms().stream().map(shared -> stored.id(shared).subject()).toList();
   }
 
   @Override
@@ -159,7 +182,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
 
   @Override
   public void prepare(Edit<StoredBridge> edit) {
-    new BridgeEdit(this, reports, realms.directory(), edit).prepare();
+    new BridgeEdit(this, realms.directory(), edit).prepare();
   }
 
   @Override
@@ -167,7 +190,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
     services.bindings().commit(edits, writing);
     for (Edit<StoredBridge> edit : edits) {
       services.users().commit(edit, writing);
-      for (SpanId ended : new BridgeEdit(this, reports, realms.directory(), edit).endedSpans()) {
+      for (SpanId ended : new BridgeEdit(this, realms.directory(), edit).endedSpans()) {
         services.places().forget(ended, writing);
       }
       if (edit.action() == Edit.Action.DELETE) {
@@ -185,6 +208,14 @@ final class Bridges implements DocumentHandler<StoredBridge> {
   /** Returns false if the realm was deleted after the bridge was last loaded or resumed. */
   boolean serves(Document<StoredBridge> bridge, Uri realm) {
     return services.bindings().serves(bridge.id(), realm);
+  }
+
+  JobRunner<StoredBridge, ?> runner() {
+    return runner;
+  }
+
+  JobReports<StoredBridge> reports() {
+    return reports;
   }
 
   Router router() {

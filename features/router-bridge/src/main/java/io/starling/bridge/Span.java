@@ -99,7 +99,7 @@ final class Span {
   /** The memory for local durable events of the current or the latest connection. */
   private volatile BacklogWindow window;
 
-  private Span(StoredBridge stored, SpanDocument shared, Ledger ledger, Services services) {
+  Span(StoredBridge stored, SpanDocument shared, Ledger ledger, Services services) {
     this.services = services;
     this.id = stored.id(shared);
     this.bridge = stored.bridge();
@@ -118,11 +118,9 @@ final class Span {
     this.thread = Thread.ofVirtual().name("starling-bridge-" + bridge.name()).unstarted(this::run);
   }
 
-  /** Starts a span from its saved state. */
-  static Span start(StoredBridge stored, SpanDocument shared, Ledger ledger, Services services) {
-    Span span = new Span(stored, shared, ledger, services);
-    span.thread.start();
-    return span;
+  /** Starts from the saved state. */
+  void start() {
+    thread.start();
   }
 
   /** Stops, and returns at once. */

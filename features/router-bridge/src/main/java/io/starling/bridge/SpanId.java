@@ -6,6 +6,10 @@ import io.starling.wamp.uri.Uri;
 /** Identifies one realm of a bridge. */
 record SpanId(String bridge, String realm) {
 
+  static SpanId of(Subject subject) {
+    return new SpanId(subject.name(), subject.realm().text());
+  }
+
   Subject subject() {
     return new Subject(Uri.of(realm), "bridge", bridge);
   }

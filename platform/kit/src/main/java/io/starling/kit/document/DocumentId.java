@@ -6,7 +6,8 @@ import java.util.Comparator;
 /** Identifies a document among those of its kind. */
 public record DocumentId(Uri realm, String id) {
 
-  static final Comparator<DocumentId> ORDER =
+  /** Sorts by realm, and then by id. */
+  public static final Comparator<DocumentId> ORDER =
       Comparator.comparing((DocumentId key) -> key.realm().text()).thenComparing(DocumentId::id);
 
   static DocumentId of(Document<?> document) {

@@ -1,5 +1,6 @@
 package io.starling.kit.job;
 
+import io.starling.kit.report.Status;
 import io.starling.security.token.SecretStore;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,11 @@ public interface Job {
 
   /** Does periodic work, about once per second. It must not block. */
   default void tick() {}
+
+  /** Returns the state of each of the job's subjects, for {@link JobRunner#statuses}. */
+  default List<Status> statuses() {
+    return List.of();
+  }
 
   /** Returns the progress from which the next job continues, on any node. */
   default Map<String, String> checkpoint() {

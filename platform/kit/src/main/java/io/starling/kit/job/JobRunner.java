@@ -10,6 +10,8 @@ import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentId;
+import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
 import io.starling.router.loop.GuardedWork;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
@@ -22,17 +24,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs a {@link Job} for each document that this node owns, unless the document is paused. It
- * restarts a job when its document changes, and saves the checkpoints once per second. Owners are
- * chosen by {@link Assignments}.
+ * restarts a job when its document changes, and saves the checkpoints once per second. A failed
+ * start is retried with back-off. Owners are chosen by {@link Assignments}.
  *
  * <p>Threads: safe for all. Jobs are started and stopped on the runner's thread, which exists only
  * after there has been a document.
@@ -49,7 +53,11 @@ public final class JobRunner<T, J extends Job> {
   /** Starts jobs. */
   @FunctionalInterface
   public interface Starter<T, J> {
-    /** Starts a document's job from the latest checkpoint, which is empty for a new document. */
+    /**
+     * Starts a document's job from the latest checkpoint, which is empty for a new document. If it
+     * throws, it must leave nothing running. The status shows the message of a {@link
+     * io.starling.kit.FeatureException}.
+     */
     J start(Document<T> document, Map<String, String> checkpoint);
   }
 
@@ -69,6 +77,7 @@ public final class JobRunner<T, J extends Job> {
   private final String claimType;
   private final Starter<T, J> starter;
   private final Map<DocumentId, Run<T, J>> running = new ConcurrentHashMap<>();
+  private final Map<DocumentId, FailedStart> failed = new ConcurrentHashMap<>();
   private final Semaphore wakeUps = new Semaphore(0);
   private final Thread thread;
 
@@ -80,10 +89,11 @@ public final class JobRunner<T, J extends Job> {
 
   private long savedAt;
   private volatile boolean includesPaused;
+  private volatile Function<Document<T>, List<Subject>> subjects;
 
   // Guarded by this.
   private final Assignments<DocumentId, Checkpoint> assignments;
-  private final Map<DocumentId, Stored<T>> documents = new HashMap<>();
+  private final Map<DocumentId, Stored<T>> documents = new TreeMap<>(DocumentId.ORDER);
   private final Map<DocumentId, Claim<Checkpoint>> savedClaims = new HashMap<>();
   private final Set<String> olderNodes = new HashSet<>();
   private LiveNodes liveNodes;
@@ -107,6 +117,7 @@ public final class JobRunner<T, J extends Job> {
     this.realms = realms;
     this.claimType = kind + "-claim";
     this.starter = starter;
+    this.subjects = document -> List.of(new Subject(document.realm(), kind, document.id()));
     this.liveNodes = LiveNodes.of(Set.of(cluster.nodeName()));
     this.assignments = new Assignments<>(cluster.nodeName(), legacy);
     this.thread = Thread.ofVirtual().name("starling-" + kind + "-jobs").unstarted(this::run);
@@ -125,6 +136,11 @@ public final class JobRunner<T, J extends Job> {
   /** Runs jobs for paused documents too. Call it while the feature is opened. */
   public void includePaused() {
     includesPaused = true;
+  }
+
+  /** Gives a document several rows in the status. Call it while the feature is opened. */
+  public void setSubjects(Function<Document<T>, List<Subject>> ofDocument) {
+    subjects = ofDocument;
   }
 
   /** Takes the changes of the documents. Call it from {@code DocumentHandler.changed}. */
@@ -173,6 +189,56 @@ public final class JobRunner<T, J extends Job> {
   /** Returns the node that runs a document's job, or would run it if it were not paused. */
   public synchronized String owner(Document<T> document) {
     return assignments.owner(key(document));
+  }
+
+  /** Returns the documents that this node runs, or would run if they were not paused. */
+  public List<Document<T>> owned() {
+    return documents().stream().filter(this::owns).toList();
+  }
+
+  /** Returns whether this node is the {@link #owner}. */
+  public boolean owns(Document<T> document) {
+    return owner(document).equals(cluster.nodeName());
+  }
+
+  /** Returns the state of this node's jobs, including those that are paused or cannot start. */
+  public List<Status> statuses() {
+    List<Status> all = new ArrayList<>(failedStarts());
+    jobs().forEach(job -> all.addAll(job.statuses()));
+    for (Document<T> document : owned()) {
+      if (document.isPaused() && job(document) == null && failure(key(document)) == null) {
+        subjects(document).forEach(it -> all.add(new Status(it, Status.State.PAUSED, "")));
+      }
+    }
+    return all;
+  }
+
+  /** Returns the state of the jobs that this node has failed to start. */
+  public synchronized List<Status> failedStarts() {
+    List<Status> all = new ArrayList<>();
+    for (Document<T> document : documents()) {
+      FailedStart last = failure(key(document));
+      if (last != null) {
+        subjects(document)
+            .forEach(it -> all.add(new Status(it, Status.State.BLOCKED, last.problem())));
+      }
+    }
+    return all;
+  }
+
+  synchronized List<Document<T>> documents() {
+    return documents.values().stream().map(Stored::document).toList();
+  }
+
+  List<Subject> subjects(Document<T> document) {
+    return subjects.apply(document);
+  }
+
+  /** An edited or recreated document inherits no failure. */
+  private synchronized @Nullable FailedStart failure(DocumentId key) {
+    FailedStart last = failed.get(key);
+    Stored<T> stored = documents.get(key);
+    return last != null && stored != null && last.version() == stored.version() ? last : null;
   }
 
   /** Returns the latest checkpoint that this node knows for a document. */
@@ -288,6 +354,9 @@ public final class JobRunner<T, J extends Job> {
     synchronized (this) {
       nanos = Math.min(nanos, assignments.deadline().orElse(now + nanos) - now);
     }
+    for (FailedStart start : failed.values()) {
+      nanos = Math.min(nanos, start.retryAt() - now);
+    }
     if (wakeUps.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
       wakeUps.drainPermits();
     }
@@ -315,6 +384,7 @@ public final class JobRunner<T, J extends Job> {
     if (!outdated.isEmpty() || isSaveDeferred) {
       save();
     }
+    failed.keySet().retainAll(wanted.keySet());
     int before = running.size();
     wanted.forEach(this::startIfOwned);
     return running.size() > before;
@@ -333,18 +403,23 @@ public final class JobRunner<T, J extends Job> {
     synchronized (this) {
       lease = assignments.lease(key);
     }
-    if (lease != null
-        && (includesPaused || !stored.document().isPaused())
-        && !running.containsKey(key)) {
+    FailedStart last = failure(key);
+    if (lease == null || (stored.document().isPaused() && !includesPaused)) {
+      failed.remove(key);
+    } else if (!running.containsKey(key)
+        && (last == null || System.nanoTime() - last.retryAt() >= 0)) {
       try {
         Checkpoint saved = savedCheckpoint(key);
         J job = starter.start(stored.document(), saved.values());
+        failed.remove(key);
         running.put(key, new Run<>(key, stored, lease.epoch(), saved.originMillis(), job));
         stopped.remove(key);
-      } catch (RuntimeException bug) {
+      } catch (RuntimeException cause) {
+        int failures = last == null ? 1 : last.failures() + 1;
+        failed.put(key, FailedStart.of(stored.version(), failures, cause));
         LOG.atError()
             .addKeyValue("document", key.id())
-            .setCause(bug)
+            .setCause(cause)
             .log("cannot start the background job for a document");
       }
     }
