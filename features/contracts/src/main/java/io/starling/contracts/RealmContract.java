@@ -5,9 +5,9 @@ import io.starling.contracts.model.Contract;
 import io.starling.contracts.model.ContractSchemas;
 import io.starling.contracts.model.Procedure;
 import io.starling.contracts.model.SharedTypes;
-import io.starling.contracts.model.Subschemas;
 import io.starling.contracts.model.Values;
-import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.Subschemas;
+import io.starling.kit.schema.Violation;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -118,7 +118,7 @@ final class RealmContract {
       (isTopic ? topics : procedures).merge(uri, entry, RealmContract::overridden);
     } catch (IllegalArgumentException invalid) {
       String reason = String.valueOf(invalid.getMessage()).lines().findFirst().orElse("");
-      warnings.accept(ValueSchema.brief(uri + " is left out: " + reason));
+      warnings.accept(Violation.brief(uri + " is left out: " + reason));
     }
   }
 

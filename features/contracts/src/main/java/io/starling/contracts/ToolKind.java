@@ -7,7 +7,7 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.kit.schema.CheckBudget;
-import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.Violation;
 import io.starling.router.port.UriPatterns;
 import io.starling.settings.DocumentKeys;
 import io.starling.settings.DocumentKeys.Unknown;
@@ -85,8 +85,7 @@ final class ToolKind implements DocumentKind<ToolKind.Tool> {
       at.bind(Keys.class);
       CheckBudget.forSchemas()
           .run(() -> checkSchemas(at))
-          .forEach(
-              fault -> at.error(fault.split(" ", 2)[0], uri + ": " + ValueSchema.brief(fault)));
+          .forEach(fault -> at.error(fault.split(" ", 2)[0], uri + ": " + Violation.brief(fault)));
       if (UriPatterns.hasStar(uri)) {
         reading.findings().unusable("/" + key, "'" + uri + "' must be one URI, without '*'");
       }

@@ -6,7 +6,7 @@ import io.starling.contracts.validation.ValidationRule;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.Edit;
-import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.Violation;
 import io.starling.security.directory.Change;
 import io.starling.settings.Suggestion;
 import io.starling.wamp.uri.Uri;
@@ -59,7 +59,7 @@ record ValidationEdits(
     if (uris.stream().noneMatch(rule::covers)) {
       edit.warn(
           "the rule has no effect until a contract describes a matching URI"
-              + correction(rule, uris).map(it -> "; " + ValueSchema.brief(it)).orElse(""));
+              + correction(rule, uris).map(it -> "; " + Violation.brief(it)).orElse(""));
     }
   }
 

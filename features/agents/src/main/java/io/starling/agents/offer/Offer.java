@@ -2,6 +2,7 @@ package io.starling.agents.offer;
 
 import io.starling.kit.description.Description;
 import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.Violation;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,7 +49,7 @@ final class Offer {
     this.description = Description.of(document, found);
     this.arguments = Description.schema("arguments", description.arguments(), found);
     this.result = Description.schema("result", description.result(), found);
-    this.faults = found.stream().distinct().limit(FAULTS_MAX).map(ValueSchema::brief).toList();
+    this.faults = found.stream().distinct().limit(FAULTS_MAX).map(Violation::brief).toList();
   }
 
   // ----------------------------------------------------------------------- what it takes and gives

@@ -7,7 +7,7 @@ import io.starling.documents.DocumentBinder;
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.json.Json;
-import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.Violation;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.settings.Schema;
 import io.starling.settings.binding.Location;
@@ -157,7 +157,7 @@ public final class ContractReader {
           String pointer = Compiler.pointer(at + "/parameters", name);
           if (!names.contains(name)) {
             findings.fault(
-                pointer, "the topic's URI has no parameter {" + ValueSchema.brief(name) + "}");
+                pointer, "the topic's URI has no parameter {" + Violation.brief(name) + "}");
           } else if (!"string".equals(Values.object(schema).getOrDefault("type", "string"))) {
             findings.fault(
                 pointer + "/type",

@@ -2,6 +2,7 @@ package io.starling.contracts.model;
 
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
+import io.starling.kit.schema.Subschemas;
 import io.starling.settings.Suggestion;
 import java.util.List;
 import java.util.Map;

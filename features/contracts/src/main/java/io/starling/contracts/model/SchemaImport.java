@@ -3,6 +3,7 @@ package io.starling.contracts.model;
 import io.starling.contracts.model.SchemaResources.Place;
 import io.starling.documents.Findings;
 import io.starling.documents.json.Json;
+import io.starling.kit.schema.Subschemas;
 import io.starling.kit.work.RealmWorkers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

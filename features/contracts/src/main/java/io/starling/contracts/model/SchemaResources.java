@@ -1,6 +1,7 @@
 package io.starling.contracts.model;
 
 import io.starling.kit.schema.JsonPointers;
+import io.starling.kit.schema.Subschemas;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;

@@ -4,6 +4,7 @@ import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.kit.schema.CheckBudget;
 import io.starling.kit.schema.JsonPointers;
+import io.starling.kit.schema.Subschemas;
 import io.starling.kit.schema.ValueSchema;
 import io.starling.kit.schema.Violation;
 import io.starling.kit.work.RealmWorkers;
@@ -114,7 +115,7 @@ final class SchemaValidation {
   }
 
   private void checkTarget(Reference reference) {
-    String text = ValueSchema.brief(reference.text);
+    String text = Violation.brief(reference.text);
     if (!REFERENCE.matcher(reference.text).matches()) {
       fault(
           reference.at,

@@ -2,6 +2,7 @@ package io.starling.contracts.model;
 
 import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.SchemaSet;
+import io.starling.kit.schema.Subschemas;
 import io.starling.kit.schema.WampSchema;
 import java.util.ArrayDeque;
 import java.util.Collection;

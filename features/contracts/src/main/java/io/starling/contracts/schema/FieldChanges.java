@@ -4,7 +4,7 @@ import io.starling.contracts.model.Values;
 import io.starling.contracts.schema.Difference.Verdict;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.json.Json;
-import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.Violation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -146,7 +146,7 @@ final class FieldChanges {
                 field,
                 Verdict.UNKNOWN,
                 "an earlier member of the union accepts the values of "
-                    + ValueSchema.brief(member.names.toString())));
+                    + Violation.brief(member.names.toString())));
       }
     }
   }
@@ -184,7 +184,7 @@ final class FieldChanges {
                     new Meaning(
                         field + "/" + index,
                         Verdict.BREAKING,
-                        ValueSchema.brief(title) + " was moved"));
+                        Violation.brief(title) + " was moved"));
               }
             });
   }
@@ -202,17 +202,16 @@ final class FieldChanges {
 
   private void compareDefaults(String field, @Nullable String own, @Nullable String other) {
     if (own != null && !own.equals(other)) {
-      String change =
-          other == null ? " was removed" : " was changed to " + ValueSchema.brief(other);
+      String change = other == null ? " was removed" : " was changed to " + Violation.brief(other);
       meanings.add(
           new Meaning(
               field,
               other == null ? Verdict.UNKNOWN : Verdict.BREAKING,
-              "the default " + ValueSchema.brief(own) + change));
+              "the default " + Violation.brief(own) + change));
     } else if (own == null && other != null && !other.equals("null")) {
       meanings.add(
           new Meaning(
-              field, Verdict.UNKNOWN, "the default " + ValueSchema.brief(other) + " was added"));
+              field, Verdict.UNKNOWN, "the default " + Violation.brief(other) + " was added"));
     }
   }
 

@@ -1,6 +1,6 @@
 package io.starling.contracts.schema;
 
-import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.Violation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,9 +47,7 @@ final class Formats {
                         wanted ->
                             !UNRESTRICTED.contains(wanted)
                                 && sender.all(keyword).noneMatch(it -> isWithin(it, wanted)))
-                    .map(
-                        wanted ->
-                            ValueSchema.brief("values without the " + keyword + " " + wanted)))
+                    .map(wanted -> Violation.brief("values without the " + keyword + " " + wanted)))
         .findFirst();
   }
 

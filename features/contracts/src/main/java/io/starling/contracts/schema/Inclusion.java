@@ -5,7 +5,7 @@ import io.starling.contracts.schema.Shape.Bound;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.JsonPointers;
-import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.Violation;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -143,7 +143,7 @@ final class Inclusion {
       checkScalars(sent, own);
       Formats.mismatch(sent.shape, own).ifPresent(what -> require(sent, false, what));
     } else if (!allows(own, sent.listed.getFirst())) {
-      require(sent, false, "the value " + ValueSchema.brief(Json.write(sent.listed.getFirst())));
+      require(sent, false, "the value " + Violation.brief(Json.write(sent.listed.getFirst())));
     } else if (sent.type == ValueType.TEXT && Formats.mismatch(sent.shape, own).isPresent()) {
       doubt(sent, "listed values and a format");
     }
@@ -214,7 +214,7 @@ final class Inclusion {
         if (sent.shape.has("pattern")) {
           doubt(sent, "pattern");
         } else {
-          require(sent, false, "strings that do not match " + ValueSchema.brief(pattern));
+          require(sent, false, "strings that do not match " + Violation.brief(pattern));
         }
       }
     }

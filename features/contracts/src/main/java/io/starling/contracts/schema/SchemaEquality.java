@@ -1,9 +1,9 @@
 package io.starling.contracts.schema;
 
-import io.starling.contracts.model.Subschemas;
 import io.starling.contracts.model.Values;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.JsonPointers;
+import io.starling.kit.schema.Subschemas;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

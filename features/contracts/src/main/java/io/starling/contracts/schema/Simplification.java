@@ -1,8 +1,8 @@
 package io.starling.contracts.schema;
 
-import io.starling.contracts.model.Subschemas;
 import io.starling.contracts.model.Values;
 import io.starling.kit.schema.JsonPointers;
+import io.starling.kit.schema.Subschemas;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

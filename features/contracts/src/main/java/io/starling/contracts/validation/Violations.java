@@ -4,7 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.starling.contracts.validation.PayloadCheck.Subject;
 import io.starling.contracts.validation.ValidationRule.Mode;
-import io.starling.kit.schema.ValueSchema;
 import io.starling.kit.schema.Violation;
 import io.starling.router.port.Passage.Party;
 import java.time.InstantSource;
@@ -52,7 +51,7 @@ public final class Violations {
     Row row = new Row(1, clock.millis(), sender.session(), violation.redactedText());
     rows.asMap()
         .merge(
-            new Key(subject, ValueSchema.brief(sender.authid()), mode),
+            new Key(subject, Violation.brief(sender.authid()), mode),
             row,
             (old, _) -> new Row(old.count + 1, row.millis, row.session, row.problem));
   }

@@ -170,7 +170,7 @@ record BoundedKeywords(Subject subject) implements EvaluatorFactory {
     Set<String> values = new HashSet<>();
     allowed.forEach(each -> values.add(comparable(each)));
     String fault =
-        ValueSchema.brief(
+        Violation.brief(
             allowed.stream()
                 .map(BoundedKeywords::text)
                 .collect(Collectors.joining(" or ", "expected ", "")));

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class ValueSchema {
 
   private static final int FAULTS_MAX = 10;
-  static final int FAULT_MAX = 300;
 
   /** The schemas of schemas, which take long to read. */
   private static final Map<SpecificationVersion, Prepared> DIALECTS = new ConcurrentHashMap<>();
@@ -75,7 +74,7 @@ public final class ValueSchema {
     Prepared dialect = dialect(schema);
     return dialect.validator.validate(dialect.uri, new PlainNode(schema, "")).getErrors().stream()
         .max(Comparator.comparingInt(error -> error.getInstanceLocation().length()))
-        .map(error -> Violation.at(error.getInstanceLocation(), brief(error.getError())))
+        .map(error -> Violation.at(error.getInstanceLocation(), Violation.brief(error.getError())))
         .orElse(null);
   }
 
@@ -128,16 +127,11 @@ public final class ValueSchema {
     }
   }
 
-  /** Shortens an error message, which can quote a long schema or value. */
-  public static String brief(String fault) {
-    return fault.length() > FAULT_MAX ? fault.substring(0, FAULT_MAX) + "..." : fault;
-  }
-
   private static List<String> faults(Prepared by, @Nullable Object value) {
     return by.validator.validate(by.uri, new PlainNode(value, "")).getErrors().stream()
         .map(
             fault ->
-                brief(
+                Violation.brief(
                     (fault.getInstanceLocation().isEmpty()
                             ? ""
                             : fault.getInstanceLocation() + ": ")

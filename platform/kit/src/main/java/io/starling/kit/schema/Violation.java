@@ -10,6 +10,13 @@ package io.starling.kit.schema;
  */
 public record Violation(String field, String redactedField, String problem) {
 
+  static final int TEXT_MAX = 300;
+
+  /** Shortens an error message, which can quote a long schema or value. */
+  public static String brief(String text) {
+    return text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "..." : text;
+  }
+
   /** Returns a violation whose pointer contains nothing from the payload. */
   public static Violation at(String field, String problem) {
     return new Violation(field, field, problem);
@@ -26,6 +33,6 @@ public record Violation(String field, String redactedField, String problem) {
   }
 
   private String text(String pointer) {
-    return pointer.isEmpty() ? problem : ValueSchema.brief(pointer) + ": " + problem;
+    return pointer.isEmpty() ? problem : brief(pointer) + ": " + problem;
   }
 }

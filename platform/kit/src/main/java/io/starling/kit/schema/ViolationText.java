@@ -35,7 +35,7 @@ final class ViolationText {
     }
     String missing = failure.missing() == null ? "" : segment(failure.missing());
     return new Violation(
-        field + missing, redacted + missing, ValueSchema.brief(start + problem(failure)));
+        field + missing, redacted + missing, Violation.brief(start + problem(failure)));
   }
 
   private static String segment(Object key) {
@@ -97,7 +97,7 @@ final class ViolationText {
           !keyword.name().equals("const") && keyword.argument() instanceof List<?> list
               ? list
               : Collections.singletonList(keyword.argument());
-      for (int i = 0; i < all.size() && length <= 2 * ValueSchema.FAULT_MAX; i++) {
+      for (int i = 0; i < all.size() && length <= 2 * Violation.TEXT_MAX; i++) {
         String text = isType ? plain(all.get(i)).replace("string", string) : json(all.get(i));
         length += text.length();
         allowed.add(text);
@@ -107,7 +107,7 @@ final class ViolationText {
   }
 
   private static String plain(@Nullable Object scalar) {
-    return ValueSchema.brief(String.valueOf(scalar));
+    return Violation.brief(String.valueOf(scalar));
   }
 
   private static String json(@Nullable Object value) {
@@ -124,10 +124,9 @@ final class ViolationText {
         write(field.getKey(), out);
         write(field.getValue(), out.append(':'));
       }
-      case String text -> out.append(Json.write(ValueSchema.brief(text)));
+      case String text -> out.append(Json.write(Violation.brief(text)));
       case byte[] bytes ->
-          out.append(
-              Json.write(Arrays.copyOf(bytes, Math.min(bytes.length, ValueSchema.FAULT_MAX))));
+          out.append(Json.write(Arrays.copyOf(bytes, Math.min(bytes.length, Violation.TEXT_MAX))));
       case null, default -> out.append(value);
     }
   }
@@ -135,7 +134,7 @@ final class ViolationText {
   private static void writeAll(char open, Collection<?> parts, char close, StringBuilder out) {
     out.append(open);
     for (Iterator<?> rest = parts.iterator();
-        rest.hasNext() && out.length() <= ValueSchema.FAULT_MAX; ) {
+        rest.hasNext() && out.length() <= Violation.TEXT_MAX; ) {
       write(rest.next(), out);
       out.append(rest.hasNext() ? "," : "");
     }

@@ -55,7 +55,7 @@ public final class WampSchema {
       Failure failure = new Evaluation(CheckBudget.present()).check(compiled(), value);
       return failure == null ? null : ViolationText.of(failure);
     } catch (IllegalArgumentException failed) {
-      return Violation.at("", ValueSchema.brief("cannot be validated: it " + failed.getMessage()));
+      return Violation.at("", Violation.brief("cannot be validated: it " + failed.getMessage()));
     }
   }
 

@@ -1,4 +1,4 @@
-package io.starling.contracts.model;
+package io.starling.kit.schema;
 
 import io.starling.documents.expression.Compiler;
 import java.util.ArrayList;
@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the schemas inside a schema. A property or an example can be called {@code $ref} too, so a
@@ -48,8 +49,8 @@ public final class Subschemas {
   /** Returns a copy of a schema with every {@code $ref} replaced, at any depth. */
   public static Object withReferences(Object schema, UnaryOperator<String> replacement) {
     Object copy = map(schema, (_, part) -> withReferences(part, replacement));
-    if (Values.object(copy).get("$ref") instanceof String reference) {
-      Values.object(copy).put("$ref", replacement.apply(reference));
+    if (members(copy).get("$ref") instanceof String reference) {
+      members(copy).put("$ref", replacement.apply(reference));
     }
     return copy;
   }
@@ -59,7 +60,7 @@ public final class Subschemas {
     if (!(schema instanceof Map)) {
       return schema;
     }
-    Map<String, Object> copy = new LinkedHashMap<>(Values.object(schema));
+    Map<String, Object> copy = new LinkedHashMap<>(members(schema));
     copy.replaceAll(
         (keyword, value) ->
             value != null && holdsSchemas(keyword)
@@ -79,10 +80,16 @@ public final class Subschemas {
       return parts;
     }
     if (NAMED.contains(keyword) && value instanceof Map) {
-      Map<String, Object> parts = new LinkedHashMap<>(Values.object(value));
+      Map<String, Object> parts = new LinkedHashMap<>(members(value));
       parts.replaceAll((name, part) -> replacement.apply(Compiler.pointer(pointer, name), part));
       return parts;
     }
     return replacement.apply(pointer, value);
+  }
+
+  /** Returns the members of an object; none for any other value. */
+  @SuppressWarnings("unchecked") // Parsed objects have string keys.
+  static Map<String, Object> members(@Nullable Object value) {
+    return value instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
   }
 }
