@@ -126,6 +126,11 @@
       <artifactId>jackson-dataformat-cbor</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.harrel</groupId>
+      <artifactId>json-schema</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.CheckBudget;
-import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.WampSchema;
 import io.starling.node.testing.HttpGet;
 import io.starling.node.testing.TestNode;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.Map;
 final class ServedDescription {
 
   private final Map<String, Object> document;
-  private final Map<Object, ValueSchema> compiled = new HashMap<>();
+  private final Map<Object, WampSchema> compiled = new HashMap<>();
 
   ServedDescription(TestNode node) throws IOException {
     String address = node.node().listeners().get("admin-http").getFirst();
@@ -64,7 +64,8 @@ final class ServedDescription {
   private synchronized List<String> faults(Map<String, Object> schema, Object value) {
     return new CheckBudget(Long.MAX_VALUE, IllegalStateException::new)
         .run(
-            () -> compiled.computeIfAbsent(schema, it -> ValueSchema.of(closed(it))).faults(value));
+            () ->
+                compiled.computeIfAbsent(schema, it -> WampSchema.read(closed(it))).faults(value));
   }
 
   /** Inlines references, and forbids undeclared fields. */

@@ -1,8 +1,8 @@
 package io.starling.agents.offer;
 
 import io.starling.kit.description.Description;
-import io.starling.kit.schema.ValueSchema;
 import io.starling.kit.schema.Violation;
+import io.starling.kit.schema.WampSchema;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,8 +39,8 @@ final class Offer {
   /** What is wrong with its description; it is not offered then. */
   final List<String> faults;
 
-  private final @Nullable ValueSchema arguments;
-  private final @Nullable ValueSchema result;
+  private final @Nullable WampSchema arguments;
+  private final @Nullable WampSchema result;
 
   Offer(Uri uri, Map<String, ?> document, boolean isTopic) {
     List<String> found = new ArrayList<>();

@@ -4,8 +4,8 @@ import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.kit.schema.CheckBudget;
 import io.starling.kit.schema.JsonPointers;
+import io.starling.kit.schema.SchemaSyntax;
 import io.starling.kit.schema.Subschemas;
-import io.starling.kit.schema.ValueSchema;
 import io.starling.kit.schema.Violation;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.settings.Suggestion;
@@ -26,8 +26,6 @@ final class SchemaValidation {
 
   /** The pointer to a subschema is copied for everything below it. */
   private static final int STEP_MAX = 256;
-
-  static final Pattern REFERENCE = Pattern.compile("#(?:/[\\w$.~/-]++)?");
 
   /** The pointers of the subschemas that apply to the same value as their parent. */
   private static final Pattern IN_PLACE =
@@ -105,7 +103,7 @@ final class SchemaValidation {
   private void checkKeywordValues(String at, Object schema) {
     RealmWorkers.checkTime();
     try {
-      Violation wrong = CheckBudget.forSchemas().run(() -> ValueSchema.syntaxError(schema));
+      Violation wrong = CheckBudget.forSchemas().run(() -> SchemaSyntax.error(schema));
       if (wrong != null) {
         fault(at + wrong.field(), wrong.problem());
       }
@@ -116,7 +114,7 @@ final class SchemaValidation {
 
   private void checkTarget(Reference reference) {
     String text = Violation.brief(reference.text);
-    if (!REFERENCE.matcher(reference.text).matches()) {
+    if (!JsonPointers.isPlain(reference.text)) {
       fault(
           reference.at,
           "cannot refer to " + text + "; add the schema to types, and write '#/types/NAME'");

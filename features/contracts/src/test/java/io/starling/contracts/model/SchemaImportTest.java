@@ -37,6 +37,8 @@ class SchemaImportTest {
           {type: array, items: {$ref: '#'}}                                     | [[]]    | [[1]]
           {items: {$id: My Tree, type: array, items: {$ref: My Tree}}}          | [[[]]]  | [[1]]
           {$defs: {A: {$id: A, items: {$ref: B}}, B: {$id: B, const: 1}}, $ref: A} | [1]  | [2]
+          {items: [{const: 1}, {$ref: '#/items/0'}]}                            | [1, 1]  | [1, 2]
+          {items: [{const: 1}, {$ref: '#/prefixItems/0'}]}                      | [1, 1]  | [1, 2]
           {items: {$ref: Count}}                                                | [1]     | [a]
           {items: [{type: integer}], additionalItems: false}                    | [1]     | [1, 1]
           {$schema: 'http://json-schema.org/draft-07/schema#', items: [{const: 1}]} | [1, 2] | [2]
@@ -69,7 +71,7 @@ class SchemaImportTest {
     Object toAll = IntStream.range(0, 12).mapToObj(i -> Map.of("$ref", "r" + i)).toList();
     Object all =
         IntStream.range(0, 12)
-            .mapToObj(i -> Map.of("$id", "r" + i, "$dynamicAnchor", "a", "prefixItems", toAll))
+            .mapToObj(i -> Map.of("$id", "r" + i, "$dynamicAnchor", "a" + i, "prefixItems", toAll))
             .toList();
 
     assertThatThrownBy(

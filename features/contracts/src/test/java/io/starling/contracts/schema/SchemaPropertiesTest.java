@@ -2,17 +2,19 @@ package io.starling.contracts.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.harrel.jsonschema.Validator;
+import dev.harrel.jsonschema.ValidatorFactory;
 import io.starling.contracts.model.Contract;
 import io.starling.contracts.model.ContractReader;
 import io.starling.documents.Findings;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.CheckBudget;
-import io.starling.kit.schema.ValueSchema;
 import io.starling.kit.schema.Violation;
 import io.starling.kit.schema.WampSchema;
 import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -142,13 +144,16 @@ class SchemaPropertiesTest {
             return; // The library knows no binary values.
           }
           WampSchema ours = WampSchema.of(schema);
-          ValueSchema theirs = CheckBudget.forSchemas().run(() -> ValueSchema.of(schema));
+          Validator theirs =
+              new ValidatorFactory().withDisabledSchemaValidation(true).createValidator();
+          URI uri = theirs.registerSchema(Json.write(schema));
           for (Object value : values) {
-            boolean isValid = CheckBudget.forSchemas().run(() -> theirs.faults(value)).isEmpty();
+            boolean isValid = theirs.validate(uri, Json.write(value)).isValid();
             verdicts[isValid ? 1 : 0]++;
             assertThat(violation(ours, value) == null)
                 .as("%s for %s", value, schema)
-                .isEqualTo(isValid);
+                .isEqualTo(isValid)
+                .isEqualTo(CheckBudget.forSchemas().run(() -> ours.faults(value)).isEmpty());
           }
         });
     assertThat(Math.min(verdicts[0], verdicts[1])).isGreaterThan(Seeds.count(SEEDS));

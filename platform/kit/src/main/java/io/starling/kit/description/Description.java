@@ -1,6 +1,6 @@
 package io.starling.kit.description;
 
-import io.starling.kit.schema.ValueSchema;
+import io.starling.kit.schema.WampSchema;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Binder;
 import io.starling.settings.binding.Spelling;
@@ -86,10 +86,10 @@ public record Description(
    *
    * @return null if there is none, or after adding its error to the faults
    */
-  public static @Nullable ValueSchema schema(
+  public static @Nullable WampSchema schema(
       String key, @Nullable Object schema, List<String> faults) {
     try {
-      return schema == null ? null : ValueSchema.of(schema);
+      return schema == null ? null : WampSchema.read(schema);
     } catch (IllegalArgumentException unsound) {
       faults.add(key + " " + unsound.getMessage());
       return null;

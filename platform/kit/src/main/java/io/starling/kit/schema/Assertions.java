@@ -31,7 +31,7 @@ final class Assertions {
     return switch (argument) {
       case Number limit -> ofLimit(keyword, limit);
       case String text when keyword.equals("pattern") -> {
-        LinearPattern pattern = LinearPattern.of(text);
+        LinearPattern pattern = LinearPattern.orFailing(text);
         yield new Assertion(keyword, TEXT, (value, _) -> pattern.isIn(value.toString()));
       }
 
@@ -48,8 +48,10 @@ final class Assertions {
       case "maximum" -> bound(keyword, limit, -1, true);
       case "exclusiveMaximum" -> bound(keyword, limit, -1, false);
       case "multipleOf" ->
-          new Assertion(
-              keyword, NUMBERS, (value, budget) -> isMultiple((Number) value, limit, budget));
+          limit.doubleValue() == 0
+              ? null
+              : new Assertion(
+                  keyword, NUMBERS, (value, budget) -> isMultiple((Number) value, limit, budget));
       case "minLength", "maxLength" -> size(keyword, STRINGS, limit.doubleValue());
       case "minItems", "maxItems" -> size(keyword, ARRAYS, limit.doubleValue());
       case "minProperties", "maxProperties" -> size(keyword, OBJECTS, limit.doubleValue());

@@ -15,16 +15,9 @@ public final class CheckBudget {
   /** Of the check that a thread is at. */
   private static final ScopedValue<CheckBudget> PRESENT = ScopedValue.newInstance();
 
-  /** Deeper ones would not fit on the stack of a thread. */
-  private static final int DEPTH_MAX = 300;
-
   private final Supplier<RuntimeException> end;
   private long left;
   private long workLeft;
-  private int depth;
-
-  /** How long the way was to the schema that is looked at, by references. */
-  private int way;
 
   /**
    * Makes one that nothing was taken of.
@@ -94,25 +87,5 @@ public final class CheckBudget {
     if (workLeft < 0) {
       throw end.get();
     }
-  }
-
-  /**
-   * Goes to a schema inside of the present one, or to another one; {@link #leave} follows.
-   *
-   * @param steps how long the way there is
-   * @throws IllegalArgumentException when that leads too deep
-   */
-  void enter(int steps) {
-    if (++depth > DEPTH_MAX) {
-      throw new IllegalArgumentException(
-          "is infinitely recursive, or is nested in more than " + DEPTH_MAX + " levels");
-    }
-    way += steps;
-    take(way);
-  }
-
-  void leave(int steps) {
-    depth--;
-    way -= steps;
   }
 }

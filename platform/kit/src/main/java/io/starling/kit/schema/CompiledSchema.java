@@ -25,6 +25,9 @@ final class CompiledSchema {
 
   record PatternProperty(LinearPattern pattern, CompiledSchema schema) {}
 
+  /** Stands for the target of a dangling reference. It refuses only the values that reach it. */
+  record Missing(String reference) {}
+
   final Map<?, ?> written;
   final boolean isFalse;
   final boolean isBinary;
@@ -57,8 +60,11 @@ final class CompiledSchema {
   @Nullable CompiledSchema unevaluatedItems;
 
   CompiledSchema(Object schema) {
-    written = schema instanceof Map<?, ?> keywords ? keywords : Map.of();
-    isFalse = schema.equals(false);
+    written =
+        schema instanceof Missing(String reference)
+            ? Map.of(Failure.NOTHING, reference)
+            : Subschemas.members(schema);
+    isFalse = Boolean.FALSE.equals(schema) || schema instanceof Missing;
     isBinary = WampSchema.isBinary(written);
     types = ValueType.named(written.get("type"), isBinary);
   }

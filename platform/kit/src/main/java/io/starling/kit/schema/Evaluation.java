@@ -10,7 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates one value, and stops at the first failure. Each method returns null for a match.
+ * Validates one value. By default, it stops at the first failure. Each method returns null for a
+ * match.
  *
  * <p>The parameter {@code evaluated} collects the positions of the fields or items that a schema
  * has described. It is null unless {@code unevaluatedProperties} or {@code unevaluatedItems} needs
@@ -25,10 +26,25 @@ final class Evaluation {
   private static final int DEPTH_MAX = 800;
 
   private final CheckBudget budget;
+  private boolean isJson;
+  private int continuations;
   private int depth;
 
   Evaluation(CheckBudget budget) {
     this.budget = budget;
+  }
+
+  /**
+   * Returns an evaluation that knows only JSON's types: text and binary values are both strings,
+   * and NaN is a number.
+   *
+   * @param continuations how often it continues with the next field or item after a failure
+   */
+  static Evaluation ofJson(CheckBudget budget, int continuations) {
+    Evaluation evaluation = new Evaluation(budget);
+    evaluation.isJson = true;
+    evaluation.continuations = continuations;
+    return evaluation;
   }
 
   @Nullable Failure check(CompiledSchema schema, @Nullable Object value) {
@@ -70,7 +86,8 @@ final class Evaluation {
   private @Nullable Failure checkOwn(
       CompiledSchema schema, @Nullable Object value, ValueType type) {
     budget.spend(STEP + schema.assertions.length);
-    if (schema.isFalse || !schema.types.contains(type)) {
+    if (schema.isFalse
+        || !(schema.types.contains(type) || (isJson && schema.types.contains(type.inJson())))) {
       return Failure.of(schema, schema.isFalse ? Failure.NOTHING : "type", type);
     }
     for (Choice choice : schema.choices) {
@@ -82,7 +99,8 @@ final class Evaluation {
     for (Assertion assertion : schema.assertions) {
       if (value != null
           && assertion.types().contains(type)
-          && !assertion.test().test(value, budget)) {
+          && !assertion.test().test(value, budget)
+          && !(isJson && assertion.equals(Assertions.NO_TEXT))) {
         return Failure.of(schema, assertion.keyword(), type);
       }
     }
@@ -140,9 +158,13 @@ final class Evaluation {
 
   private @Nullable Failure checkObject(
       CompiledSchema schema, Map<?, ?> object, @Nullable BitSet evaluated) {
+    Failure all = null;
     for (String name : schema.required) {
       if (!has(object, name)) {
-        return Failure.ofMissing(schema, name, null);
+        all = Failure.ofMissing(schema, name, null).after(all);
+        if (continuations-- <= 0) {
+          return all;
+        }
       }
     }
     if (schema.describesFields()) {
@@ -151,16 +173,19 @@ final class Evaluation {
         String name = String.valueOf(field.getKey());
         Failure failure = schema.propertyNames == null ? null : check(schema.propertyNames, name);
         if (failure != null) {
-          return failure.under(null, false);
+          return failure.under(null, false).after(all);
         }
         failure = checkField(schema, name, field.getValue(), position++, evaluated);
         if (failure != null) {
-          return failure.under(name, schema.properties.containsKey(name));
+          all = failure.under(name, schema.properties.containsKey(name)).after(all);
+          if (continuations-- <= 0) {
+            return all;
+          }
         }
       }
     }
-    return schema.dependentRequired.isEmpty() && schema.dependentSchemas.isEmpty()
-        ? null
+    return all != null || (schema.dependentRequired.isEmpty() && schema.dependentSchemas.isEmpty())
+        ? all
         : checkDependents(schema, object, evaluated);
   }
 
@@ -217,6 +242,7 @@ final class Evaluation {
 
   private @Nullable Failure checkArray(
       CompiledSchema schema, List<?> items, @Nullable BitSet evaluated) {
+    Failure all = null;
     int index = 0;
     for (; index < items.size(); index++) {
       CompiledSchema applied =
@@ -226,14 +252,17 @@ final class Evaluation {
       }
       Failure failure = check(applied, items.get(index));
       if (failure != null) {
-        return failure.under(index, true);
+        all = failure.under(index, true).after(all);
+        if (continuations-- <= 0) {
+          return all;
+        }
       }
     }
     if (evaluated != null) {
       evaluated.set(0, index);
     }
-    return schema.contains == null
-        ? null
+    return all != null || schema.contains == null
+        ? all
         : checkContains(schema, schema.contains, items, evaluated);
   }
 

@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param path leads to the value; null for the value at hand
  * @param rulesOut whether the value has another type or tag, so its sender meant another
  *     alternative
+ * @param next another failure of the same value, if the evaluation lists several
  */
 record Failure(
     List<Keyword> expected,
     ValueType found,
     @Nullable String missing,
     @Nullable Step path,
-    boolean rulesOut) {
+    boolean rulesOut,
+    @Nullable Failure next) {
 
   /** A message is cut off before it has listed this many. */
   static final int EXPECTED_MAX = 50;
@@ -44,7 +46,7 @@ record Failure(
 
   static Failure of(CompiledSchema schema, String keyword, ValueType found) {
     boolean rulesOut = keyword.equals("type") || keyword.equals("enum") || keyword.equals("const");
-    return new Failure(List.of(new Keyword(schema, keyword)), found, null, null, rulesOut);
+    return new Failure(List.of(new Keyword(schema, keyword)), found, null, null, rulesOut, null);
   }
 
   /**
@@ -52,19 +54,19 @@ record Failure(
    */
   static Failure ofMissing(CompiledSchema schema, String name, @Nullable String cause) {
     return new Failure(
-        List.of(new Keyword(schema, "required", cause)), ValueType.OBJECT, name, null, false);
+        List.of(new Keyword(schema, "required", cause)), ValueType.OBJECT, name, null, false, null);
   }
 
   static Failure ofTag(String field, List<Choice> tags) {
     List<Keyword> expected =
         tags.stream().limit(EXPECTED_MAX).map(it -> new Keyword(it.owner(), it.keyword())).toList();
-    return new Failure(expected, ValueType.TEXT, null, new Step(field, true, 1, null), true);
+    return new Failure(expected, ValueType.TEXT, null, new Step(field, true, 1, null), true, null);
   }
 
   static Failure ofAll(List<Failure> alternatives) {
     List<Keyword> expected =
         alternatives.stream().flatMap(it -> it.expected.stream()).limit(EXPECTED_MAX).toList();
-    return new Failure(expected, alternatives.getFirst().found, null, null, true);
+    return new Failure(expected, alternatives.getFirst().found, null, null, true, null);
   }
 
   int depth() {
@@ -73,6 +75,25 @@ record Failure(
 
   /** Returns this failure as the enclosing object or array sees it. */
   Failure under(@Nullable Object key, boolean isPublic) {
-    return new Failure(expected, found, missing, new Step(key, isPublic, depth() + 1, path), false);
+    return new Failure(
+        expected,
+        found,
+        missing,
+        new Step(key, isPublic, depth() + 1, path),
+        false,
+        next == null ? null : next.under(key, isPublic));
+  }
+
+  /** Returns the earlier failures, followed by this one. */
+  Failure after(@Nullable Failure earlier) {
+    return earlier == null
+        ? this
+        : new Failure(
+            earlier.expected,
+            earlier.found,
+            earlier.missing,
+            earlier.path,
+            earlier.rulesOut,
+            after(earlier.next));
   }
 }

@@ -75,6 +75,21 @@ final class LinearPattern {
     return new LinearPattern(text, steps);
   }
 
+  /** Like {@link #of}, but an unsupported pattern throws only when a string reaches it. */
+  static LinearPattern orFailing(String text) {
+    try {
+      return of(text);
+    } catch (IllegalArgumentException unsupported) {
+      String reason = unsupported.getMessage();
+      CheckBudget.present().take((long) STEP_SIZE * PatternReader.STEPS_MAX);
+      Condition failing =
+          (_, _) -> {
+            throw new IllegalArgumentException(reason);
+          };
+      return new LinearPattern(text, List.of(new Step.Where(failing)));
+    }
+  }
+
   /** Returns whether it is somewhere in a text. */
   boolean isIn(String where) {
     return new Search(steps, where).finds(0, false, -1);

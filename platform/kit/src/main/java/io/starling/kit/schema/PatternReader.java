@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class PatternReader {
 
   /** What is repeated a number of times is written out. */
-  private static final int STEPS_MAX = 10_000;
+  static final int STEPS_MAX = 10_000;
 
   private static final int DEPTH_MAX = 100;
 

@@ -46,6 +46,13 @@ final class SchemaCompiler {
     this.shared = shared;
   }
 
+  /** Compiles a schema that stands alone, and is not in the {@link StandardForm} yet. */
+  static CompiledSchema ofAnyDraft(Object written) {
+    return new SchemaCompiler(
+            StandardForm.of(written, CheckBudget.present()), _ -> null, new HashMap<>())
+        .run();
+  }
+
   CompiledSchema run() {
     CompiledSchema compiled = schema(root);
     List<Union> unions = new ArrayList<>();
@@ -80,10 +87,10 @@ final class SchemaCompiler {
       return newlyShared.computeIfAbsent(reference, _ -> schema(outside));
     }
     Object inside = JsonPointers.resolve(root, reference);
-    if (inside == null) {
-      throw new IllegalArgumentException("needs the missing schema " + reference);
-    }
-    return schema(inside);
+    return schema(
+        inside instanceof Map || inside instanceof Boolean
+            ? inside
+            : new CompiledSchema.Missing(reference));
   }
 
   private void compileAssertions(CompiledSchema schema) {
@@ -140,7 +147,7 @@ final class SchemaCompiler {
     schema.properties = byName(schema, "properties", this::schema);
     schema.patternProperties =
         byName(schema, "patternProperties", this::schema).entrySet().stream()
-            .map(it -> new PatternProperty(LinearPattern.of(it.getKey()), it.getValue()))
+            .map(it -> new PatternProperty(LinearPattern.orFailing(it.getKey()), it.getValue()))
             .toArray(PatternProperty[]::new);
     schema.additionalProperties = one(schema, "additionalProperties");
     schema.propertyNames = one(schema, "propertyNames");

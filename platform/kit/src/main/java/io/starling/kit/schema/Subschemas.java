@@ -3,12 +3,13 @@ package io.starling.kit.schema;
 import io.starling.documents.expression.Compiler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +47,32 @@ public final class Subschemas {
             });
   }
 
-  /** Returns a copy of a schema with every {@code $ref} replaced, at any depth. */
-  public static Object withReferences(Object schema, UnaryOperator<String> replacement) {
+  /** Returns the direct subschemas by their relative JSON pointers. */
+  public static Map<String, Object> of(Object schema) {
+    Map<String, Object> parts = new LinkedHashMap<>();
+    forEach(schema, parts::put);
+    return parts;
+  }
+
+  /** Returns every {@code $ref} of a schema, at any depth. */
+  public static Set<String> references(Object schema) {
+    Set<String> found = new LinkedHashSet<>();
+    Object _ =
+        withReferences(
+            schema,
+            it -> {
+              found.add(it);
+              return it;
+            });
+    return found;
+  }
+
+  /** Returns a copy of a schema with every {@code $ref} replaced, or removed for null. */
+  public static Object withReferences(
+      Object schema, Function<String, @Nullable String> replacement) {
     Object copy = map(schema, (_, part) -> withReferences(part, replacement));
     if (members(copy).get("$ref") instanceof String reference) {
-      members(copy).put("$ref", replacement.apply(reference));
+      members(copy).compute("$ref", (_, _) -> replacement.apply(reference));
     }
     return copy;
   }

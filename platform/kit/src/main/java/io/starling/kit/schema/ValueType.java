@@ -59,6 +59,11 @@ enum ValueType {
     return types;
   }
 
+  /** Returns the nearest type that JSON has. */
+  ValueType inJson() {
+    return this == BINARY ? TEXT : this == NOT_FINITE ? FRACTION : this;
+  }
+
   boolean isContainer() {
     return this == ARRAY || this == OBJECT;
   }

@@ -45,7 +45,10 @@ final class ViolationText {
   private static String problem(Failure failure) {
     Keyword keyword = failure.expected().getFirst();
     return switch (keyword.name()) {
-      case Failure.NOTHING -> "is not allowed";
+      case Failure.NOTHING ->
+          keyword.argument() == null
+              ? "is not allowed"
+              : "needs the missing schema " + plain(keyword.argument());
       case "required" ->
           "is required"
               + (keyword.argument() == null ? "" : " together with " + plain(keyword.argument()));

@@ -1,6 +1,8 @@
 package io.starling.kit.schema;
 
 import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +14,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WampSchema {
 
+  private static final int FAULTS_MAX = 10;
   private static final SoftReference<CompiledSchema> NOT_COMPILED = new SoftReference<>(null);
 
   private final Object written;
-  private final SchemaSet set;
+
+  /** Null for a description's schema. */
+  private final @Nullable SchemaSet set;
+
   private volatile SoftReference<CompiledSchema> compiled = NOT_COMPILED;
 
-  WampSchema(Object written, SchemaSet set) {
+  WampSchema(Object written, @Nullable SchemaSet set) {
     this.written = written;
     this.set = set;
   }
@@ -26,11 +32,24 @@ public final class WampSchema {
   /**
    * Returns a schema that is compiled when it is first used, and needs no budget until then.
    *
-   * @param written has no {@linkplain ValueSchema#syntaxError syntax error}, and its references are
-   *     JSON pointers
+   * @param written has no {@linkplain SchemaSyntax syntax error}, and is in the {@link
+   *     StandardForm}
    */
   public static WampSchema of(Object written) {
     return new SchemaSet(_ -> null).schema(written);
+  }
+
+  /**
+   * Checks and compiles a description's schema, which can name any draft since the fourth.
+   *
+   * @throws IllegalArgumentException if it is invalid, or the budget is used up
+   */
+  public static WampSchema read(Object written) {
+    Violation error = SchemaSyntax.error(written);
+    if (error != null) {
+      throw new IllegalArgumentException("is not a JSON Schema: " + error.text());
+    }
+    return new WampSchema(written, null).prepare();
   }
 
   /** Returns whether the type {@code string} means a binary value in a schema. */
@@ -59,10 +78,32 @@ public final class WampSchema {
     }
   }
 
+  /**
+   * Returns several reasons why a value does not match, so that an agent can correct them at once.
+   * There are none for a value without a {@link #violation}. Agents and MCP servers know only JSON,
+   * so there are also none if the value matches in {@linkplain Evaluation#ofJson JSON's types}.
+   */
+  public List<String> faults(@Nullable Object value) {
+    CheckBudget budget = CheckBudget.present();
+    try {
+      if (new Evaluation(budget).check(compiled(), value) == null) {
+        return List.of();
+      }
+      List<String> faults = new ArrayList<>();
+      Failure first = Evaluation.ofJson(budget, 4 * FAULTS_MAX).check(compiled(), value);
+      for (Failure each = first; each != null && faults.size() < FAULTS_MAX; each = each.next()) {
+        faults.add(ViolationText.of(each).text());
+      }
+      return faults;
+    } catch (IllegalArgumentException failed) {
+      return List.of(Violation.brief("the schema " + failed.getMessage()));
+    }
+  }
+
   private CompiledSchema compiled() {
     CompiledSchema present = compiled.get();
     if (present == null) {
-      present = set.compile(written);
+      present = set == null ? SchemaCompiler.ofAnyDraft(written) : set.compile(written);
       compiled = new SoftReference<>(present);
     }
     return present;

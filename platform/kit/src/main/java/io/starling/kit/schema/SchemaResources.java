@@ -1,18 +1,18 @@
-package io.starling.contracts.model;
+package io.starling.kit.schema;
 
-import io.starling.kit.schema.JsonPointers;
-import io.starling.kit.schema.Subschemas;
+import io.starling.documents.expression.Compiler;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +26,20 @@ final class SchemaResources {
   /**
    * A schema within the top-level one.
    *
+   * @param keywords the schema's own keywords after their conversion
    * @param step the JSON pointer from the parent
    * @param base the URI of the nearest {@code $id}
+   * @param draft null in a contract
+   * @param isDetached whether the standard form has no schema at its pointer
    */
-  record Place(Object schema, @Nullable Place parent, String step, String base) {
+  record Place(
+      Object schema,
+      Map<String, Object> keywords,
+      @Nullable Place parent,
+      String step,
+      String base,
+      @Nullable Draft draft,
+      boolean isDetached) {
 
     String pointer() {
       return parent == null ? "" : parent.pointer() + step;
@@ -40,17 +50,37 @@ final class SchemaResources {
   private final Map<String, Place> byUri = new HashMap<>();
   private final Map<String, Set<String>> dynamicAnchors = new HashMap<>();
 
-  SchemaResources(Object root) {
-    add(root, null, "");
+  private final Consumer<Map<String, Object>> conversion;
+
+  /**
+   * Converts and indexes all schemas within a top-level one.
+   *
+   * @param draft applies unless a schema names another. With null, only {@code conversion} changes
+   *     keywords, and references reach neither meta-schemas nor the values of unknown keywords.
+   */
+  SchemaResources(Object root, @Nullable Draft draft, Consumer<Map<String, Object>> conversion) {
+    this.conversion = conversion;
+    add(root, null, "", draft, false);
   }
 
-  private void add(@Nullable Object schema, @Nullable Place parent, String step) {
-    if (!(schema instanceof Map<?, ?> keywords)) {
+  private void add(
+      @Nullable Object schema,
+      @Nullable Place parent,
+      String step,
+      @Nullable Draft inherited,
+      boolean isDetached) {
+    if (!(schema instanceof Map) || places.containsKey(schema)) {
       return;
     }
+    Map<String, Object> keywords = new LinkedHashMap<>(Subschemas.members(schema));
+    Draft draft = inherited == null ? null : inherited.of(keywords);
+    if (draft != null) {
+      draft.upgrade(keywords);
+    }
+    conversion.accept(keywords);
     String outer = parent == null ? BASE : parent.base;
     String base = keywords.get("$id") instanceof String id ? absolute(outer, id) : outer;
-    Place place = new Place(schema, parent, step, base);
+    Place place = new Place(schema, keywords, parent, step, base, draft, isDetached);
     places.put(schema, place);
     byUri.putIfAbsent(base, place); // TypeBox repeats a type, with its $id, wherever it is used.
     if (keywords.get("$anchor") instanceof String name) {
@@ -60,7 +90,7 @@ final class SchemaResources {
       byUri.putIfAbsent(base + "#" + name, place);
       dynamicAnchors.computeIfAbsent(base, _ -> new HashSet<>()).add(name);
     }
-    Subschemas.forEach(schema, (pointer, part) -> add(part, place, pointer));
+    Subschemas.forEach(keywords, (pointer, part) -> add(part, place, pointer, draft, isDetached));
   }
 
   /** Returns a reference's URI without its fragment. */
@@ -79,12 +109,7 @@ final class SchemaResources {
   }
 
   private static String fragment(String reference) {
-    String written = reference.contains("#") ? reference.split("#", 2)[1] : "";
-    try {
-      return URLDecoder.decode(written.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException _) {
-      return written;
-    }
+    return reference.contains("#") ? JsonPointers.decoded(reference.split("#", 2)[1]) : "";
   }
 
   /** Returns null for anything but a schema object of this top-level schema. */
@@ -102,9 +127,13 @@ final class SchemaResources {
    * outermost first.
    */
   List<String> enter(List<String> scope, Place place) {
-    return dynamicAnchors.containsKey(place.base) && !scope.contains(place.base)
-        ? Stream.concat(scope.stream(), Stream.of(place.base)).toList()
-        : scope;
+    Set<String> own = dynamicAnchors.get(place.base);
+    // An outer anchor hides an inner one. So the parts of a meta-schema all have the same scope.
+    boolean addsNothing =
+        own == null
+            || scope.contains(place.base)
+            || (own.size() == 1 && scope.stream().map(dynamicAnchors::get).anyMatch(own::equals));
+    return addsNothing ? scope : Stream.concat(scope.stream(), Stream.of(place.base)).toList();
   }
 
   /**
@@ -115,14 +144,16 @@ final class SchemaResources {
   @Nullable Place resolve(Place from, String reference, List<String> scope) {
     String uri = absolute(from.base, reference);
     String fragment = fragment(reference);
+    if (from.draft != null && !byUri.containsKey(uri)) {
+      add(Draft.metaSchema(uri), null, "", from.draft, true);
+    }
+    Predicate<String> declares = it -> dynamicAnchors.getOrDefault(it, Set.of()).contains(fragment);
+    String owner =
+        declares.test(uri) ? scope.stream().filter(declares).findFirst().orElse(uri) : uri;
     if (!fragment.isEmpty() && !fragment.startsWith("/")) {
-      Predicate<String> declares =
-          it -> dynamicAnchors.getOrDefault(it, Set.of()).contains(fragment);
-      String owner =
-          declares.test(uri) ? scope.stream().filter(declares).findFirst().orElse(uri) : uri;
       return byUri.get(owner + "#" + fragment);
     }
-    Place target = below(resource(from, uri), fragment);
+    Place target = below(resource(from, owner), fragment);
     // A schema that was pasted into another one keeps its own definitions.
     for (Place outer = from;
         target == null && outer != null && reference.startsWith("#/$defs/");
@@ -142,13 +173,29 @@ final class SchemaResources {
     return byUri.get(uri);
   }
 
+  /** Follows a pointer, which can name a keyword as it was written or as it is converted. */
   private @Nullable Place below(@Nullable Place start, String pointer) {
     if (start == null) {
       return null;
     }
-    Object target = JsonPointers.resolve(start.schema, "#" + pointer);
-    return target instanceof Boolean
-        ? new Place(target, start, pointer, start.base)
-        : places.get(target);
+    Place last = start;
+    Object target = start.schema;
+    String step = "";
+    for (String segment : JsonPointers.segments(pointer)) {
+      Object written = JsonPointers.child(target, segment);
+      target = written == null && step.isEmpty() ? last.keywords.get(segment) : written;
+      if (target == null) {
+        return null;
+      }
+      last = places.getOrDefault(target, last);
+      step = places.containsKey(target) ? "" : Compiler.pointer(step, segment);
+    }
+    if (target instanceof Boolean) {
+      return new Place(target, Map.of(), last, step, last.base, last.draft, last.draft != null);
+    }
+    if (last.draft != null) {
+      add(target, last, step, last.draft, true);
+    }
+    return places.get(target);
   }
 }

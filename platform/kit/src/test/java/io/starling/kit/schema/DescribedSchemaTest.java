@@ -3,6 +3,7 @@ package io.starling.kit.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Schemas of arguments and results. */
 @Timeout(60)
-class ValueSchemaTest {
+class DescribedSchemaTest {
 
   private static final long SIZE_MAX = 32 << 20;
   private static final Map<String, ?> TEXT = Map.of("type", "string");
 
   private static List<String> faults(Object schema, @Nullable Object value) {
     return CheckBudget.of(SIZE_MAX, "agents.check-size", () -> {})
-        .run(() -> ValueSchema.of(schema).faults(value));
+        .run(() -> WampSchema.read(schema).faults(value));
   }
 
   private static List<String> faults(String schema, String value) {
@@ -70,7 +71,6 @@ class ValueSchemaTest {
     }
   }
 
-  /** The keywords that are not done by the library. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -180,17 +180,15 @@ class ValueSchemaTest {
         .contains("agents.check-size");
   }
 
-  /** The library has where each value is, which repeats the names above it. */
   @Test
-  void manyValuesBelowALongNameTakeTooMuch() {
+  void aLongNameIsNotRepeatedForEachValueBelowIt() {
     Map<String, ?> value =
         Map.of("n".repeat(1_000_000), IntStream.range(0, 1_000).boxed().toList());
 
-    assertThat(faults(Map.of("additionalProperties", Map.of("items", Map.of())), value))
-        .singleElement()
-        .asString()
-        .contains("agents.check-size")
-        .hasSizeLessThan(400);
+    assertThat(faults(Map.of("additionalProperties", Map.of("items", Map.of())), value)).isEmpty();
+    assertThat(faults(Map.of("additionalProperties", Map.of("items", TEXT)), value))
+        .hasSize(10)
+        .allMatch(fault -> fault.length() < 400);
   }
 
   @Test
@@ -199,5 +197,86 @@ class ValueSchemaTest {
 
     assertThat(faults(Map.of("uniqueItems", true), items)).isEmpty();
     assertThat(faults(Map.of("items", Map.of("enum", items)), items)).isEmpty();
+  }
+
+  @Test
+  void whatAContractAcceptsIsValidForAgents() {
+    Object binary = Map.of("type", "string", "contentEncoding", "base64", "maxLength", 16L);
+
+    assertThat(
+            List.of(
+                faults(Map.of("multipleOf", 0.01), 1.1 * 3),
+                faults(binary, new byte[16]),
+                faults(Map.of("oneOf", List.of(binary, TEXT)), "a")))
+        .allMatch(List::isEmpty);
+    assertThat(faults(binary, new byte[17])).containsExactly("expected at most 16 bytes");
+  }
+
+  @Test
+  void agentsNeedNotKnowTheTypesThatJsonLacks() {
+    assertThat(faults(Map.of("type", "string", "contentEncoding", "base64"), "YWJj")).isEmpty();
+    assertThat(faults(TEXT, new byte[1])).isEmpty();
+    assertThat(faults(Map.of("type", "number"), Double.NaN)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          04      | minimum: 1, exclusiveMinimum: true                          | 2            | 1
+          04      | maximum: 1, exclusiveMaximum: false                         | 1            | 2
+          04      | items: {$ref: '#a'}, definitions: {A: {id: '#a', enum: [1]}} | [1]         | [2]
+          06      | type: integer, if: true, then: false                        | 1            | a
+          07      | dependencies: {a: [b]}                                      | {a: 1, b: 1} | {a: 1}
+          07      | dependencies: {a: {required: [b]}}                          | {a: 1, b: 1} | {a: 1}
+          07      | items: [{const: 1}], additionalItems: {$ref: '#/items/0'}   | [1, 1]       | [1, 2]
+          07      | items: [true, {$ref: '#/items/0'}], additionalItems: false  | [1, 1]       | [1, 1, 1]
+          07      | type: array, prefixItems: [false], unevaluatedItems: false  | [1]          | 1
+          07      | items: {$ref: '#/$defs/A'}, $defs: {A: {pattern: '*'}}      | []           | [a]
+          07      | $ref: '#/definitions/A', const: 2, definitions: {A: {const: 1}} | 1        | 2
+          2019-09 | type: array, items: {$recursiveRef: '#'}                    | [[]]         | [1]
+          2019-09 | items: [true], unevaluatedItems: false                      | [1]          | [1, 1]
+          2020-12 | type: object, dependencies: {a: [b]}                        | {a: 1}       | 1
+          2020-12 | items: {$ref: '#/components/A'}, components: {A: {const: 1}} | [1]         | [2]
+          2020-12 | items: {$ref: '#/$defs/Missing'}                            | []           | [null]
+          2020-12 | $ref: 'http://json-schema.org/draft-07/schema#'             | {items: [{}]} | {not: {type: 1}}
+          2020-12 | $ref: 'https://json-schema.org/draft/2019-09/schema'        | {items: [{}]} | {not: {type: 1}}
+          """)
+  void eachDraftKeepsItsMeaning(String draft, String keywords, String valid, String invalid) {
+    String uri =
+        draft.length() == 2 ? "http://json-schema.org/draft-" : "https://json-schema.org/draft/";
+    Map<?, ?> row =
+        (Map<?, ?>)
+            DocumentText.read(
+                "{schema: {$schema: '%s/schema', %s}, valid: %s, invalid: %s}"
+                    .formatted(uri + draft, keywords, valid, invalid));
+
+    assertThat(faults(row.get("schema"), row.get("valid"))).isEmpty();
+    assertThat(faults(row.get("schema"), row.get("invalid"))).isNotEmpty();
+  }
+
+  @Test
+  void severalFaultsAreListed() {
+    Object schema = DocumentText.read("{required: [a], properties: {b: {items: {const: 1}}}}");
+
+    assertThat(faults(schema, Map.of("b", List.of(0L, 1L, 2L))))
+        .containsExactly("/a: is required", "/b/0: expected 1", "/b/2: expected 1");
+  }
+
+  @Test
+  void dynamicScopesCannotMultiplyWithoutLimit() {
+    Object toAll = IntStream.range(0, 12).mapToObj(i -> Map.of("$ref", "r" + i)).toList();
+    Object schema =
+        Map.of(
+            "allOf",
+            IntStream.range(0, 12)
+                .mapToObj(
+                    i -> Map.of("$id", "r" + i, "$dynamicAnchor", "a" + i, "prefixItems", toAll))
+                .toList());
+
+    assertThatThrownBy(() -> faults(schema, 1L)).hasMessageContaining("agents.check-size");
+    assertThat(StandardForm.of(schema)).isEqualTo(Map.of());
   }
 }
