@@ -9,6 +9,7 @@ import io.starling.documents.expression.Expression.Pipe;
 import io.starling.documents.expression.Function;
 import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
+import io.starling.kit.schema.SchemaView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class CalledProcedure {
 
   /** An operation that calls no procedure, or one that nobody has described. */
-  static final CalledProcedure UNKNOWN = new CalledProcedure(Map.of());
+  static final CalledProcedure UNKNOWN = new CalledProcedure(Map.of(), new SchemaView(true, null));
 
   private static final Set<Function> KEEPING =
       Set.of(Function.INTEGER, Function.FLOAT, Function.STRING, Function.BOOLEAN);
@@ -39,7 +40,8 @@ final class CalledProcedure {
   private record Source(List<String> path, boolean hasDefault) {}
 
   private final Map<?, ?> description;
-  private final Map<?, ?> arguments;
+  private final Map<String, SchemaView> arguments;
+  private final Set<String> required;
 
   /** Parts by where they are ({@code bindings}, {@code query_params}, {@code body}) and by name. */
   private final Map<String, Map<String, Part>> parts = new LinkedHashMap<>();
@@ -47,17 +49,19 @@ final class CalledProcedure {
   private @Nullable Object body;
   private @Nullable Object result;
 
-  private CalledProcedure(Map<?, ?> description) {
+  private CalledProcedure(Map<?, ?> description, SchemaView arguments) {
     this.description = description;
-    this.arguments = map(map(description.get("arguments")).get("properties"));
+    this.arguments = arguments.properties();
+    this.required = arguments.required();
   }
 
   /** Reads what a description, which anybody may have written, tells of an operation. */
-  static CalledProcedure of(Operation operation, Map<?, ?> description) {
+  static CalledProcedure of(Operation operation, Map<?, ?> description, ComponentSchemas schemas) {
     if (description.isEmpty() || !(operation.action() instanceof Action.Invoking call)) {
       return UNKNOWN;
     }
-    CalledProcedure called = new CalledProcedure(description);
+    CalledProcedure called =
+        new CalledProcedure(description, schemas.view(description.get("arguments")));
     called.readArguments(call.arguments().args(), call.arguments().kwargs());
     called.readResult(operation.onResult().body());
     return called;
@@ -77,16 +81,14 @@ final class CalledProcedure {
     if (all != null && all.path.equals(List.of("request", "body"))) {
       body = description.get("arguments");
     } else if (all != null && all.path.equals(List.of("request", "query_params"))) {
-      List<?> required = list(map(description.get("arguments")).get("required"));
       arguments.forEach(
-          (name, schema) ->
-              add("query_params", String.valueOf(name), schema, required.contains(name)));
+          (name, view) -> add("query_params", name, view.schema(), required.contains(name)));
     }
   }
 
   private void readArgument(String name, Expression value) {
     Source source = source(value);
-    Object schema = arguments.get(name);
+    Object schema = arguments.containsKey(name) ? arguments.get(name).schema() : null;
     if (schema != null && source != null && source.path.size() == 3) {
       add(source.path.get(1), source.path.get(2), schema, !source.hasDefault);
     } else if (schema != null && source != null && source.path.equals(List.of("request", "body"))) {
@@ -137,10 +139,6 @@ final class CalledProcedure {
       }
     }
     return new Source(whole, hasDefault);
-  }
-
-  private static Map<?, ?> map(@Nullable Object value) {
-    return value instanceof Map<?, ?> map ? map : Map.of();
   }
 
   private static List<?> list(@Nullable Object value) {

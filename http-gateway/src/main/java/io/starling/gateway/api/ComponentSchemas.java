@@ -1,9 +1,17 @@
 package io.starling.gateway.api;
 
+import io.starling.documents.expression.Compiler;
+import io.starling.kit.schema.JsonPointers;
+import io.starling.kit.schema.SchemaView;
+import io.starling.kit.schema.StandardForm;
+import io.starling.kit.schema.Subschemas;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,9 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ComponentSchemas {
 
-  private static final String DEFINITION = "#/$defs/";
+  private static final Pattern DEFINITION = Pattern.compile("#/\\$defs/[^/]*");
   private static final String COMPONENT = "#/components/schemas/";
-  private static final Set<String> OF_A_ROOT = Set.of("$defs", "$schema", "$id", "$anchor");
 
   private final Map<String, Object> all = new LinkedHashMap<>();
 
@@ -29,40 +36,54 @@ final class ComponentSchemas {
     description.forEach((key, value) -> taken.put(String.valueOf(key), value));
     for (String part : List.of("arguments", "result")) {
       if (taken.get(part) instanceof Map<?, ?> schema) {
-        String owner = procedure + "." + part;
-        if (schema.get("$defs") instanceof Map<?, ?> definitions) {
-          definitions.forEach((name, each) -> all.put(component(owner, name), moved(owner, each)));
-        }
-        taken.put(part, moved(owner, schema));
+        taken.put(part, moved(procedure + "." + part, (Map<?, ?>) StandardForm.of(schema)));
       }
     }
     return taken;
   }
 
-  private static String component(String owner, Object name) {
-    return (owner + "." + name).replaceAll("[^A-Za-z0-9._-]", "_");
+  /** Returns a view of a schema that was taken. */
+  SchemaView view(@Nullable Object schema) {
+    return new SchemaView(Map.of("components", Map.of("schemas", all)), schema);
   }
 
-  @SuppressWarnings("NullAway") // Schemas may have nulls, in lists of values for example.
-  private static Object moved(String owner, @Nullable Object schema) {
-    if (schema instanceof List<?> list) {
-      return list.stream().map(each -> moved(owner, each)).toList();
+  /** The schema becomes a component too, if a reference leads to it and not to a definition. */
+  private Object moved(String owner, Map<?, ?> schema) {
+    Map<String, String> names = new LinkedHashMap<>();
+    Map<?, ?> body = new LinkedHashMap<>(schema);
+    if (body.remove("$defs") instanceof Map<?, ?> definitions) {
+      for (Object name : definitions.keySet()) {
+        String reference = Compiler.pointer("#/$defs", name.toString());
+        if (JsonPointers.isPlain(reference)) { // The standard form has copies of the others.
+          names.put(reference, reserve(owner + "." + name));
+        }
+      }
     }
-    if (!(schema instanceof Map<?, ?> map)) {
-      return schema;
+    Map<String, String> targets = new HashMap<>();
+    for (String reference : Subschemas.references(schema)) {
+      if (JsonPointers.resolve(schema, reference) != null) { // Otherwise, any value is allowed.
+        Matcher definition = DEFINITION.matcher(reference);
+        String start = definition.lookingAt() ? definition.group() : "#";
+        String name = names.computeIfAbsent(start, _ -> reserve(owner));
+        targets.put(reference, COMPONENT + name + reference.substring(start.length()));
+      }
     }
-    Map<String, Object> moved = new LinkedHashMap<>();
-    map.forEach(
-        (key, value) -> {
-          if (!"$ref".equals(key)) {
-            if (!OF_A_ROOT.contains(String.valueOf(key))) {
-              moved.put(String.valueOf(key), moved(owner, value));
-            }
-          } else if (value instanceof String reference && reference.startsWith(DEFINITION)) {
-            String name = reference.substring(DEFINITION.length());
-            moved.put("$ref", COMPONENT + component(owner, name));
-          } // Another one leads nowhere in this document: anything fits.
+    names.forEach(
+        (start, name) -> {
+          Object part =
+              Objects.requireNonNullElse(
+                  JsonPointers.resolve(start.equals("#") ? body : schema, start), true);
+          all.put(name, Subschemas.withReferences(part, targets::get));
         });
-    return moved;
+    return Subschemas.withReferences(body, targets::get);
+  }
+
+  /** Returns a component name that OpenAPI allows, and that no other schema has. */
+  private String reserve(String wanted) {
+    String name = wanted.replaceAll("[^A-Za-z0-9._-]", "_");
+    while (all.putIfAbsent(name, true) != null) {
+      name += "_" + all.size();
+    }
+    return name;
   }
 }

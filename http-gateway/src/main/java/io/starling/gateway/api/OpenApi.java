@@ -171,7 +171,7 @@ final class OpenApi {
         described.computeIfAbsent(
             Uri.of(name),
             uri -> schemas.taken(name, descriptions.apply(specification.realm(), uri)));
-    return CalledProcedure.of(operation, description);
+    return CalledProcedure.of(operation, description, schemas);
   }
 
   /** Puts what the specification says of the operation, or of its path, or else a description. */

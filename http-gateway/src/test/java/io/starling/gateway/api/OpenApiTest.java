@@ -2,6 +2,7 @@ package io.starling.gateway.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.documents.DocumentText;
 import io.starling.documents.Findings;
 import io.starling.documents.json.Json;
 import io.starling.gateway.api.SpecificationReader.Surroundings;
@@ -28,6 +29,9 @@ class OpenApiTest {
       }
       """;
 
+  private static final String SHARED_TYPE =
+      "arguments: {$ref: '#/$defs/A', $defs: {A: {properties: {n: {const: 1}}, required: [n]}}}";
+
   /** The document of an API with one path. */
   private static Map<?, ?> described(String path, String method, String operation) {
     return documentOf(
@@ -51,7 +55,11 @@ class OpenApiTest {
     return OpenApi.of(
         Objects.requireNonNull(read),
         (realm, procedure) ->
-            procedure.text().equals("com.buy") ? (Map<?, ?>) Json.read(DESCRIPTION) : Map.of());
+            switch (procedure.text()) {
+              case "com.buy" -> (Map<?, ?>) Json.read(DESCRIPTION);
+              case "com.count" -> (Map<?, ?>) DocumentText.read(SHARED_TYPE);
+              default -> Map.of();
+            });
   }
 
   private static Object at(Object document, Object... path) {
@@ -198,5 +206,22 @@ class OpenApiTest {
 
     assertThat(List.of(at(paths, "paths", "/a-b", "get", "operationId")))
         .doesNotContain(at(paths, "paths", "/A/b", "get", "operationId"));
+  }
+
+  @Test
+  void argumentsOfASharedTypeAreParameters() {
+    Object document =
+        described(
+            "/count",
+            "get",
+            """
+            {"action": {"type": "wamp_call", "procedure": "com.count", "kwargs": "{{request.query_params}}"}}
+            """);
+
+    assertThat(at(document, "paths", "/count", "get", "parameters"))
+        .isEqualTo(
+            List.of(
+                Map.of(
+                    "name", "n", "in", "query", "required", true, "schema", Map.of("const", 1L))));
   }
 }
