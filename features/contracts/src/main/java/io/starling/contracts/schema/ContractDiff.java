@@ -149,7 +149,7 @@ public final class ContractDiff {
       if (next == null) {
         add(Verdict.BREAKING, "was removed");
       } else {
-        if (!next.uri().equals(old.uri())) {
+        if (!next.uri().equals(old.uri()) && movedParameters(old, next).isEmpty()) {
           add(Verdict.SAFE, "was renamed to " + next.uri());
         }
         compare(old, next);
@@ -186,7 +186,20 @@ public final class ContractDiff {
     return false;
   }
 
+  /** Returns the parameters that both versions have, but in different components. */
+  private static List<String> movedParameters(Topic old, Topic next) {
+    List<String> before = old.uri().components();
+    List<String> after = next.uri().components();
+    return before.stream()
+        .filter(TopicTemplate::isParameter)
+        .filter(it -> after.contains(it) && after.indexOf(it) != before.indexOf(it))
+        .toList();
+  }
+
   private void compare(Topic old, Topic next) {
+    for (String parameter : movedParameters(old, next)) {
+      add(Verdict.BREAKING, parameter + ": was moved to another component in " + next.uri());
+    }
     old.uri()
         .valuesIn(next.uri().text())
         .forEach(

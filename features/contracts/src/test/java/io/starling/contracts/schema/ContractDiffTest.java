@@ -182,4 +182,14 @@ class ContractDiffTest {
     assertThat(diff(before.formatted(""), before.formatted(", a.all: {payload: {type: array}}")))
         .anyMatch(line -> line.startsWith("breaking: a.all payload"));
   }
+
+  @ParameterizedTest
+  @CsvSource({"t.{device}.{site}", "t.{region}.{site}", "t.{device}.all"})
+  void aMovedParameterIsBreaking(String after) {
+    String contract = "{name: a, topics: {'%s': {}}}";
+
+    assertThat(diff(contract.formatted("t.{site}.{device}"), contract.formatted(after)))
+        .anyMatch(line -> line.startsWith("breaking: ") && line.contains("}: was moved"))
+        .noneMatch(line -> line.contains("renamed"));
+  }
 }
