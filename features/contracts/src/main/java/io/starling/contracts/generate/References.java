@@ -1,15 +1,13 @@
 package io.starling.contracts.generate;
 
-import io.starling.contracts.model.Values;
 import io.starling.kit.schema.JsonPointers;
+import io.starling.kit.schema.Subschemas;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Resolves {@code $ref}, and recognizes a definition that several procedures repeat. */
 final class References {
@@ -59,18 +57,9 @@ final class References {
   }
 
   private Content contentOf(SchemaNode definition) {
-    Set<String> references = new HashSet<>();
-    collect(definition.keywords(), references);
+    Set<String> references = Subschemas.references(definition.keywords());
+    references.removeIf(it -> it.startsWith(SHARED));
     Content fresh = new Content(contents.size(), references);
     return contents.computeIfAbsent(definition.keywords(), _ -> fresh);
-  }
-
-  private static void collect(@Nullable Object value, Set<String> references) {
-    Map<String, Object> members = Values.object(value);
-    if (members.get("$ref") instanceof String reference && !reference.startsWith(SHARED)) {
-      references.add(reference);
-    }
-    members.values().forEach(member -> collect(member, references));
-    Values.list(value).forEach(item -> collect(item, references));
   }
 }

@@ -2,15 +2,13 @@ package io.starling.contracts.model;
 
 import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.SchemaSet;
+import io.starling.kit.schema.SchemaView;
 import io.starling.kit.schema.Subschemas;
 import io.starling.kit.schema.WampSchema;
 import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -120,27 +118,7 @@ public final class SharedTypes {
    * Returns the properties that a schema declares itself, or in its references and alternatives.
    */
   public Set<String> propertiesOf(@Nullable Object schema) {
-    Set<String> names = new HashSet<>();
-    if (schema != null) {
-      Object root = standalone(schema);
-      addProperties(root, root, Collections.newSetFromMap(new IdentityHashMap<>()), names);
-    }
-    return names;
-  }
-
-  private static void addProperties(
-      @Nullable Object schema, Object root, Set<Object> seen, Set<String> names) {
-    if (schema == null || !seen.add(schema)) {
-      return;
-    }
-    Map<String, Object> keywords = Values.object(schema);
-    names.addAll(Values.object(keywords.get("properties")).keySet());
-    if (keywords.get("$ref") instanceof String reference) {
-      addProperties(JsonPointers.resolve(root, reference), root, seen, names);
-    }
-    for (String combination : Set.of("allOf", "anyOf", "oneOf")) {
-      Values.list(keywords.get(combination))
-          .forEach(part -> addProperties(part, root, seen, names));
-    }
+    Object root = schema == null ? true : standalone(schema);
+    return new SchemaView(root, root).possibleProperties();
   }
 }

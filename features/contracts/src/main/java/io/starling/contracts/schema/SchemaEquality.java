@@ -85,8 +85,7 @@ final class SchemaEquality {
               keyword ->
                   NOTES.contains(keyword)
                       || (keyword.startsWith("x-") && !keyword.equals(Formats.UNCHECKED_PATTERN)));
-      Map<String, Object> parts = new HashMap<>();
-      Subschemas.forEach(own, parts::put);
+      Map<String, Object> parts = Subschemas.of(own);
       if (own.remove("$ref") instanceof String reference) {
         parts.put("/$ref", Objects.requireNonNull(JsonPointers.resolve(root, reference)));
       }

@@ -3,11 +3,9 @@ package io.starling.contracts.schema;
 import io.starling.contracts.model.Values;
 import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.Subschemas;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Replaces keywords that {@link Inclusion} cannot analyze with equivalent ones, where there are
@@ -32,15 +30,8 @@ final class Simplification {
   /** Returns a standalone schema that allows the same values. */
   static Object of(Object schema) {
     Object simple = new Simplification(schema).simplified(schema);
-    Set<String> references = new HashSet<>();
-    Object _ =
-        Subschemas.withReferences(
-            schema,
-            it -> {
-              references.add(it);
-              return it;
-            });
-    return references.stream().allMatch(it -> JsonPointers.resolve(simple, it) != null)
+    return Subschemas.references(schema).stream()
+            .allMatch(it -> JsonPointers.resolve(simple, it) != null)
         ? simple
         : schema;
   }

@@ -1,7 +1,7 @@
 package io.starling.contracts.schema;
 
-import io.starling.contracts.model.Subschemas;
 import io.starling.contracts.model.Values;
+import io.starling.kit.schema.Subschemas;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
