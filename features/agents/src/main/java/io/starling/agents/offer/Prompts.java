@@ -2,12 +2,14 @@ package io.starling.agents.offer;
 
 import io.starling.agents.rpc.RpcException;
 import io.starling.agents.rpc.RpcMessage;
+import io.starling.kit.schema.SchemaView;
 import io.starling.router.port.CallOutcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** {@code prompts/...}: procedures that a user may begin a conversation with. */
@@ -32,19 +34,18 @@ final class Prompts {
     }
     told.put("description", offer.purpose());
     List<Object> arguments = new ArrayList<>();
-    Map<String, ?> schema = offer.argumentSchema();
-    boolean isDeclared = offer.description.arguments() != null;
-    RpcMessage.dict(isDeclared ? schema.get("properties") : null)
+    SchemaView schema = SchemaView.of(offer.description.arguments());
+    Set<String> required = schema.required();
+    schema
+        .properties()
         .forEach(
             (argument, each) -> {
               Map<String, Object> one = new LinkedHashMap<>();
               one.put("name", argument);
-              if (RpcMessage.dict(each).get("description") instanceof String text) {
+              if (each.get("description") instanceof String text) {
                 one.put("description", text);
               }
-              one.put(
-                  "required",
-                  schema.get("required") instanceof List<?> names && names.contains(argument));
+              one.put("required", required.contains(argument));
               arguments.add(one);
             });
     told.put("arguments", arguments);
@@ -73,11 +74,10 @@ final class Prompts {
   static Map<String, ?> complete(Offer offer, Map<String, ?> argument) {
     String name = RpcMessage.text(argument, "name");
     String begun = RpcMessage.text(argument, "value").toLowerCase(Locale.ROOT);
-    Map<String, @Nullable Object> schema =
-        RpcMessage.dict(RpcMessage.dict(offer.argumentSchema().get("properties")).get(name));
+    SchemaView schema = SchemaView.of(offer.argumentSchema()).properties().get(name);
     List<String> fitting = new ArrayList<>();
     for (String key : new String[] {"enum", "examples"}) {
-      if (schema.get(key) instanceof List<?> values) {
+      if (schema != null && schema.get(key) instanceof List<?> values) {
         values.stream()
             .map(String::valueOf)
             .filter(value -> value.toLowerCase(Locale.ROOT).startsWith(begun))

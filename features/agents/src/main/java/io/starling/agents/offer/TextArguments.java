@@ -1,13 +1,13 @@
 package io.starling.agents.offer;
 
-import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
+import io.starling.kit.schema.SchemaView;
 import io.starling.router.port.ValueMemory;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * resource. A number, for which the schema asks, comes as {@code "3"}.
  */
 final class TextArguments {
+
+  private static final int ALTERNATIVES_MAX = 256;
 
   private TextArguments() {}
 
@@ -26,12 +28,11 @@ final class TextArguments {
    */
   static Map<String, @Nullable Object> read(
       Offer offer, Map<String, ?> given, LongConsumer memory) {
-    Map<String, @Nullable Object> schemas =
-        RpcMessage.dict(offer.argumentSchema().get("properties"));
+    Map<String, SchemaView> schemas = SchemaView.of(offer.argumentSchema()).properties();
     Map<String, @Nullable Object> read = new LinkedHashMap<>();
     given.forEach(
         (name, value) -> {
-          if (!(value instanceof String text) || takesText(RpcMessage.dict(schemas.get(name)))) {
+          if (!(value instanceof String text) || takesText(schemas.get(name))) {
             read.put(name, value);
           } else if (!text.isEmpty()) {
             read.put(name, valueOf(text, memory));
@@ -40,22 +41,31 @@ final class TextArguments {
     return read;
   }
 
-  private static boolean takesText(Map<String, ?> schema) {
-    if (schema.get("type") instanceof List<?> types) {
-      return types.contains("string");
+  /** Returns whether any alternative takes a string, or there are too many to tell. */
+  private static boolean takesText(@Nullable SchemaView argument) {
+    if (argument == null) {
+      return true;
     }
-    if (schema.get("type") != null) {
-      return "string".equals(schema.get("type"));
+    List<SchemaView> all = new ArrayList<>(List.of(argument));
+    for (int i = 0; i < all.size(); i++) {
+      SchemaView schema = all.get(i);
+      boolean takesText;
+      Object type = schema.get("type");
+      if (type != null) {
+        takesText =
+            type instanceof List<?> types ? types.contains("string") : type.equals("string");
+      } else if (schema.get("enum") instanceof List<?> values) {
+        takesText = values.stream().anyMatch(String.class::isInstance);
+      } else {
+        List<SchemaView> alternatives = schema.alternatives().limit(ALTERNATIVES_MAX).toList();
+        all.addAll(alternatives);
+        takesText = alternatives.isEmpty() || all.size() > ALTERNATIVES_MAX;
+      }
+      if (takesText) {
+        return true;
+      }
     }
-    if (schema.get("enum") instanceof List<?> values) {
-      return values.stream().anyMatch(String.class::isInstance);
-    }
-    List<?> choices =
-        Stream.of("anyOf", "oneOf")
-            .flatMap(key -> schema.get(key) instanceof List<?> list ? list.stream() : Stream.of())
-            .toList();
-    return choices.isEmpty()
-        || choices.stream().anyMatch(choice -> takesText(RpcMessage.dict(choice)));
+    return false;
   }
 
   private static @Nullable Object valueOf(String text, LongConsumer memory) {

@@ -1,10 +1,10 @@
 package io.starling.agents.remote;
 
 import io.starling.agents.rpc.RpcMessage;
+import io.starling.kit.schema.Subschemas;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -62,17 +62,13 @@ record MirroredArguments(Map<String, List<String>> paths) {
             });
   }
 
-  private static int count(@Nullable Object value) {
-    return switch (value) {
-      case Map<?, ?> map ->
-          (map.containsKey(KEY) && !(map.get(KEY) instanceof Map) ? 1 : 0) + countAll(map.values());
-      case List<?> list -> countAll(list);
-      case null, default -> 0;
-    };
-  }
-
-  private static int countAll(Collection<?> values) {
-    return values.stream().mapToInt(MirroredArguments::count).sum();
+  private static int count(Object schema) {
+    return (schema instanceof Map<?, ?> keywords
+                && keywords.containsKey(KEY)
+                && !(keywords.get(KEY) instanceof Map)
+            ? 1
+            : 0)
+        + Subschemas.of(schema).values().stream().mapToInt(MirroredArguments::count).sum();
   }
 
   /** Returns the headers of a call. */

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.agents.rpc.RpcMessage;
+import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.CheckBudget;
 import io.starling.router.port.ValueLimits;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.uri.Uri;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
@@ -69,5 +71,27 @@ class TextArgumentsTest {
   void anEmptyTextIsNoNumber() {
     assertThat(read("{\"type\": \"integer\"}", "")).isEmpty();
     assertThat(read("{\"type\": \"string\"}", "")).isEqualTo(RpcMessage.dict(Map.of("it", "")));
+  }
+
+  @Test
+  void aPromptsArgumentsCanBeBehindReferences() {
+    Object schema =
+        DocumentText.read(
+            """
+            $ref: '#/$defs/All'
+            $defs:
+              All: {properties: {size: {$ref: '#/$defs/Größe'}}, required: [size]}
+              Größe: {enum: [1, 2]}
+            """);
+    Offer offer =
+        CheckBudget.forSchemas()
+            .run(() -> new Offer(Uri.of("com.dig"), Map.of("arguments", schema), false));
+
+    assertThat(TextArguments.read(offer, Map.of("size", "2"), _ -> {})).containsEntry("size", 2L);
+    assertThat(Prompts.told("dig", offer))
+        .containsEntry("arguments", List.of(Map.of("name", "size", "required", true)));
+    assertThat(Prompts.complete(offer, Map.of("name", "size", "value", "2")))
+        .asString()
+        .contains("values=[2]");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.json.Json;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,5 +63,12 @@ class MirroredArgumentsTest {
           """)
   void valuesAreWrittenAsHeadersCanHaveThem(String value, String header) {
     assertThat(MirroredArguments.encoded(value)).isEqualTo(header);
+  }
+
+  @Test
+  void anExampleDeclaresNoHeader() {
+    assertThat(
+            MirroredArguments.of(Map.of("examples", List.of(Map.of("x-mcp-header", "A")))).paths())
+        .isEmpty();
   }
 }
