@@ -2,6 +2,7 @@ package io.starling.graphql;
 
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.JsonPointers;
+import io.starling.kit.schema.StandardForm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,7 +81,7 @@ final class SchemaDraft {
     }
     Map<?, ?> description = map(procedure.get("description"));
     String name = unique(camelCase(uri));
-    Map<?, ?> schema = begin(description.get("arguments"));
+    Map<?, ?> schema = target(begin(description.get("arguments")));
     String parameters = "args: [JSON], kwargs: JSON";
     String mapping = ", args: \"{{args.args}}\", kwargs: \"{{args.kwargs}}\"";
     if (schema.isEmpty() || !hasValidNames(schema)) {
@@ -150,7 +151,7 @@ final class SchemaDraft {
 
   private Map<?, ?> begin(@Nullable Object schema) {
     referenced.clear();
-    root = map(schema);
+    root = map(StandardForm.of(schema));
     return root;
   }
 
@@ -191,7 +192,10 @@ final class SchemaDraft {
       case "number" -> "Float";
       case "integer" ->
           isInt(schema.get("minimum")) && isInt(schema.get("maximum")) ? "Int" : "SafeInt";
-      case "array" -> "[" + typeOf(schema.get("items"), name, direction, depth + 1) + "]";
+      case "array" ->
+          schema.containsKey("prefixItems")
+              ? "[JSON]"
+              : "[" + typeOf(schema.get("items"), name, direction, depth + 1) + "]";
       case "object" ->
           map(schema.get("properties")).isEmpty() || !hasValidNames(schema)
               ? fallback(name)

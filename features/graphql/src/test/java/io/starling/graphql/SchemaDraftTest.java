@@ -2,6 +2,7 @@ package io.starling.graphql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.documents.DocumentText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,5 +27,28 @@ class SchemaDraftTest {
     assertThat(SchemaDraft.of(List.of(procedure), List.of()).get("schema"))
         .asString()
         .contains("link(a: LinkA!, b: LinkA)", "input LinkA {\n  next: JSON\n}");
+  }
+
+  @Test
+  void everyKindOfReferenceIsFollowed() {
+    Object description =
+        DocumentText.read(
+            """
+            arguments:
+              $ref: '#/$defs/All'
+              $defs:
+                ä: {type: string}
+                ö: {$anchor: flag, type: boolean}
+                All:
+                  properties:
+                    a: {$ref: '#/$defs/%C3%A4'}
+                    b: {$ref: '#flag'}
+                    c: {type: array, prefixItems: [{type: number}], items: {type: string}}
+            """);
+    Object procedure = Map.of("uri", "link", "match", "exact", "description", description);
+
+    assertThat(SchemaDraft.of(List.of(procedure), List.of()).get("schema"))
+        .asString()
+        .contains("link(a: String, b: Boolean, c: [JSON])");
   }
 }
