@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ final class LocalFiles {
 
   private final @Nullable Path folder;
   private final Map<Path, Object> files = new HashMap<>();
+  private final IdentityHashMap<Object, Object> written = new IdentityHashMap<>();
 
   /** Creates the files of a folder. With null, every reference to a file is refused. */
   LocalFiles(@Nullable Path folder) {
@@ -64,7 +67,12 @@ final class LocalFiles {
     return Objects.requireNonNullElse(DocumentText.readForeign(Files.readString(file)), Map.of());
   }
 
-  private static Object rebased(Object value, Path file) {
+  /** Returns data, such as an {@code enum}, in which a field called {@code $ref} is unchanged. */
+  Object asWritten(Object value) {
+    return written.getOrDefault(value, value);
+  }
+
+  private Object rebased(Object value, Path file) {
     return switch (value) {
       case Map<?, ?> object -> {
         Map<Object, @Nullable Object> copy = new LinkedHashMap<>(object);
@@ -72,6 +80,9 @@ final class LocalFiles {
         if (object.get("$ref") instanceof String reference) {
           copy.put("$ref", rebasedReference(reference, file));
         }
+        Stream.of("const", "default", "enum")
+            .filter(object::containsKey)
+            .forEach(keyword -> written.put(copy.get(keyword), object.get(keyword)));
         yield copy;
       }
       case List<?> list ->

@@ -1,9 +1,10 @@
 package io.starling.connectors.openapi;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import io.starling.kit.schema.JsonPointers;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves {@code $ref} within a description and its local files. It never reads a URL. */
@@ -43,30 +44,20 @@ record References(Map<?, ?> root, LocalFiles files) {
   Object target(String reference) {
     String[] fileAndPointer = reference.split("#", 2);
     String pointer = fileAndPointer.length == 2 ? fileAndPointer[1] : "";
-    Object value = fileAndPointer[0].isEmpty() ? root : files.read(decoded(fileAndPointer[0]));
+    Object value =
+        fileAndPointer[0].isEmpty() ? root : files.read(JsonPointers.decoded(fileAndPointer[0]));
     if (pointer.isEmpty() || pointer.equals("/")) {
       return value;
     }
-    for (String part : pointer.replaceFirst("^/", "").split("/", -1)) {
-      String key = decoded(part).replace("~1", "/").replace("~0", "~");
-      value =
-          value instanceof List<?> list
-                  && key.matches("\\d{1,6}")
-                  && Integer.parseInt(key) < list.size()
-              ? list.get(Integer.parseInt(key))
-              : object(value).get(key);
-      if (value == null) {
-        throw new Inexpressible("the reference " + reference + " points to nothing");
-      }
+    // An encoded slash is part of a name, as in #/paths/%2Fpets.
+    String path =
+        Stream.of(pointer.replaceFirst("^/", "").split("/", -1))
+            .map(part -> JsonPointers.decoded(part).replace("/", "~1"))
+            .collect(Collectors.joining("/", "#/", ""));
+    Object target = JsonPointers.resolve(value, path);
+    if (target == null) {
+      throw new Inexpressible("the reference " + reference + " points to nothing");
     }
-    return value;
-  }
-
-  private static String decoded(String part) {
-    try {
-      return URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException plainPercentSign) {
-      return part;
-    }
+    return target;
   }
 }

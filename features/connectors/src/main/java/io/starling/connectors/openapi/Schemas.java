@@ -3,6 +3,7 @@ package io.starling.connectors.openapi;
 import static io.starling.connectors.openapi.References.list;
 import static io.starling.connectors.openapi.References.object;
 
+import io.starling.kit.schema.Subschemas;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -87,21 +88,25 @@ final class Schemas {
     }
     addBound(schema, "exclusiveMinimum", "minimum", converted);
     addBound(schema, "exclusiveMaximum", "maximum", converted);
-    addParts(schema, depth + 1, converted);
+    object(Subschemas.map(keptParts(schema), (_, part) -> convert(part, depth + 1)))
+        .forEach((keyword, parts) -> converted.put(keyword.toString(), parts));
     return Boolean.TRUE.equals(schema.get("nullable"))
             || Boolean.TRUE.equals(schema.get("x-nullable"))
         ? nullable(converted)
         : converted;
   }
 
-  private static void copy(String key, @Nullable Object value, Map<String, Object> converted) {
+  private void copy(String key, @Nullable Object value, Map<String, Object> converted) {
     if (value == null
         || !KEPT.contains(key)
         || (value instanceof String type && key.equals("type") && !TYPES.contains(type))) {
       return;
     }
     converted.put(
-        key, key.equals("description") ? shortened(value.toString(), DESCRIPTION_MAX) : value);
+        key,
+        key.equals("description")
+            ? shortened(value.toString(), DESCRIPTION_MAX)
+            : references.files().asWritten(value));
   }
 
   static String shortened(String text, int max) {
@@ -142,38 +147,33 @@ final class Schemas {
     }
   }
 
-  private void addParts(Map<?, ?> schema, int depth, Map<String, Object> converted) {
-    Map<String, Object> properties = new LinkedHashMap<>();
+  /** Returns the keywords about fields, items and alternatives that the import keeps. */
+  private Map<String, Object> keptParts(Map<?, ?> schema) {
+    Map<String, @Nullable Object> properties = new LinkedHashMap<>();
     object(schema.get("properties"))
-        .forEach(
-            (name, property) -> properties.put(String.valueOf(name), convert(property, depth)));
-    List<?> required =
-        list(schema.get("required")).stream()
-            .filter(name -> !isReadOnly(object(schema.get("properties")).get(name)))
-            .distinct()
-            .toList();
+        .forEach((name, it) -> properties.put(String.valueOf(name), it));
+    Map<String, Object> kept = new LinkedHashMap<>();
     if (!properties.isEmpty()) {
-      converted.put("properties", properties);
+      kept.put("properties", properties);
     }
-    if (!required.isEmpty()) {
-      converted.put("required", required);
-    }
+    kept.put(
+        "required",
+        list(schema.get("required")).stream()
+            .filter(name -> !isReadOnly(properties.get(String.valueOf(name))))
+            .distinct()
+            .toList());
     if (schema.get("items") instanceof Map<?, ?> items && !schema.containsKey("prefixItems")) {
-      converted.put("items", convert(items, depth));
+      kept.put("items", items);
     }
     if (schema.get("additionalProperties") instanceof Map<?, ?> others
         && !schema.containsKey("patternProperties")) {
-      converted.put("additionalProperties", convert(others, depth));
+      kept.put("additionalProperties", others);
     }
     // Alternatives that a discriminator or a dropped keyword separates would overlap in oneOf.
-    List<?> alternatives = list(schema.get(schema.containsKey("oneOf") ? "oneOf" : "anyOf"));
-    if (!alternatives.isEmpty()) {
-      converted.put("anyOf", alternatives.stream().map(part -> convert(part, depth)).toList());
-    }
-    if (!list(schema.get("allOf")).isEmpty()) {
-      converted.put(
-          "allOf", list(schema.get("allOf")).stream().map(part -> convert(part, depth)).toList());
-    }
+    kept.put("anyOf", list(schema.get(schema.containsKey("oneOf") ? "oneOf" : "anyOf")));
+    kept.put("allOf", list(schema.get("allOf")));
+    kept.values().removeIf(List.of()::equals);
+    return kept;
   }
 
   /** Returns whether a property occurs only in responses. */

@@ -7,12 +7,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.starling.connectors.document.ConnectorKind;
 import io.starling.connectors.document.Procedure;
 import io.starling.connectors.request.RequestTemplate.Filled;
+import io.starling.documents.DocumentText;
 import io.starling.documents.expression.Context;
 import io.starling.documents.json.Json;
 import io.starling.kit.document.Reading;
+import io.starling.kit.schema.CheckBudget;
+import io.starling.kit.schema.Violation;
+import io.starling.kit.schema.WampSchema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class OpenApiImportTest {
 
@@ -211,5 +220,26 @@ class OpenApiImportTest {
         .asString(UTF_8)
         .contains("name=\"file\"; filename=\"a%22.mp3\"\r\nContent-Type: audio/mpeg\r\n\r\nx\r\n")
         .doesNotContain("file_filename");
+  }
+
+  @Test
+  void namesAndValuesInAnotherFileKeepTheirMeaning(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("types.yaml"),
+        """
+        住所: {enum: [{$ref: '#/a'}]}
+        名前: {type: object, properties: {x: {enum: [3]}}, required: [x]}
+        All: {properties: {$id: {$ref: '#/住所'}, $ref: {$ref: '#/名前'}, x: {$ref: '#/名前/properties/x'}}}
+        """);
+    Schemas schemas = new Schemas(new References(Map.of(), new LocalFiles(folder)), 10, _ -> {});
+    Map<String, Object> schema = schemas.convert(Map.of("$ref", "types.yaml#/All"));
+    schema.put("$defs", schemas.definitions());
+    Function<String, Violation> check =
+        value ->
+            CheckBudget.forSchemas()
+                .run(() -> WampSchema.of(schema).violation(DocumentText.read(value)));
+
+    assertThat(check.apply("{$id: {$ref: '#/a'}, $ref: {x: 3}, x: 3}")).isNull();
+    assertThat(List.of("{$id: 1}", "{$ref: 1}", "{x: 1}")).map(check).doesNotContainNull();
   }
 }
