@@ -133,7 +133,7 @@ final class SchemaCompiler {
     schema.allOf = allOf.toArray(CompiledSchema[]::new);
     schema.unions =
         Stream.of("anyOf", "oneOf")
-            .filter(schema.written::containsKey)
+            .filter(keyword -> schema.written.get(keyword) instanceof List)
             .map(keyword -> new Union(keyword, list(schema, keyword)))
             .toArray(Union[]::new);
     schema.not = one(schema, "not");
@@ -160,7 +160,7 @@ final class SchemaCompiler {
 
   private @Nullable CompiledSchema one(CompiledSchema parent, String keyword) {
     Object written = parent.written.get(keyword);
-    return written == null ? null : schema(written);
+    return written instanceof Map || written instanceof Boolean ? schema(written) : null;
   }
 
   private List<CompiledSchema> list(CompiledSchema parent, String keyword) {

@@ -46,7 +46,7 @@ enum ValueType {
   /** Returns the types that the value of the keyword {@code type} allows. */
   static EnumSet<ValueType> named(@Nullable Object names, boolean isBinary) {
     EnumSet<ValueType> types = EnumSet.allOf(ValueType.class);
-    if (names != null) {
+    if (names instanceof String || names instanceof List) {
       List<?> all = names instanceof List<?> list ? list : List.of(names);
       types.removeIf(type -> !all.contains(type.label));
       if (types.contains(FRACTION)) {

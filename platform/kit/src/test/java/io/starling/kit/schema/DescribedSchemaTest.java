@@ -239,7 +239,7 @@ class DescribedSchemaTest {
           2019-09 | type: array, items: {$recursiveRef: '#'}                    | [[]]         | [1]
           2019-09 | items: [true], unevaluatedItems: false                      | [1]          | [1, 1]
           2020-12 | type: object, dependencies: {a: [b]}                        | {a: 1}       | 1
-          2020-12 | items: {$ref: '#/components/A'}, components: {A: {const: 1}} | [1]         | [2]
+          2020-12 | items: {$ref: '#/components/A'}, components: {A: {const: 1, type: 0, not: 0, anyOf: 0}} | [1]         | [2]
           2020-12 | items: {$ref: '#/$defs/Missing'}                            | []           | [null]
           2020-12 | $ref: 'http://json-schema.org/draft-07/schema#'             | {items: [{}]} | {not: {type: 1}}
           2020-12 | $ref: 'https://json-schema.org/draft/2019-09/schema'        | {items: [{}]} | {not: {type: 1}}
