@@ -30,15 +30,6 @@ import org.junit.jupiter.api.Timeout;
 class ClusterTest extends ClusterFixture {
 
   /** A path of an API that needs no procedure. */
-  private static final Map<String, Object> HELLO =
-      Map.of(
-          "/hello",
-          Map.of(
-              "get",
-              Map.of(
-                  "action", Map.of("type", "static", "body", "hello"),
-                  "response", Map.of("on_result", Map.of("body", "{{action.result.body}}")))));
-
   @Test
   void callsGoFromNodeToNode() throws Exception {
     Node first = start("a", SECRET);
@@ -141,23 +132,6 @@ class ClusterTest extends ClusterFixture {
                               assertThat(node.get("/realms/" + realm).statusCode())
                                   .isEqualTo(200)));
     }
-  }
-
-  @Test
-  void anApiIsServedByAllNodes() throws Exception {
-    Node first = start("a", SECRET);
-    Node second = start("b", SECRET, "cluster.join=" + address(first));
-    administrator(first)
-        .object(
-            "POST",
-            "/api_specs",
-            Map.of(
-                "id", "hello",
-                "realm_uri", "realm1",
-                "versions", Map.of("1", Map.of("base_path", "/api", "paths", HELLO))));
-
-    String url = "http://" + second.listeners().get("http").getFirst() + "/api/hello";
-    await().untilAsserted(() -> assertThat(HttpGet.of(url).body()).isEqualTo("\"hello\""));
   }
 
   private static String admin(Node node) {

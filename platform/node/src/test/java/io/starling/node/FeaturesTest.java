@@ -1,24 +1,16 @@
 package io.starling.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.Metrics;
-import io.starling.node.config.ConfigurationSources;
-import io.starling.node.config.Configurations;
-import io.starling.node.host.NodeException;
 import io.starling.router.port.Services;
-import io.starling.testing.FullTier;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-@FullTier
 class FeaturesTest {
   private final List<String> seen = new ArrayList<>();
 
@@ -39,27 +31,6 @@ class FeaturesTest {
     assertThat(features.services()).isSameAs(Services.NONE);
     assertThat(features.conditions()).extracting(Condition::name).containsExactly("a");
     assertThat(features.measures()).extracting(Feature.Measure::name).containsExactly("test.a");
-  }
-
-  @Test
-  void aNodeWhoseFeatureCannotStartLeavesNothingOpen(@TempDir Path data) {
-    for (int i = 0; i < 2; i++) { // The second start would find the data directory in use.
-      assertThatThrownBy(
-              () ->
-                  Node.start(
-                      Configurations.load(
-                          ConfigurationSources.none()
-                              .withSettings(
-                                  List.of(
-                                      "node.data-dir=" + data,
-                                      "listeners.http.bind=127.0.0.1:0",
-                                      "listeners.admin-http.bind=127.0.0.1:0",
-                                      "listeners.raw-tcp.enabled=false",
-                                      "gateway.specifications=" + data.resolve("none.json")))),
-                      "test"))
-          .isInstanceOf(NodeException.class)
-          .hasMessageStartingWith("gateway.specifications: ");
-    }
   }
 
   private final class Recorder implements Feature {

@@ -291,7 +291,6 @@ class AdministrationTest {
     assertThat(call(olga, "starling.node.last_hour")).asString().contains("sessions");
     assertThat((List<?>) call(olga, "starling.doctor")).isEmpty();
     assertRefused("wamp.error.not_authorized", () -> call(olga, "starling.user.delete", "olga"));
-    assertRefused("wamp.error.not_authorized", () -> call(olga, "starling.api.list"));
   }
 
   @Test

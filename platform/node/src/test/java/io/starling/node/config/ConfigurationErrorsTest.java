@@ -275,12 +275,13 @@ class ConfigurationErrorsTest {
             + " allow_connections, security_enabled, authmethods, oauth2_issuers,"
             + " oauth2_close_on_expiry, ticket_close_on_expiry, dynamic_authenticator,"
             + " dynamic_authorizer, dynamic_authorizers, grant_precedence, limits, users, groups,"
-            + " sources, grants, unresolved, apis";
+            + " sources, grants, unresolved";
 
-    assertThat(load(file).warnings()).extracting(ConfigProblem::toString).containsExactly(message);
+    // The keys of installed features follow.
+    assertThat(load(file).warnings()).singleElement().asString().startsWith(message);
     assertThatThrownBy(
             () -> Configurations.load(ConfigurationSources.none().withFile(file).withStrictCheck()))
-        .hasMessage(message);
+        .hasMessageStartingWith(message);
   }
 
   private static EffectiveConfiguration load(Path file) {

@@ -1,4 +1,4 @@
-package io.starling.node.traffic;
+package io.starling.distribution.entrances;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
