@@ -223,13 +223,6 @@
       </dependency>
       <dependency>
         <groupId>io.starling</groupId>
-        <artifactId>starling-http-gateway</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.starling</groupId>
         <artifactId>starling-kafka-bridge</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>

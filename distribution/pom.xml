@@ -74,6 +74,7 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-http-gateway</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
@@ -597,7 +598,7 @@
       <dependencies>
         <dependency>
           <groupId>io.starling</groupId>
-          <artifactId>starling-http-gateway</artifactId>
+          <artifactId>starling-kit</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

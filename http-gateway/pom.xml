@@ -11,7 +11,7 @@
 
   <artifactId>starling-http-gateway</artifactId>
   <name>Starling :: http-gateway</name>
-  <description>HTTP in front of WAMP: administration</description>
+  <description>The HTTP API gateway</description>
 
   <properties>
     <!-- Only tests use it, but modules that this one is compiled with require it. -->
@@ -102,6 +102,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-kit</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>test</scope>
@@ -121,11 +127,6 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -139,24 +140,6 @@
             <configuration>
               <!-- As the tests run. -->
               <useModulePath>false</useModulePath>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>support-for-tests-of-other-modules</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>io/starling/gateway/testing/*.class</include>
-                <include>io/starling/gateway/unruly/*.class</include>
-              </includes>
             </configuration>
           </execution>
         </executions>

@@ -107,6 +107,11 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-http-gateway</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-kit</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -102,12 +102,7 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-http-gateway</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-http-gateway</artifactId>
+      <artifactId>starling-kit</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -117,6 +117,11 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -156,6 +161,8 @@
               <includes>
                 <include>io/starling/kit/log/StubPeer.class</include>
                 <include>io/starling/kit/log/VirtualTime*.class</include>
+                <include>io/starling/kit/testing/*.class</include>
+                <include>io/starling/kit/unruly/*.class</include>
               </includes>
             </configuration>
           </execution>

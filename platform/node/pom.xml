@@ -68,11 +68,6 @@
       <artifactId>starling-cli</artifactId>
     </dependency>
     <dependency>
-      <!-- Serves the admin API and the console. -->
-      <groupId>io.starling</groupId>
-      <artifactId>starling-http-gateway</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -136,7 +131,7 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-http-gateway</artifactId>
+      <artifactId>starling-kit</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -7,7 +7,7 @@ import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
 import io.starling.administration.HttpPath;
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.NodeInternals;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;

@@ -7,7 +7,7 @@ import io.starling.client.CallRequest;
 import io.starling.client.CallResult;
 import io.starling.client.WampClient;
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,6 @@ package io.starling.distribution.attempts;
 import static io.starling.simulator.VirtualWait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.testing.FakeCluster;
 import io.starling.kit.ClusterReports;
 import io.starling.kit.FeatureException;
 import io.starling.kit.RealmStore;
@@ -16,6 +15,7 @@ import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
+import io.starling.kit.testing.FakeCluster;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.simulator.InVirtualTime;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cli.ExitCode;
 import io.starling.cli.testing.CommandRun;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.NodeCommands;
 import io.starling.testing.FullTier;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.testing.HttpApi;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpApi;
 import io.starling.kit.session.DoorSettings;
+import io.starling.kit.testing.HttpApi;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;

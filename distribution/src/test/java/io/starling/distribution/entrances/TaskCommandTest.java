@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
 import io.starling.router.port.Authenticator.Attempt;

@@ -2,8 +2,8 @@ package io.starling.distribution.logins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.testing.HttpAdmin;
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.testing.HttpAdmin;
+import io.starling.kit.testing.HttpApi;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.QuickTier;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
-import io.starling.gateway.testing.HttpAdmin;
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.testing.HttpAdmin;
+import io.starling.kit.testing.HttpApi;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.QuickTier;
 import java.io.IOException;

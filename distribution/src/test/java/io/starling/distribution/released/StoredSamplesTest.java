@@ -12,7 +12,7 @@ import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.distribution.cli.AllCommands;
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.testing.HttpApi;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;

@@ -3,12 +3,12 @@ package io.starling.distribution.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.gateway.unruly.Manner;
-import io.starling.gateway.unruly.Page;
-import io.starling.gateway.unruly.UnrulyService;
 import io.starling.kafka.link.FetchedToken;
 import io.starling.kit.http.IssuerClient;
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.unruly.Manner;
+import io.starling.kit.unruly.Page;
+import io.starling.kit.unruly.UnrulyService;
 import io.starling.security.model.OAuthIssuer;
 import io.starling.security.oauth.Issuers;
 import io.starling.security.oauth.OAuthSettings;

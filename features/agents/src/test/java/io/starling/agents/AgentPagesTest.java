@@ -2,8 +2,8 @@ package io.starling.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpSettings.Strangers;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package io.starling.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.administration.HistoryReader;
-import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.Feature;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.report.Losses;
+import io.starling.kit.testing.SmallNode;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.router.port.HistorySettings;

@@ -1,6 +1,6 @@
 package io.starling.openid;
 
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.testing.HttpApi;
 import java.net.http.HttpResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;

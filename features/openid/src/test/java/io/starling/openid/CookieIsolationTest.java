@@ -2,8 +2,8 @@ package io.starling.openid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.unruly.Asked;
-import io.starling.gateway.unruly.UnrulyService;
+import io.starling.kit.unruly.Asked;
+import io.starling.kit.unruly.UnrulyService;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -2,7 +2,7 @@ package io.starling.rabbitmq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.settings.ByteSize;
 import io.starling.settings.Secret;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.SessionInfo;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.rabbitmq.ScriptedBroker.Got;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.PublishOptions;

@@ -3,7 +3,7 @@ package io.starling.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.settings.ConfigException;

@@ -11,7 +11,7 @@ import io.starling.client.ClientConfig;
 import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.SerializerFormat;

@@ -6,7 +6,7 @@ import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;

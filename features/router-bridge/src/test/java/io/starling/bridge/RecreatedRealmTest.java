@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.documents.DocumentText;
 import io.starling.documents.Packed;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.testing.FullTier;
 import java.io.IOException;

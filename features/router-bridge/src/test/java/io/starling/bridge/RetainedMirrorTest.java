@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 import io.starling.client.Event;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.HashSet;

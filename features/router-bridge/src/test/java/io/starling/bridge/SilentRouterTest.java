@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
-import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.outbox.Outbox;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Subscribe;
 import io.starling.wamp.message.Subscribed;

@@ -6,8 +6,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.InputStream;
@@ -169,7 +169,7 @@ class ApiForwardTest {
   }
 
   private HttpApi api(String gateway) {
-    node = SmallNode.withGateway(REALMS + gateway);
+    node = GatewayNode.start(REALMS + gateway);
     WampClient keeper = node.join("com.market", Authentication.wampCra("keeper", "let me in"));
     String port = String.valueOf(service.getAddress().getPort());
     String noPort = String.valueOf(nobody.socket().getLocalPort());

@@ -6,8 +6,8 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import java.io.IOException;
@@ -139,7 +139,7 @@ class ApiGatewayTest {
 
   @BeforeEach
   void start() {
-    node = SmallNode.withGateway(REALMS);
+    node = GatewayNode.start(REALMS);
     seller = node.join("com.market", Authentication.wampCra("seller", "open sesame"));
     seller.register("com.market.list", call -> List.of("first", call.args().getFirst())).join();
     seller
@@ -355,7 +355,7 @@ class ApiGatewayTest {
     node.close();
     Path file = Files.writeString(directory.resolve("market.json"), SPECIFICATION);
     String gateway = "gateway: {specifications: ['" + file + "']}\n";
-    node = SmallNode.withGateway(REALMS + gateway);
+    node = GatewayNode.start(REALMS + gateway);
     assertThat(told("GET", "/ping", "")).isEqualTo("200 pong");
     Files.writeString(file, SPECIFICATION.replace("pong", "ping"));
     node = node.restart();

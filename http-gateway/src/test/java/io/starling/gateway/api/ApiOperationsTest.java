@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpAdmin;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
 import io.starling.kit.Feature;
+import io.starling.kit.testing.HttpAdmin;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import java.net.http.HttpResponse;
@@ -131,7 +131,7 @@ class ApiOperationsTest {
 
   @BeforeAll
   static void start() {
-    node = SmallNode.withGateway(REALMS);
+    node = GatewayNode.start(REALMS);
     api = new HttpApi(node.listeners());
     seller = node.join("com.market", Authentication.wampCra("seller", "open sesame"));
     seller.register("com.echo", call -> Payload.of(call.args(), Map.of())).join();

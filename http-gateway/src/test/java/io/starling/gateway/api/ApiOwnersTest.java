@@ -1,14 +1,14 @@
 package io.starling.gateway.api;
 
-import static io.starling.gateway.testing.SmallNode.outcome;
+import static io.starling.kit.testing.SmallNode.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpAdmin;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.HttpAdmin;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ class ApiOwnersTest {
 
   @BeforeEach
   void start() {
-    node = SmallNode.withGateway(REALMS);
+    node = GatewayNode.start(REALMS);
     shop = join("com.shop", "admin");
     bank = join("com.bank", "admin");
     master = node.joinAsRoot();
@@ -156,7 +156,7 @@ class ApiOwnersTest {
     Path file = directory.resolve("all.json");
     Files.writeString(file, Json.write(api("all", "com.shop", "/[...]")));
 
-    node = SmallNode.withGateway("gateway: {specifications: ['" + file + "']}\n" + REALMS);
+    node = GatewayNode.start("gateway: {specifications: ['" + file + "']}\n" + REALMS);
 
     assertThat(served("/anything")).isEqualTo("200 {\"realm\":\"com.shop\"}");
   }

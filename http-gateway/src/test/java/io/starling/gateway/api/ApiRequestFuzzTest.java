@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Payload;
 import java.io.ByteArrayOutputStream;
@@ -243,7 +243,7 @@ class ApiRequestFuzzTest {
 
   @Test
   void eachRequestIsAnsweredAndNoneIsTheGatewaysFault() throws IOException {
-    try (SmallNode node = SmallNode.withGateway(REALMS)) {
+    try (SmallNode node = GatewayNode.start(REALMS)) {
       WampClient seller = node.join("com.market", Authentication.wampCra("seller", "open sesame"));
       seller.register("com.echo", call -> Payload.of(call.args(), Map.of())).join();
       seller.call("starling.api.load", SPECIFICATION).join();

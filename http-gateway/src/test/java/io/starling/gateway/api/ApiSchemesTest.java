@@ -2,7 +2,7 @@ package io.starling.gateway.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.security.model.Cidr;
 import io.starling.testing.FullTier;
 import io.starling.transport.ProxySettings;
@@ -39,7 +39,7 @@ class ApiSchemesTest {
 
   @BeforeAll
   static void start() {
-    node = SmallNode.withGateway("realms: [{uri: com.market, security_enabled: false}]");
+    node = GatewayNode.start("realms: [{uri: com.market, security_enabled: false}]");
     node.joinAsRoot().call("starling.api.load", SPECIFICATION).join();
     node.open("alone", listener -> listener);
     node.open("behind", listener -> listener.withProxies(trusted(Way.EITHER)));

@@ -3,8 +3,8 @@ package io.starling.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class ApiSpellingsTest {
 
   @BeforeAll
   static void start() {
-    node = SmallNode.withGateway("realms: [{uri: com.market}]\n");
+    node = GatewayNode.start("realms: [{uri: com.market}]\n");
     WampClient keeper = node.joinAsRoot();
     keeper.call("starling.api.load", SPECIFICATION).join();
     api = new HttpApi(node.listeners());

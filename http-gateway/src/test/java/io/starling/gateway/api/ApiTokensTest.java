@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
@@ -70,7 +70,7 @@ class ApiTokensTest {
 
   @BeforeEach
   void start() {
-    node = SmallNode.withGateway(REALMS);
+    node = GatewayNode.start(REALMS);
     serve();
     keeper.call("starling.api.load", SPECIFICATION).join();
   }

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,7 @@ class BondySpecificationTest {
 
   @BeforeAll
   static void start() {
-    node = SmallNode.withGateway(REALMS);
+    node = GatewayNode.start(REALMS);
     api = new HttpApi(node.listeners());
     seller = node.join("com.market", Authentication.wampCra("seller", "open sesame"));
     seller

@@ -2,8 +2,8 @@ package io.starling.gateway.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class RootFilesTest {
     Files.writeString(directory.resolve("index.html"), "home");
     Files.writeString(directory.resolve(".secret"), "hidden");
     Files.createDirectory(directory.resolve("docs"));
-    try (SmallNode node = SmallNode.withGateway(CONFIGURATION.formatted(directory))) {
+    try (SmallNode node = GatewayNode.start(CONFIGURATION.formatted(directory))) {
       node.joinAsRoot().call("starling.api.load", API).join();
       HttpApi http = new HttpApi(node.listeners());
 

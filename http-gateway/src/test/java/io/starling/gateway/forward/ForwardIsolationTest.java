@@ -3,12 +3,13 @@ package io.starling.gateway.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
-import io.starling.gateway.unruly.Asked;
-import io.starling.gateway.unruly.Line;
-import io.starling.gateway.unruly.Page;
-import io.starling.gateway.unruly.UnrulyService;
+import io.starling.gateway.api.GatewayNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
+import io.starling.kit.unruly.Asked;
+import io.starling.kit.unruly.Line;
+import io.starling.kit.unruly.Page;
+import io.starling.kit.unruly.UnrulyService;
 import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class ForwardIsolationTest {
 
   private final SmallNode node =
-      SmallNode.withGateway(
+      GatewayNode.start(
           """
           realms: [{uri: north}, {uri: south}]
           gateway: {forward: {allow: [127.0.0.0/8]}}

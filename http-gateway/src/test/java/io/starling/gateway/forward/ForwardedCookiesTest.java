@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
-import io.starling.gateway.unruly.Asked;
-import io.starling.gateway.unruly.UnrulyService;
+import io.starling.gateway.api.GatewayNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
+import io.starling.kit.unruly.Asked;
+import io.starling.kit.unruly.UnrulyService;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -58,7 +59,7 @@ class ForwardedCookiesTest {
                         + "Content-Length: 2\r\n\r\nok");
               }
             });
-    node = SmallNode.withGateway(REALMS);
+    node = GatewayNode.start(REALMS);
   }
 
   @AfterEach

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
-import io.starling.gateway.unruly.Asked;
-import io.starling.gateway.unruly.Page;
-import io.starling.gateway.unruly.UnrulyService;
+import io.starling.gateway.api.GatewayNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
+import io.starling.kit.unruly.Asked;
+import io.starling.kit.unruly.Page;
+import io.starling.kit.unruly.UnrulyService;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,7 +71,7 @@ class TransparentForwardTest {
 
   @BeforeAll
   static void startNode() {
-    node = SmallNode.withGateway(CONFIGURATION);
+    node = GatewayNode.start(CONFIGURATION);
     keeper = node.joinAsRoot();
     api = new HttpApi(node.listeners());
   }

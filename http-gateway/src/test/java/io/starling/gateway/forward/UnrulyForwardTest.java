@@ -5,13 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.HttpApi;
-import io.starling.gateway.testing.SmallNode;
-import io.starling.gateway.unruly.Asked;
-import io.starling.gateway.unruly.Line;
-import io.starling.gateway.unruly.Manner;
-import io.starling.gateway.unruly.Page;
-import io.starling.gateway.unruly.UnrulyService;
+import io.starling.gateway.api.GatewayNode;
+import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.SmallNode;
+import io.starling.kit.unruly.Asked;
+import io.starling.kit.unruly.Line;
+import io.starling.kit.unruly.Manner;
+import io.starling.kit.unruly.Page;
+import io.starling.kit.unruly.UnrulyService;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ class UnrulyForwardTest {
     service =
         UnrulyService.of(
             asked -> Page.text("for " + path(asked) + " " + asked.header("Authorization")));
-    node = SmallNode.withGateway(REALMS);
+    node = GatewayNode.start(REALMS);
     WampClient keeper = node.join("com.market", Authentication.wampCra("keeper", "let me in"));
     loaded =
         keeper

@@ -3,9 +3,9 @@ package io.starling.kafka.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.gateway.testing.HttpAdmin;
 import io.starling.kafka.SlowSubscriber;
 import io.starling.kafka.TestBroker;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;

@@ -3,8 +3,8 @@ package io.starling.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.gateway.testing.FakeCluster;
 import io.starling.kit.RealmStore;
+import io.starling.kit.testing.FakeCluster;
 import io.starling.router.port.Compatibility;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RoutingSettings;

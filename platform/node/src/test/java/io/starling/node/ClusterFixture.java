@@ -1,10 +1,9 @@
 package io.starling.node;
 
-
 import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
 import java.nio.file.Path;

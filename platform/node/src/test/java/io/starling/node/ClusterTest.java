@@ -8,7 +8,7 @@ import io.starling.client.ClientConfig;
 import io.starling.client.SessionInfo;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.testing.CutLine;
 import io.starling.node.testing.HttpGet;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.agents.AgentNode;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.connectors.node.RecordingService.Request;
 import io.starling.connectors.node.RecordingService.Response;
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.testing.HttpApi;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;

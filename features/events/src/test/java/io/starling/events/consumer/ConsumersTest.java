@@ -9,7 +9,7 @@ import io.starling.client.InvocationHandler;
 import io.starling.client.RegisterRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
-import io.starling.gateway.testing.SmallNode;
+import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.InvocationPolicy;

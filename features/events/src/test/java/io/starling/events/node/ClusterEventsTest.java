@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.client.PublishRequest;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;

@@ -14,7 +14,7 @@ import io.starling.client.ReconnectPolicy;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.unruly.Relay;
+import io.starling.kit.unruly.Relay;
 import io.starling.node.testing.HttpGet;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;

@@ -3,7 +3,7 @@ package io.starling.telemetry.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.testing.HttpApi;
 import io.starling.node.testing.TestNode;
 import io.starling.telemetry.TestCollector;
 import io.starling.telemetry.TestCollector.Received;

@@ -7,6 +7,7 @@ import io.starling.kit.admin.ConsoleLogins.Browser;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.Credential;
+import io.starling.kit.testing.HttpApi;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
@@ -68,7 +69,8 @@ class ConsoleLoginsTest {
   }
 
   private String logIn(boolean isSecure) {
-    return setCookie(logins.logIn(new Browser(KEY, "", isSecure), REALM, "Basic YW5uOnNlc2FtZQ=="));
+    return setCookie(
+        logins.logIn(new Browser(KEY, "", isSecure), REALM, HttpApi.basic("ann", "sesame")));
   }
 
   private static String setCookie(Answer answer) {

@@ -2,7 +2,7 @@ package io.starling.node.administration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.testing.HttpApi;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;

@@ -2,7 +2,7 @@ package io.starling.node.administration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
 import io.starling.node.testing.WatchedClient;
 import io.starling.testing.FullTier;

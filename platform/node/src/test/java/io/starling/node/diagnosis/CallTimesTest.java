@@ -9,7 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
 import io.starling.router.diagnostics.traffic.SlowCalls;
 import io.starling.testing.FullTier;

@@ -12,7 +12,7 @@ import io.starling.client.SessionListener;
 import io.starling.client.TlsTrust;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.unruly.Relay;
+import io.starling.kit.unruly.Relay;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;

@@ -2,8 +2,8 @@ package io.starling.node.logins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.gateway.testing.HttpAdmin;
-import io.starling.gateway.testing.HttpApi;
+import io.starling.kit.testing.HttpAdmin;
+import io.starling.kit.testing.HttpApi;
 import io.starling.node.Node;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;

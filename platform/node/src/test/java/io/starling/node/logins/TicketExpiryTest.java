@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.testing.HttpAdmin;
+import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;

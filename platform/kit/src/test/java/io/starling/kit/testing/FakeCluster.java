@@ -1,4 +1,4 @@
-package io.starling.gateway.testing;
+package io.starling.kit.testing;
 
 import io.starling.kit.ClusterNodes;
 import io.starling.kit.assignment.LiveNodes;

@@ -1,4 +1,4 @@
-package io.starling.gateway.testing;
+package io.starling.kit.testing;
 
 import io.starling.documents.json.Json;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.starling.gateway.unruly;
+package io.starling.kit.unruly;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

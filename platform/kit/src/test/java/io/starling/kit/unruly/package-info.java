@@ -1,5 +1,5 @@
 /**
  * An HTTP service that misbehaves on purpose, for tests of all that talk to programs of others.
- * Start with {@link io.starling.gateway.unruly.UnrulyService}.
+ * Start with {@link io.starling.kit.unruly.UnrulyService}.
  */
-package io.starling.gateway.unruly;
+package io.starling.kit.unruly;

@@ -1,4 +1,4 @@
-package io.starling.gateway.testing;
+package io.starling.kit.testing;
 
 import io.netty.channel.EventLoop;
 import io.starling.administration.AdminAct;
@@ -11,8 +11,6 @@ import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
-import io.starling.gateway.api.GatewayFeature;
-import io.starling.gateway.api.GatewaySettings;
 import io.starling.kit.ClusterReports;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
@@ -277,18 +275,6 @@ public final class SmallNode
   /** Starts one that has nothing yet but what is configured. */
   public static SmallNode start(String configuration, Plug plug) {
     return start(new SimulatedDisk(new Random(1)), configuration, plug);
-  }
-
-  /** Starts one with the HTTP API gateway, as the section {@code gateway} has it. */
-  public static SmallNode withGateway(String configuration) {
-    return start(
-        configuration,
-        (written, node) ->
-            new GatewayFeature(
-                written.section("gateway").as(GatewaySettings.class),
-                node,
-                List.of("/ws"),
-                Tracer.NONE));
   }
 
   private static SmallNode start(SimulatedDisk disk, String configuration, Plug plug) {

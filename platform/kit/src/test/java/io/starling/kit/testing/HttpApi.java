@@ -1,4 +1,4 @@
-package io.starling.gateway.testing;
+package io.starling.kit.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

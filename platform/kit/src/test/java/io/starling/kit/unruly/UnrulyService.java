@@ -1,4 +1,4 @@
-package io.starling.gateway.unruly;
+package io.starling.kit.unruly;
 
 import java.io.IOException;
 import java.net.InetAddress;

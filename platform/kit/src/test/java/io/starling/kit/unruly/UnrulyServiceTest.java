@@ -1,4 +1,4 @@
-package io.starling.gateway.unruly;
+package io.starling.kit.unruly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,5 +1,5 @@
 /**
  * A small node for tests of features, and those who use it over HTTP. Start with {@link
- * io.starling.gateway.testing.SmallNode}.
+ * io.starling.kit.testing.SmallNode}.
  */
-package io.starling.gateway.testing;
+package io.starling.kit.testing;
