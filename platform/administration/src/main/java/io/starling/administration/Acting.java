@@ -33,8 +33,8 @@ final class Acting {
   }
 
   void begins(AdminCall admitted) {
+    realm = admitted.realm().uri();
     if (procedure.changes()) {
-      realm = admitted.realm().uri();
       // A ticket is a secret, and the text of a document can contain some.
       boolean isSecret =
           procedure.name().startsWith("ticket.")
@@ -63,7 +63,8 @@ final class Acting {
    * @return whether that is on record, as far as it has to be
    */
   boolean ended(@Nullable String error) {
-    if (procedure.changes() && (error != null || !isAudited)) {
+    if (AdminException.NOT_AUTHORIZED.equals(error)
+        || (procedure.changes() && (error != null || !isAudited))) {
       boolean isDone = error == null;
       String about = admitted == null ? null : admitted.about();
       object = about == null ? object : about;

@@ -1,5 +1,7 @@
 package io.starling.administration;
 
+import io.starling.router.port.Origin;
+import io.starling.router.port.Principal;
 import io.starling.router.port.ServiceCall;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -8,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call of an administrative procedure that changes something, when it has been carried out or
- * refused: what is published and kept on record.
+ * refused, or any call that its procedure has denied: what is published and kept on record.
  *
  * @param call who called, from where, and the procedure as it was called
  * @param procedure the procedure's name, without the prefix
@@ -28,6 +30,9 @@ public record AdminAct(
     @Nullable Map<String, ? extends @Nullable Object> after,
     @Nullable String topic,
     @Nullable String error) {
+
+  /** The session that has made a call. */
+  public record Caller(Uri realm, Principal principal, long session, Origin origin) {}
 
   /** Is told of acts, on the thread that carries them out, before they are answered. */
   @FunctionalInterface
@@ -52,6 +57,11 @@ public record AdminAct(
           }
           return isKept;
         }
+
+        @Override
+        public void sawDenial(Caller caller, Uri procedure) {
+          witnesses.forEach(witness -> witness.sawDenial(caller, procedure));
+        }
       };
     }
 
@@ -67,5 +77,8 @@ public record AdminAct(
      *     record
      */
     boolean saw(AdminAct act);
+
+    /** Reports a call that the router has denied. Runs on an event loop, so it must not block. */
+    default void sawDenial(Caller caller, Uri procedure) {}
   }
 }

@@ -8,6 +8,8 @@ import io.starling.administration.backup.Backups;
 import io.starling.administration.backup.CombinedArchive;
 import io.starling.administration.backup.EventArchive;
 import io.starling.router.port.MemoryBudget;
+import io.starling.router.port.Origin;
+import io.starling.router.port.Principal;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
@@ -307,6 +309,13 @@ public final class AdminProcedures implements Services {
       @Override
       public void handle(ServiceCall call) {
         begin(named, call);
+      }
+
+      @Override
+      public void denied(Principal principal, long session, Origin origin) {
+        context
+            .witness()
+            .sawDenial(new AdminAct.Caller(realm, principal, session, origin), procedure);
       }
 
       @Override

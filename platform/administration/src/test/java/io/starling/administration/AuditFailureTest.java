@@ -75,7 +75,7 @@ class AuditFailureTest {
   @Test
   void whereItIsRequiredTheCallerIsToldAndThenNothingIsChangedAnyMore() throws IOException {
     AuditLog log = log();
-    AuditWitness witness = new AuditWitness(log, true);
+    AuditWitness witness = new AuditWitness(log, MASTER, true);
     AdminProcedures procedures = procedures(witness);
     assertThat(call(procedures, "group.add", Map.of("name", "before"))).isInstanceOf(Map.class);
 
@@ -93,7 +93,7 @@ class AuditFailureTest {
   @Test
   void whenTheLogTakesLinesAgainOneTellsHowManyAreMissing() throws IOException {
     AuditLog log = AuditLog.open(directory, 1, Duration.ZERO, InstantSource.system());
-    AdminProcedures procedures = procedures(new AuditWitness(log, true));
+    AdminProcedures procedures = procedures(new AuditWitness(log, MASTER, true));
     assertThat(call(procedures, "group.add", Map.of("name", "first"))).isInstanceOf(Map.class);
 
     Path obstacle = Files.createDirectory(directory.resolve("audit-000000000002.jsonl"));
@@ -124,7 +124,7 @@ class AuditFailureTest {
   @Test
   void whereItIsNotRequiredItIsCounted() throws IOException {
     AuditLog log = log();
-    AuditWitness witness = new AuditWitness(log, false);
+    AuditWitness witness = new AuditWitness(log, MASTER, false);
     AdminProcedures procedures = procedures(witness);
     log.close();
 

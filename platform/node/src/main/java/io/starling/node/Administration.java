@@ -111,17 +111,16 @@ final class Administration implements AutoCloseable {
       Configuration configuration, Path data, Store store, @Nullable AuditLog audit) {
     this.store = store;
     this.audit = audit;
+    SecuritySettings security = configuration.security();
+    this.masterRealm = Uri.of(security.masterRealm());
     this.auditing =
         audit == null
             ? null
             : new AuditWitness(
-                audit,
-                configuration.security().audit().onFailure() == AuditSettings.OnFailure.REFUSE);
+                audit, masterRealm, security.audit().onFailure() == AuditSettings.OnFailure.REFUSE);
     if (auditing != null) {
       witnesses.add(auditing);
     }
-    SecuritySettings security = configuration.security();
-    this.masterRealm = Uri.of(security.masterRealm());
     this.passwords = new Passwords(security.authentication().passwords());
     this.declared = new DeclaredRealms(masterRealm);
     declared.announce(configuration.realmDocuments());

@@ -194,6 +194,9 @@ public abstract class Peer implements Account {
     loop.lost(refused);
     if (refusal.error().equals(WampUris.NOT_AUTHORIZED)) {
       reportForbidden(realm, request.type(), refused.uri());
+      if (request instanceof Call call) {
+        callDenied(realm, call.procedure());
+      }
     }
     if (request instanceof Call call && !loop.tracer().equals(Tracer.NONE)) {
       TraceContext parent = TraceContext.of(call.options().attributes());
@@ -213,6 +216,9 @@ public abstract class Peer implements Account {
       send(refusal);
     }
   }
+
+  /** Called when the router refuses a call that this peer may not make. */
+  protected void callDenied(Uri realm, Uri procedure) {}
 
   /** Publishes for operators that this session has attempted what it may not do. */
   public final void reportForbidden(Uri realm, MessageType request, @Nullable Uri uri) {

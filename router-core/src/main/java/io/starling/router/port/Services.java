@@ -91,6 +91,9 @@ public interface Services {
      */
     void handle(ServiceCall call);
 
+    /** Called instead of {@link #handle} if the caller may not call it. Must not block. */
+    default void denied(Principal principal, long session, Origin origin) {}
+
     /**
      * Returns whether the procedure exists for the router's own calls, such as a consumer's. No
      * client's registration can intercept those calls.

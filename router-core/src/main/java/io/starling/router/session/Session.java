@@ -18,6 +18,7 @@ import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Resource;
 import io.starling.router.port.SendResult;
+import io.starling.router.port.Services;
 import io.starling.router.port.Validator.Verdict;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Decision;
@@ -181,6 +182,14 @@ public final class Session extends Peer {
    */
   long leftAt(long now) {
     return ends ? endAt - now : Long.MAX_VALUE;
+  }
+
+  @Override
+  protected void callDenied(Uri realmUri, Uri procedure) {
+    Services.Service service = realm.services().find(realmUri, procedure);
+    if (service != null) {
+      service.denied(principal(), id(), origin());
+    }
   }
 
   @Override

@@ -107,7 +107,7 @@ public record AuditSearch(String text, Instant before, int limit) {
     return entry;
   }
 
-  private static String shortened(String name) {
+  static String shortened(String name) {
     return name.codePoints()
         .limit(256)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

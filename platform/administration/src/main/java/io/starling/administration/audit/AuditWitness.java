@@ -1,6 +1,10 @@
 package io.starling.administration.audit;
 
+import static io.starling.administration.AdminException.NOT_AUTHORIZED;
+
 import io.starling.administration.AdminAct;
+import io.starling.administration.AdminAct.Caller;
+import io.starling.administration.audit.Refusals.Limit;
 import io.starling.router.port.Authenticator;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
@@ -9,12 +13,16 @@ import io.starling.security.authentication.CookieLogins;
 import io.starling.settings.FileTrouble;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,10 +37,10 @@ import org.slf4j.LoggerFactory;
  * acts that are missing before it. Whether the caller is told, and everything refused until then,
  * is the operator's decision.
  *
- * <p>Of refused calls at most {@value Refusals#LINES_MAX} a minute have a line of their own; the
- * rest of a minute has one with their number.
+ * <p>Refused calls get a limited number of lines, and one more line counts the rest. Calls without
+ * permission have limits of their own, because any client can make them.
  *
- * <p>Threads: safe for all; waits for the medium.
+ * <p>Threads: safe for all; waits for the medium, except in {@link #sawDenial}.
  */
 public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
 
@@ -47,36 +55,57 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
   /** Stands for the procedures of acts that could not be written. */
   private static final String MISSING = "missing";
 
+  private static final List<Limit> FAILURES_PER_MINUTE = List.of(new Limit(100, "all"));
+
+  // Lines per hour.
+  private static final int DENIALS_PER_USER = 10;
+  private static final int DENIALS_PER_REALM = 30;
+  private static final int DENIALS_OF_ALL_TENANTS = 100;
+
   private final AuditLog log;
+  private final Uri masterRealm;
   private final boolean isRequired;
   private final LongSupplier nanoTime;
-  private final Executor aMinuteLater;
+  private final BiConsumer<Duration, Runnable> scheduler;
   private final AtomicLong failures = new AtomicLong();
 
   /** How many acts are missing behind the last line. */
   private long missing;
 
-  private final Refusals refusals = new Refusals();
+  private final Refusals failed = new Refusals(Duration.ofMinutes(1), this::writeRestLater);
+  private final Refusals denied = new Refusals(Duration.ofHours(1), this::writeRestLater);
+
+  /** The lines of {@link #sawDenial} that are not written yet. */
+  private final Queue<Map<String, @Nullable Object>> queued = new ConcurrentLinkedQueue<>();
 
   /**
    * Makes a witness that writes to a log, which stays the caller's.
    *
    * @param isRequired whether nothing may be changed that cannot be written
    */
-  public AuditWitness(AuditLog log, boolean isRequired) {
+  public AuditWitness(AuditLog log, Uri masterRealm, boolean isRequired) {
     this(
         log,
+        masterRealm,
         isRequired,
         System::nanoTime,
-        CompletableFuture.delayedExecutor(
-            Refusals.MINUTE_NANOS, TimeUnit.NANOSECONDS, Thread::startVirtualThread));
+        (delay, task) ->
+            CompletableFuture.delayedExecutor(
+                    delay.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+                .execute(task));
   }
 
-  AuditWitness(AuditLog log, boolean isRequired, LongSupplier nanoTime, Executor aMinuteLater) {
+  AuditWitness(
+      AuditLog log,
+      Uri masterRealm,
+      boolean isRequired,
+      LongSupplier nanoTime,
+      BiConsumer<Duration, Runnable> scheduler) {
     this.log = log;
+    this.masterRealm = masterRealm;
     this.isRequired = isRequired;
     this.nanoTime = nanoTime;
-    this.aMinuteLater = aMinuteLater;
+    this.scheduler = scheduler;
   }
 
   /** Returns how many acts could not be written. */
@@ -91,19 +120,52 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
 
   @Override
   public boolean saw(AdminAct act) {
-    return (act.error() != null && !hasLine()) || write(act);
+    ServiceCall call = act.call();
+    Caller caller = new Caller(call.realm(), call.principal(), call.session(), call.origin());
+    if (act.error() != null && !takeLine(caller, call.procedure(), act.object(), act.error())) {
+      return true;
+    }
+    Map<String, @Nullable Object> line =
+        line(caller, call.procedure().text(), act.realm(), act.object(), act.error());
+    line.put("before", act.before());
+    line.put("after", act.after());
+    return append(line, act.procedure(), call.principal().authid()) || !isRequired;
   }
 
-  private boolean hasLine() {
-    Refusals.Fate fate = refusals.next(nanoTime.getAsLong());
-    if (fate == Refusals.Fate.FIRST_COUNTED) {
-      aMinuteLater.execute(this::writeRest);
+  @Override
+  public void sawDenial(Caller caller, Uri procedure) {
+    if (takeLine(caller, procedure, "", NOT_AUTHORIZED)) {
+      queued.add(line(caller, procedure.text(), caller.realm(), "", NOT_AUTHORIZED));
+      scheduler.accept(Duration.ZERO, this::writeQueued);
     }
-    return fate == Refusals.Fate.LINE;
+  }
+
+  private boolean takeLine(Caller caller, Uri procedure, String object, String error) {
+    if (!error.equals(NOT_AUTHORIZED)) {
+      return failed.takeLine(nanoTime.getAsLong(), FAILURES_PER_MINUTE);
+    }
+    List<?> user = List.of(caller.realm(), AuditSearch.shortened(caller.principal().authid()));
+    return denied.takeLine(
+        nanoTime.getAsLong(),
+        List.of(
+            new Limit(1, List.of(user, procedure, AuditSearch.shortened(object))),
+            new Limit(DENIALS_PER_USER, user),
+            new Limit(DENIALS_PER_REALM, caller.realm()),
+            new Limit(DENIALS_OF_ALL_TENANTS, caller.realm().equals(masterRealm))));
+  }
+
+  private synchronized void writeQueued() {
+    while (!queued.isEmpty()) {
+      append(queued.remove(), REFUSED, null);
+    }
+  }
+
+  private void writeRestLater(Refusals refusals) {
+    scheduler.accept(refusals.period(), () -> writeRest(refusals));
   }
 
   /** Writes how many refused calls have no line. */
-  private void writeRest() {
+  private void writeRest(Refusals refusals) {
     long number = refusals.takeRest();
     if (number > 0) {
       append(summary(REFUSED, number), REFUSED, null);
@@ -135,34 +197,17 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
   /** Writes what is left to write; to be called before the log is closed. */
   @Override
   public void close() {
-    writeRest();
+    writeQueued();
+    writeRest(failed);
+    writeRest(denied);
     notesMissing();
-  }
-
-  private boolean write(AdminAct act) {
-    ServiceCall call = act.call();
-    Map<String, @Nullable Object> line = new LinkedHashMap<>();
-    line.put("who", who(call.realm(), call.principal(), call.session(), call.origin()));
-    line.put("procedure", call.procedure().text());
-    line.put("realm", act.realm().text());
-    line.put("object", act.object());
-    line.put("error", act.error());
-    line.put("before", act.before());
-    line.put("after", act.after());
-    return append(line, act.procedure(), call.principal().authid()) || !isRequired;
   }
 
   /** Keeps a login that is worth a line: with what is there for emergencies. */
   public void sawLogin(Authenticator.Attempt attempt, Principal principal) {
-    Map<String, @Nullable Object> line = new LinkedHashMap<>();
-    line.put("who", who(attempt.realm(), principal, attempt.session(), attempt.origin()));
-    line.put("procedure", LOGIN);
-    line.put("realm", attempt.realm().text());
-    line.put("object", principal.authid());
-    line.put("error", null);
-    line.put("before", null);
-    line.put("after", null);
-    append(line, LOGIN, principal.authid());
+    Caller caller = new Caller(attempt.realm(), principal, attempt.session(), attempt.origin());
+    String authid = principal.authid();
+    append(line(caller, LOGIN, attempt.realm(), authid, null), LOGIN, authid);
   }
 
   private synchronized boolean append(
@@ -183,10 +228,30 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
     }
   }
 
-  private static Map<String, @Nullable Object> who(
-      Uri realm, Principal principal, long session, Origin origin) {
+  /** The caller can choose some names, so those in a refused call's line are shortened. */
+  private static Map<String, @Nullable Object> line(
+      Caller caller, String procedure, Uri realm, String object, @Nullable String error) {
+    Map<String, @Nullable Object> who = who(caller);
+    if (error != null) {
+      who.replaceAll(
+          (_, value) -> value instanceof String name ? AuditSearch.shortened(name) : value);
+    }
+    Map<String, @Nullable Object> line = new LinkedHashMap<>();
+    line.put("who", who);
+    line.put("procedure", procedure);
+    line.put("realm", realm.text());
+    line.put("object", error == null ? object : AuditSearch.shortened(object));
+    line.put("error", error);
+    line.put("before", null);
+    line.put("after", null);
+    return line;
+  }
+
+  private static Map<String, @Nullable Object> who(Caller caller) {
+    Principal principal = caller.principal();
+    Origin origin = caller.origin();
     Map<String, @Nullable Object> who = new LinkedHashMap<>();
-    who.put("realm", realm.text());
+    who.put("realm", caller.realm().text());
     who.put("authid", principal.authid());
     who.put("authrole", principal.authrole());
     who.put("authmethod", principal.authmethod());
@@ -194,7 +259,7 @@ public final class AuditWitness implements AdminAct.Witness, AutoCloseable {
         && principal.authextra().get("name") instanceof String name) {
       who.put("name", name); // The authid of an OpenID user does not identify a person to a reader.
     }
-    who.put("session", session);
+    who.put("session", caller.session());
     who.put("address", origin.address());
     who.put("transport", origin.transport());
     who.put("listener", origin.listener());

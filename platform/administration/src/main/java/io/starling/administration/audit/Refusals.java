@@ -1,45 +1,51 @@
 package io.starling.administration.audit;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /**
- * How many refused calls are worth a line: anybody can cause them, as fast as the router answers.
+ * Limits the lines for refused calls in a period, and counts the other calls. Only a line adds
+ * keys, so the limits also bound the memory.
  *
  * <p>Threads: safe for all.
  */
 final class Refusals {
 
-  /** Lines of a minute. */
-  static final int LINES_MAX = 100;
+  /** The maximum number of lines for the calls that have the same key. */
+  record Limit(int lines, Object key) {}
 
-  static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-  private long minute;
-  private int lines;
+  private final Duration period;
+  private final Consumer<Refusals> onFirstCounted;
+  private final Map<Limit, Integer> lines = new HashMap<>();
+  private long start;
   private long rest;
 
-  /** What becomes of a refused call. */
-  enum Fate {
-    /** It has a line. */
-    LINE,
-    /** It is the first of this minute that is only counted. */
-    FIRST_COUNTED,
-    /** It is only counted. */
-    COUNTED
+  Refusals(Duration period, Consumer<Refusals> onFirstCounted) {
+    this.period = period;
+    this.onFirstCounted = onFirstCounted;
   }
 
-  /** Counts one. */
-  synchronized Fate next(long nowNanos) {
-    if (lines == 0 || nowNanos - minute >= MINUTE_NANOS) {
-      minute = nowNanos;
-      lines = 0;
+  Duration period() {
+    return period;
+  }
+
+  /** Takes a line if all limits allow it, and otherwise counts the call. */
+  synchronized boolean takeLine(long nowNanos, List<Limit> limits) {
+    if (lines.isEmpty() || nowNanos - start >= period.toNanos()) {
+      start = nowNanos;
+      lines.clear();
     }
-    if (lines < LINES_MAX) {
-      lines++;
-      return Fate.LINE;
+    if (limits.stream().allMatch(limit -> lines.getOrDefault(limit, 0) < limit.lines())) {
+      limits.forEach(limit -> lines.merge(limit, 1, Integer::sum));
+      return true;
     }
-    rest++;
-    return rest == 1 ? Fate.FIRST_COUNTED : Fate.COUNTED;
+    if (++rest == 1) {
+      onFirstCounted.accept(this);
+    }
+    return false;
   }
 
   /** Returns how many were only counted since it was last asked. */
