@@ -27,6 +27,8 @@ def examples(page, language='python'):
 
 # This fails if the page gets an example without a test.
 FIRST_STEPS, SERVICE, READER, WORKER, TASK, FASTAPI, TEST = examples('docs/python-client.md')
+TIMER, NIGHTLY_WORKER, EXPORT_WORKER, EXPORT_CALLER = examples('docs/recipes/jobs.md')
+NIGHTLY_POLICY, EXPORT_POLICY = examples('docs/recipes/jobs.md', 'yaml')
 
 
 class Environment:
@@ -187,20 +189,28 @@ def test_durable_task(user, starling_node):
     assert user.run(user.save(TASK)).endswith('page 1, page 2, page 3\nexported\n')
 
 
-def recipe(user, node, page):
-    """Loads a recipe's policy, and returns its programs."""
-    [policy] = examples(f'docs/recipes/{page}.md', 'yaml')
+def load_policy(user, node, policy):
     node.run('policy', 'load', 'realm1', str(user.folder / user.save(policy, 'policy.yaml')))
-    return examples(f'docs/recipes/{page}.md')
+
+
+@pytest.mark.long
+def test_a_first_call_event_and_task(user, starling_node):
+    [call], [event], [task] = (examples(f'docs/{page}.md') for page in ('calls', 'events', 'tasks'))
+    assert user.run(user.save(call)) == '36\nshop.error.no_such_item\n'
+    with user.start(user.save(event)) as running:
+        assert running.stdout.readline() == 'desk.billing.opened Wrong invoice\n'
+    [commands] = examples('docs/tasks.md', 'sh')
+    load_policy(user, starling_node, commands.split('END\n')[1])
+    assert user.run(user.save(task)) == 'sent to ada@example.com\n'
 
 
 @pytest.mark.long
 def test_the_nightly_job_runs_once_for_each_day(user, app, starling_node):
-    timer, worker = recipe(user, starling_node, 'nightly-job')
-    user.save(timer, 'nightly.py')
+    load_policy(user, starling_node, NIGHTLY_POLICY)
+    user.save(TIMER, 'nightly.py')
     day, task = user.run('nightly.py').split()
     assert user.run('nightly.py', day).split() == [day, task]
-    with user.start(user.save(worker)) as running:
+    with user.start(user.save(NIGHTLY_WORKER)) as running:
         assert app.attach_task(task).result() == f'closed {day}'
         assert user.run('nightly.py', day).split() == [day, task]
         user.run('nightly.py', '2001-02-03')
@@ -209,7 +219,7 @@ def test_the_nightly_job_runs_once_for_each_day(user, app, starling_node):
 
 @pytest.mark.long
 def test_the_export_survives_an_error_and_leaves_one_complete_file(user, app, starling_node):
-    worker, caller = recipe(user, starling_node, 'export-file')
+    load_policy(user, starling_node, EXPORT_POLICY)
     failing_once = """
 def read_orders(year, read=read_orders, errors=[ConnectionError('the database has restarted')]):
     for number, order in enumerate(read(year)):
@@ -218,8 +228,8 @@ def read_orders(year, read=read_orders, errors=[ConnectionError('the database ha
         yield order
 
 with blocking"""
-    with user.start(user.save(worker.replace('with blocking', failing_once), 'worker.py')):
-        output = user.run(user.save(caller))
+    with user.start(user.save(EXPORT_WORKER.replace('with blocking', failing_once), 'worker.py')):
+        output = user.run(user.save(EXPORT_CALLER))
     [file] = (user.folder / 'exports').iterdir()
     [task] = app.list_tasks(procedure='com.shop.export_orders').tasks
     assert (task.attempt, output) == (2, f'2500 orders in {file.name}\n')

@@ -1,4 +1,4 @@
-"""Each library gets the events of the past and then those that come, each once and in order, in the ways of docs/durable-events.md."""
+"""Each library gets the events of the past and then those that come, each once and in order, in the ways of docs/other-clients.md."""
 
 import itertools
 import pathlib
@@ -35,7 +35,7 @@ def shop():
 
 def program(way, url):
     if way == 'python-recipe':
-        return [sys.executable, '-u', '-c', find('docs/durable-events.md', 'python').text.replace('ws://127.0.0.1:18080/ws', url)]
+        return [sys.executable, '-u', '-c', find('docs/other-clients.md', 'python').text.replace('ws://127.0.0.1:18080/ws', url)]
     return ['node', '--no-deprecation', PROGRAM, url, way]
 
 

@@ -33,7 +33,7 @@ def test_commands_keep_working_after_the_first_administrator_and_a_context(termi
     status = terminal.run('starling status')
     assert 'ready' in status and 'only the bootstrap user' not in status
     terminal.run('seq 3 | xargs -P 3 -I N starling realm list')  # they compete for one token
-    terminal.run(find('docs/consumers.md', 'sh').text)
+    terminal.run(find('docs/consumers.md', 'sh', 'starling history set realm1 com.shop.orders').text)
 
     save, use = find('docs/administration.md', 'sh', 'starling context').text.splitlines()
     (terminal.home / 'password').write_bytes(PASSWORD)

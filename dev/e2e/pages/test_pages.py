@@ -71,13 +71,13 @@ def test_quick_start(terminal):
     terminal.start(javascript(terminal, find('README.md', 'js').text), until='36')
 
 
-# --- docs/clients.md
+# --- docs/other-clients.md
 
 
 @pytest.mark.long
 def test_a_chat_tells_who_speaks(terminal):
-    start_configured(terminal, find('docs/clients.md', 'yaml').text)
-    assert json.loads(open_page(terminal, find('docs/clients.md', 'html').text, 'chat')) == ['ann: Hello?', 'eve: Hi!']
+    start_configured(terminal, find('docs/other-clients.md', 'yaml').text)
+    assert json.loads(open_page(terminal, find('docs/other-clients.md', 'html').text, 'chat')) == ['ann: Hello?', 'eve: Hi!']
 
 
 # --- docs/cli.md, docs/administration.md
@@ -132,13 +132,22 @@ def test_an_offline_device_gets_its_message(terminal):
     assert 'pump1' not in terminal.run('starling mqtt session list realm1')
 
 
-# --- docs/features.md
+# --- docs/calls.md, docs/events.md, docs/tasks.md
+
+
+@pytest.mark.long
+def test_a_first_call_event_and_task(terminal):
+    start(terminal)
+    assert terminal.run(javascript(terminal, find('docs/calls.md', 'js').text)) == '36\nshop.error.no_such_item\n'
+    terminal.start(javascript(terminal, find('docs/events.md', 'js').text), until='desk.billing.opened Wrong invoice')
+    terminal.run(find('docs/tasks.md', 'sh').text)
+    assert terminal.run(javascript(terminal, find('docs/tasks.md', 'js').text)) == 'sent to ada@example.com\n'
 
 
 @pytest.mark.long
 def test_a_history_is_set(terminal):
     start(terminal)
-    *_, listed = terminal.type(find('docs/features.md', 'sh').text)
+    *_, listed = terminal.type(find('docs/events.md', 'sh').text)
     headings, *rows = listed.splitlines()
     assert headings.startswith('URI') and any(row.startswith('com.example.log') for row in rows)
 
@@ -152,7 +161,7 @@ def test_logins(terminal):
     assert 'logged in as ann' in terminal.run(javascript(terminal, program))
     assert 'logged in as ann' in terminal.run(python(terminal, find('docs/logins.md', 'python', 'from autobahn.twisted.component import Component, run\n\n').text))
 
-    script, = re.findall('<script src=.*</script>', find('docs/clients.md', 'html').text)
+    script, = re.findall('<script src=.*</script>', find('docs/other-clients.md', 'html').text)
     in_a_page = program.removeprefix("const autobahn = require('autobahn');\n")
     assert in_a_page != program
     assert open_page(terminal, f'{script}<script>{in_a_page}</script>', 'console') == 'logged in as ann\n'
@@ -197,7 +206,7 @@ def test_procedures_are_tools_of_agents(terminal):
     assert ask_as_agent('tools/call', name='com_shop_greet', arguments={'customer': 'Eve'})['content'][0]['text'] == 'EVE'
 
 
-@pytest.mark.parametrize('node,first_lines', [('node', ''), (OLDER_NODE, find('docs/clients.md', 'js').text)], ids=['newer', 'older'])
+@pytest.mark.parametrize('node,first_lines', [('node', ''), (OLDER_NODE, find('docs/other-clients.md', 'js').text)], ids=['newer', 'older'])
 @pytest.mark.long
 def test_a_program_in_javascript_outlives_its_router(node, first_lines, terminal):
     router = start(terminal)
@@ -264,7 +273,7 @@ def configuration(snippet):
 
 
 RABBITMQ_RULE = find('docs/rabbitmq.md', 'yaml', 'name: orders')  # not a configuration; the suite rabbitmq loads it
-CALL_POLICY = find('docs/deploying.md', 'yaml')  # not a configuration; test_a_drained_callee_is_replaced loads it
+CALL_POLICY = find('docs/call-policies.md', 'yaml')  # not a configuration; test_a_drained_callee_is_replaced loads it
 CONFIGURATIONS = [each for each in all_snippets() if each.language == 'yaml' and each not in (RABBITMQ_RULE, CALL_POLICY)]
 
 
@@ -298,7 +307,7 @@ def test_a_client_gets_what_it_missed(terminal):
     start_configured(terminal, page)
     terminal.run('starling publish com.shop.orders 7 --acknowledge --realm shop')
     terminal.start(javascript(terminal, find('docs/durable-events.md', 'js').text), until='order 7')
-    terminal.start(python(terminal, find('docs/durable-events.md', 'python').text), until='order 7')
+    terminal.start(python(terminal, find('docs/other-clients.md', 'python').text), until='order 7')
 
 
 # --- docs/tracing.md
@@ -343,7 +352,7 @@ def test_two_members_of_a_room_see_each_other(terminal):
 @pytest.mark.long
 def test_an_order_waits_for_a_worker(terminal, language, program_of):
     start(terminal)
-    terminal.run(find('docs/consumers.md', 'sh').text)
+    terminal.run(find('docs/consumers.md', 'sh', 'starling history set realm1 com.shop.orders').text)
     terminal.run('starling publish com.shop.orders 7 --acknowledge')
     terminal.start(program_of(terminal, find('docs/consumers.md', language).text), until='bill order 7')
 
@@ -351,7 +360,7 @@ def test_an_order_waits_for_a_worker(terminal, language, program_of):
 @pytest.mark.long
 def test_a_failed_order_is_noticed_found_and_replayed(terminal):
     start(terminal)
-    terminal.run(find('docs/dead-letters.md', 'sh').text)
+    terminal.run(find('docs/consumers.md', 'sh', 'starling history set realm1 com.shop.failed').text)
     terminal.run('starling publish com.shop.orders 7 --acknowledge')
     worker = terminal.start("starling register com.billing.on_order --exec 'test -e printer-ready && touch billed'")
     terminal.run('until starling alarm list | grep consumer_dead_letters; do sleep 1; done')
@@ -361,17 +370,17 @@ def test_a_failed_order_is_noticed_found_and_replayed(terminal):
     terminal.stop(worker)
 
 
-# --- docs/deploying.md
+# --- docs/call-policies.md
 
 
 @pytest.mark.long
 def test_a_drained_callee_is_replaced(terminal):
     start(terminal)
-    (terminal.home / 'orders.yaml').write_text(find('docs/deploying.md', 'yaml').text, encoding='utf-8')
-    terminal.run(find('docs/deploying.md', 'sh', 'starling policy').text)
+    (terminal.home / 'orders.yaml').write_text(find('docs/call-policies.md', 'yaml').text, encoding='utf-8')
+    terminal.run(find('docs/call-policies.md', 'sh', 'starling policy').text)
     terminal.start("starling register com.shop.orders.place --exec 'echo 1'", until='{"registered"')
     [session] = json.loads(terminal.run('starling session list realm1 --json'))
-    drain = find('docs/deploying.md', 'sh', 'starling session').text.replace('8123', str(session['session']))
+    drain = find('docs/call-policies.md', 'sh', 'starling session').text.replace('8123', str(session['session']))
     assert terminal.run(drain).split() == ['drained', 'yes', 'open', 'invocations', '0']
     terminal.start("starling register com.shop.orders.place --exec 'echo 2'", until='{"registered"')
     assert json.loads(terminal.run('starling call com.shop.orders.place'))['args'] == [2]
@@ -380,18 +389,20 @@ def test_a_drained_callee_is_replaced(terminal):
 def test_every_snippet_is_tried():
     """TlsPageTest has those of docs/tls.md, EdgePageTest and test_edge_page.py those of docs/edge.md, JavaClientPageTest those in Java and XML.
 
-    clients/python/tests/test_manual.py has those of docs/python-client.md.
+    clients/python/tests/test_manual.py has those of docs/python-client.md, and the Python of calls.md, events.md and tasks.md.
     clients/typescript/test/package.test.js has those of docs/typescript-client.md.
     """
     tried = collections.Counter({
         ('README.md', 'sh'): 4, ('README.md', 'js'): 1, ('docs/cli.md', 'sh'): 3, ('docs/administration.md', 'sh'): 3, ('docs/operations.md', 'sh'): 1,
-        ('docs/clients.md', 'html'): 1, ('docs/clients.md', 'js'): 1, ('docs/logins.md', 'js'): 1, ('docs/logins.md', 'python'): 3, ('docs/cluster.md', 'sh'): 2, ('docs/store.md', 'sh'): 1,
-        ('docs/features.md', 'sh'): 1, ('docs/tls.md', 'sh'): 2, ('docs/tls.md', 'nginx'): 1, ('docs/agents.md', 'js'): 1, ('docs/agents.md', 'python'): 1,
-        ('docs/consumers.md', 'sh'): 1, ('docs/dead-letters.md', 'sh'): 1, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
-        ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/durable-events.md', 'python'): 1, ('docs/tracing.md', 'js'): 1, ('docs/tracing.md', 'python'): 1,
+        ('docs/other-clients.md', 'html'): 1, ('docs/other-clients.md', 'js'): 1, ('docs/logins.md', 'js'): 1, ('docs/logins.md', 'python'): 3, ('docs/cluster.md', 'sh'): 2, ('docs/store.md', 'sh'): 1,
+        ('docs/events.md', 'sh'): 1, ('docs/tls.md', 'sh'): 2, ('docs/tls.md', 'nginx'): 1, ('docs/agents.md', 'js'): 1, ('docs/agents.md', 'python'): 1,
+        ('docs/calls.md', 'js'): 1, ('docs/calls.md', 'python'): 1, ('docs/events.md', 'js'): 1, ('docs/events.md', 'python'): 1,
+        ('docs/tasks.md', 'sh'): 1, ('docs/tasks.md', 'js'): 1, ('docs/tasks.md', 'python'): 1,
+        ('docs/consumers.md', 'sh'): 2, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
+        ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/other-clients.md', 'python'): 1, ('docs/tracing.md', 'js'): 1, ('docs/tracing.md', 'python'): 1,
         ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/passwords.md', 'sh'): 1, ('docs/python-client.md', 'python'): 7, ('docs/presence.md', 'js'): 1,
         ('docs/typescript-client.md', 'ts'): 6, ('docs/typescript-client.md', 'tsx'): 2,
-        ('docs/deploying.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1, ('docs/postgres.md', 'sh'): 2,
+        ('docs/call-policies.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1, ('docs/postgres.md', 'sh'): 2,
         ('docs/graphql.md', 'graphql'): 1, ('docs/graphql.md', 'sh'): 2, ('docs/graphql.md', 'js'): 1,
         ('docs/rabbitmq.md', 'sh'): 2, ('docs/rabbitmq.md', 'python'): 1, ('docs/edge.md', 'json'): 2, ('docs/edge.md', 'sh'): 3, ('docs/mqtt.md', 'sh'): 4, ('docs/mqtt.md', 'js'): 1, ('docs/mqtt.md', 'python'): 1})
     found = collections.Counter((each.page, each.language) for each in all_snippets() if each.language not in ('yaml', 'java', 'xml'))

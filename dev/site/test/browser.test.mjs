@@ -27,7 +27,7 @@ async function visit(address, width, use) {
     return route.abort()
   })
   await page.goto(BASE + address)
-  await page.waitForFunction(() => document.querySelector('#app').__vue_app__)
+  await page.waitForFunction(() => document.querySelector('#app')?.__vue_app__)
   await use(page)
   assert.deepEqual(faults, [])
   await page.unrouteAll({ behavior: 'ignoreErrors' })
@@ -38,8 +38,8 @@ test('search finds a page', () =>
   visit('', 1280, async (page) => {
     await page.getByRole('button', { name: 'Search' }).click()
     await page.getByRole('searchbox').fill('dead letters')
-    await page.locator('.VPLocalSearchBox a.result[href*="/dead-letters.html"]').first().click()
-    await page.getByRole('heading', { level: 1, name: /dead letters/i }).waitFor()
+    await page.locator('.VPLocalSearchBox a.result[href*="/consumers.html"]').first().click()
+    await page.getByRole('heading', { level: 1, name: /durable consumers/i }).waitFor()
   }))
 
 test('the home page starts with code, and search ranks a guide above its internals', () =>
@@ -51,6 +51,11 @@ test('the home page starts with code, and search ranks a guide above its interna
     for (const rank of [0, 1, 2]) {
       assert.doesNotMatch(await results.nth(rank).getAttribute('href'), /internals/)
     }
+  }))
+
+test('the address of a merged page leads to its section', () =>
+  visit('dead-letters.html', 1280, async (page) => {
+    assert.equal(page.url(), `${BASE}consumers.html#dead-letters`)
   }))
 
 test('a diagram keeps its size on a phone', () =>
@@ -66,8 +71,8 @@ test('a phone shows the tabs and the menu, and does not scroll sideways', () =>
     await tabs.locator('.language-python').waitFor()
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 375)
     await page.getByRole('button', { name: 'Menu' }).click()
-    await page.locator('.VPSidebar.open a[href$="/dead-letters.html"]').click()
-    await page.getByRole('heading', { level: 1, name: /dead letters/i }).waitFor()
+    await page.locator('.VPSidebar.open a[href$="/tasks.html"]').click()
+    await page.getByRole('heading', { level: 1, name: /tasks/i }).waitFor()
   }))
 
 test('llms.txt links to Markdown files that exist', () => {

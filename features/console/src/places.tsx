@@ -122,14 +122,14 @@ const OF_REALM: Kind[] = [
     {
       name: 'registrations',
       title: 'Registrations',
-      help: 'concepts',
+      help: 'calls',
       Page: Registrations,
       One: RegistrationPage,
     },
     {
       name: 'subscriptions',
       title: 'Subscriptions',
-      help: 'concepts',
+      help: 'events',
       Page: Subscriptions,
       One: SubscriptionPage,
     },
@@ -157,7 +157,7 @@ const OF_REALM: Kind[] = [
     {
       name: 'dead-letters',
       title: 'Dead letters',
-      help: 'dead-letters',
+      help: 'consumers',
       needs: 'consumer.dead_letter.replay',
       Page: DeadLetters,
     },

@@ -1,4 +1,4 @@
-// Prints the orders of the past and those that come, in one of the ways of docs/durable-events.md: node catch-up.mjs URL WAY.
+// Prints the orders of the past and those that come, in one of the ways of docs/other-clients.md: node catch-up.mjs URL WAY.
 import { createRequire } from 'node:module';
 import { Wampy } from 'wampy';
 import { JsonSerializer } from 'wampy/JsonSerializer.js';

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sessions over real connections that are cut anywhere ({@code docs/resumption.md}). */
+/**
+ * Sessions over real connections that are cut anywhere ({@code
+ * docs/internals/session-resumption.md}).
+ */
 @StarlingTest
 @Timeout(120)
 @FullTier

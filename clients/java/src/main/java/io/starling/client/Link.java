@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One session with its connection, from the attempt to connect to the end. If the router keeps the
- * session when the connection is lost ({@code docs/resumption.md}), others follow the first one,
- * and meanwhile there is none. Confined to the home loop.
+ * session when the connection is lost ({@code docs/internals/session-resumption.md}), others follow
+ * the first one, and meanwhile there is none. Confined to the home loop.
  */
 final class Link implements TransportListener, SessionObserver {
 

@@ -26,7 +26,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A client that goes on with its session ({@code docs/resumption.md}). */
+/** A client that goes on with its session ({@code docs/internals/session-resumption.md}). */
 class ResumptionTest {
 
   private static final Map<String, Object> OFFER =

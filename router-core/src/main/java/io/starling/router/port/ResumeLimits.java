@@ -5,7 +5,7 @@ import io.starling.settings.Schema;
 import java.time.Duration;
 
 /**
- * The bounds of session resumption ({@code docs/resumption.md}).
+ * The bounds of session resumption ({@code docs/internals/session-resumption.md}).
  *
  * @param timeout how long a session whose transport is gone waits for its client; zero when no
  *     session can be resumed
@@ -23,7 +23,7 @@ public record ResumeLimits(
             zero = "sessions cannot be resumed",
             doc =
                 "How long a resumable session waits for its client to [resume"
-                    + " it](resumption.md) after losing its connection.")
+                    + " it](clients.md#session-resumption) after losing its connection.")
         Duration timeout,
     @Key(
             name = "resume-buffer",

@@ -13,8 +13,8 @@ import io.starling.wamp.message.WampUris;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that comes back to its session on a new connection ({@code docs/resumption.md}). Who has
- * the token needs no other proof.
+ * A client that comes back to its session on a new connection ({@code
+ * docs/internals/session-resumption.md}). Who has the token needs no other proof.
  *
  * <p>Threads: belongs to the new connection's loop.
  */

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * What lets a session outlive its transport: the secret that its client has, what was sent to it
- * and not acknowledged, and how much came from it ({@code docs/resumption.md}).
+ * and not acknowledged, and how much came from it ({@code docs/internals/session-resumption.md}).
  *
  * <p>Threads: belongs to the session's home loop.
  */

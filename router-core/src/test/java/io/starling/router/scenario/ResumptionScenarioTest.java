@@ -9,7 +9,7 @@ import io.starling.router.simulation.SimulatedClient;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Session resumption ({@code docs/resumption.md}). */
+/** Session resumption ({@code docs/internals/session-resumption.md}). */
 class ResumptionScenarioTest extends ScenarioTest {
 
   private static final String ROLES =

@@ -36,9 +36,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that loses its transport and comes back, as {@code docs/resumption.md} says: it
- * publishes and calls with numbers that count up, and expects to get everything exactly once and in
- * order.
+ * A client that loses its transport and comes back, as {@code docs/internals/session-resumption.md}
+ * says: it publishes and calls with numbers that count up, and expects to get everything exactly
+ * once and in order.
  */
 final class ResumingPeer {
 

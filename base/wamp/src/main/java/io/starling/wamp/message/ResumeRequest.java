@@ -3,7 +3,7 @@ package io.starling.wamp.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client wants of session resumption ({@code docs/resumption.md}).
+ * What a client wants of session resumption ({@code docs/internals/session-resumption.md}).
  *
  * @param token the secret of the session that it wants to go on with; null for a new session that
  *     can be resumed
