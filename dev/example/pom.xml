@@ -17,6 +17,10 @@
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>
+      <artifactId>starling-administration</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
       <artifactId>starling-kit</artifactId>
     </dependency>
     <dependency>

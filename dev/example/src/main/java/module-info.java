@@ -6,6 +6,7 @@ module io.starling.example {
   requires info.picocli;
   requires io.netty.common;
   requires io.netty.transport;
+  requires io.starling.administration;
   requires io.starling.cli;
   requires io.starling.router;
   requires io.starling.security;

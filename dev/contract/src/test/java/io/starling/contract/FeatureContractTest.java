@@ -338,6 +338,8 @@ class FeatureContractTest {
       assertThat(beats).containsOnly(List.of("fast", ((Map<?, ?>) rows.getFirst()).get("node")));
       for (Member node : List.of(site.a, site.b)) {
         assertThat(node.call("node.status").orFail().toString()).contains("heartbeat={flowing=1}");
+        Map<?, ?> total = (Map<?, ?>) node.call("heartbeat.beats").orFail();
+        assertThat(((Number) total.get("beats")).longValue()).isPositive();
       }
       admin.call("starling.heartbeat.delete", "fast").join();
     }

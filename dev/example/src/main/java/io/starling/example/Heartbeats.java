@@ -1,5 +1,7 @@
 package io.starling.example;
 
+import io.starling.administration.AdminCall;
+import io.starling.administration.AdminProcedure;
 import io.starling.example.HeartbeatKind.Heartbeat;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
@@ -13,6 +15,7 @@ import io.starling.kit.document.Edit;
 import io.starling.kit.job.Job;
 import io.starling.kit.job.JobReports;
 import io.starling.kit.job.JobRunner;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -21,6 +24,7 @@ import io.starling.security.token.SecretStore;
 import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +65,7 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   private final DocumentStore<Heartbeat> store;
   private final JobRunner<Heartbeat, Timer> timers;
   private final JobReports<Heartbeat> reports;
+  private final ClusterReport beatCounts;
   private final LongAdder beats = new LongAdder();
   private final CompletableFuture<Router> router = new CompletableFuture<>();
 
@@ -82,12 +87,26 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
             timers,
             Subject::toString,
             (document, _) -> timers.job(document) == null ? null : Map.of("state", "flowing"));
+    this.beatCounts = node.reports().add("heartbeat.beats", _ -> beats.sum());
     store.open();
   }
 
   @Override
   public List<DocumentStore<?>> documents() {
     return List.of(store);
+  }
+
+  @Override
+  public List<AdminProcedure> procedures() {
+    return store.procedures(
+        AdminProcedure.ofMaster("heartbeat.beats", this::countBeats)
+            .returns("{beats: integer}")
+            .at("GET /services/heartbeat_beats"));
+  }
+
+  private Object countBeats(AdminCall call) {
+    Collection<Object> counts = beatCounts.askFor(call).byNode().values();
+    return Map.of("beats", counts.stream().mapToLong(count -> (Long) count).sum());
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.job.Job;
 import io.starling.kit.job.JobReports;
 import io.starling.kit.job.JobRunner;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
@@ -43,13 +44,7 @@ class FailedStartTest {
 
   private record OwnReports() implements ClusterReports {
     @Override
-    public NodeAnswers ask(String report) {
-      throw new IllegalArgumentException(report);
-    }
-
-    @Override
-    public Function<Map<String, Object>, NodeAnswers> addQuery(
-        String name, Function<Map<?, ?>, Object> report) {
+    public ClusterReport add(String name, Function<Map<?, ?>, Object> report) {
       return query -> NodeAnswers.of("a", report.apply(query));
     }
   }

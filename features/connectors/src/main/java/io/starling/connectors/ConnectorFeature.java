@@ -18,6 +18,7 @@ import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.http.WebhookSignature;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
@@ -29,15 +30,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the procedures of all connectors. Every node runs every connector for its own callers. */
 final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
 
-  private static final String REPORT = "connector.status";
-
   private final FeatureContext node;
+  private final ClusterReport statusReport;
   private final ConnectorTable table;
   private final ConnectorReports reports;
   private final ConnectorEdits edits;
@@ -50,6 +49,7 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
         new ConnectorTable(
             node.realms().losses(), node.credentials().loginSecret(), node.messaging());
     this.reports = new ConnectorReports(table);
+    this.statusReport = node.reports().add("connector.status", _ -> reports.local());
     this.edits = new ConnectorEdits(settings, node.realms(), node.features());
     this.store = new DocumentStore<>(new ConnectorKind(), node.realms().documents(), this);
     this.webhooks = new WebhookProcedures(node.reports(), table, edits);
@@ -111,8 +111,7 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
   }
 
   private Object clusterStatus(AdminCall call) {
-    NodeAnswers answers = node.reports().ask(REPORT);
-    answers.warnings().forEach(call::warn);
+    NodeAnswers answers = statusReport.askFor(call);
     List<Map<String, @Nullable Object>> rows = store.status(Request.of(call));
     for (Map<String, @Nullable Object> row : rows) {
       Subject subject =
@@ -143,11 +142,6 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
       }
     }
     return keys;
-  }
-
-  @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(REPORT, reports::local);
   }
 
   @Override

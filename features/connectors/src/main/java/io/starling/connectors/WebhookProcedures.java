@@ -15,6 +15,7 @@ import io.starling.connectors.webhook.Procedures;
 import io.starling.connectors.webhook.WebhookEditor;
 import io.starling.connectors.webhook.Wording;
 import io.starling.kit.ClusterReports;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.WebhookName;
@@ -34,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code starling.webhook.*}. */
@@ -59,14 +59,13 @@ final class WebhookProcedures {
 
   private final ConnectorTable table;
   private final ConnectorEdits edits;
-  private final Function<Map<String, Object>, NodeAnswers> attemptsOfAllNodes;
+  private final ClusterReport attemptsOfAllNodes;
   private final CompletableFuture<Router> router = new CompletableFuture<>();
 
   WebhookProcedures(ClusterReports reports, ConnectorTable table, ConnectorEdits edits) {
     this.table = table;
     this.edits = edits;
-    this.attemptsOfAllNodes =
-        reports.addQuery("webhook.attempts", query -> localAttempts(table, query));
+    this.attemptsOfAllNodes = reports.add("webhook.attempts", query -> localAttempts(table, query));
   }
 
   void start(Router started) {
@@ -172,7 +171,7 @@ final class WebhookProcedures {
   private Object attempts(AdminCall call) {
     String connector = named(call).document().name();
     NodeAnswers answers =
-        attemptsOfAllNodes.apply(Map.of("realm", call.realm().uri().text(), "name", connector));
+        attemptsOfAllNodes.ask(Map.of("realm", call.realm().uri().text(), "name", connector));
     answers.warnings().forEach(call::warn);
     List<Map<String, Object>> rows = new ArrayList<>();
     answers

@@ -25,6 +25,7 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
 import io.starling.router.Router;
@@ -72,10 +73,10 @@ final class ContractFeature implements Feature {
     this.node = node;
     this.validator = new ContractValidator(node.messaging().budget(), settings.checkMax());
     this.descriptions = new WrittenDescriptions(validator);
-    this.violations = new ViolationReports(validator, node.reports()::ask);
-    this.unchecked =
-        new UncheckedNodes(
-            () -> node.reports().ask(UncheckedNodes.REPORT), Thread::startVirtualThread);
+    this.violations = new ViolationReports(validator, node.reports());
+    // The report is empty. Only nodes with contracts have it.
+    ClusterReport support = node.reports().add("contract.support", _ -> Map.of());
+    this.unchecked = new UncheckedNodes(support::ask, Thread::startVirtualThread);
     this.tools = new DocumentStore<>(new ToolKind(), node.realms().documents(), this::changed);
     this.contracts =
         new DocumentStore<>(
@@ -191,11 +192,6 @@ final class ContractFeature implements Feature {
   @Override
   public Explainer explainer() {
     return violations;
-  }
-
-  @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(ViolationReports.REPORT, violations::report, UncheckedNodes.REPORT, Map::of);
   }
 
   @Override

@@ -15,9 +15,6 @@ import java.util.stream.Collectors;
  */
 final class UncheckedNodes {
 
-  /** An empty report, which only nodes with contracts have. */
-  static final String REPORT = "contract.support";
-
   private final Supplier<NodeAnswers> ask;
   private final Executor background;
   private final AtomicBoolean isStale = new AtomicBoolean(true);

@@ -5,6 +5,8 @@ import io.starling.administration.Check;
 import io.starling.administration.Explainer;
 import io.starling.contracts.model.Values;
 import io.starling.contracts.validation.ContractValidator;
+import io.starling.kit.ClusterReports;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
@@ -14,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster asks all nodes for a report
  */
-record ViolationReports(ContractValidator validator, Function<String, NodeAnswers> cluster)
-    implements Explainer {
-
-  static final String REPORT = "contract.violations";
+record ViolationReports(ContractValidator validator, ClusterReport cluster) implements Explainer {
 
   private static final int CHECKS_MAX = 5;
 
@@ -38,15 +36,19 @@ record ViolationReports(ContractValidator validator, Function<String, NodeAnswer
       }
       """;
 
+  ViolationReports(ContractValidator validator, ClusterReports reports) {
+    this(validator, reports.add("contract.violations", _ -> report(validator)));
+  }
+
   /** Returns this node's rows, by realm. */
-  Object report() {
+  private static Object report(ContractValidator validator) {
     Map<String, Object> byRealm = new HashMap<>();
     validator.violations().forEach((realm, log) -> byRealm.put(realm.text(), log.rows()));
     return byRealm;
   }
 
   Object list(AdminCall call) {
-    NodeAnswers answers = cluster.apply(REPORT);
+    NodeAnswers answers = cluster.ask();
     answers.warnings().forEach(call::warn);
     return merged(answers, call.realm().uri());
   }
@@ -93,7 +95,7 @@ record ViolationReports(ContractValidator validator, Function<String, NodeAnswer
     if (uri == null) {
       return List.of();
     }
-    return merged(cluster.apply(REPORT), realm).stream()
+    return merged(cluster.ask(), realm).stream()
         .filter(row -> uri.equals(row.get("uri")) && isEvent == "event".equals(row.get("part")))
         .filter(row -> isOfCallee(row) || isFrom(row, sender))
         .limit(CHECKS_MAX)

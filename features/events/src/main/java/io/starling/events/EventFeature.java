@@ -17,6 +17,7 @@ import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.StoredData;
+import io.starling.kit.report.ClusterReport;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.Place;
@@ -40,7 +41,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -65,6 +65,7 @@ public final class EventFeature implements Feature, StoredData {
   private final HistoryLosses losses;
   private final FeatureContext node;
   private final Eraser eraser;
+  private final ClusterReport erasures;
   private final StoredLogs logs;
   private final CompletableFuture<Router> started = new CompletableFuture<>();
 
@@ -81,6 +82,7 @@ public final class EventFeature implements Feature, StoredData {
     this.node = node;
     this.directory = node.realms().directory();
     this.eraser = new Eraser(node.realms().secrets());
+    this.erasures = node.reports().add("history.erasures", _ -> eraser.report());
     HistoryRemovals removals = new HistoryRemovals(node.realms().secrets());
     this.storage =
         new EventStorage(
@@ -181,13 +183,8 @@ public final class EventFeature implements Feature, StoredData {
   public List<AdminProcedure> procedures() {
     return List.of(
         new ReadProcedure(started::join, node.messaging().values()).declaration(),
-        new EraseProcedure(node.reports(), node.realms().secrets(), node.features(), started::join)
+        new EraseProcedure(erasures, node.realms().secrets(), node.features(), started::join)
             .declaration());
-  }
-
-  @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(EraseProcedure.REPORT, eraser::report);
   }
 
   @Override

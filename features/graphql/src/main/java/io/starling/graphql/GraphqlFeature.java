@@ -16,6 +16,7 @@ import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
@@ -33,7 +34,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,6 @@ final class GraphqlFeature implements Feature {
           "schema",
           "limit");
 
-  private static final String REPORT = "graphql.status";
   private static final String LAST_ERROR = "last_error";
 
   private static final String STATUS_FIELDS =
@@ -79,6 +78,7 @@ final class GraphqlFeature implements Feature {
 
   private final GraphqlSettings settings;
   private final FeatureContext node;
+  private final ClusterReport statusReport;
   private final Door door;
   private final Endpoints endpoints;
   private final CompletableFuture<Router> router = new CompletableFuture<>();
@@ -100,6 +100,7 @@ final class GraphqlFeature implements Feature {
                 settings.callTimeout(),
                 new OperationCache(),
                 new SharedPayloads()));
+    this.statusReport = node.reports().add("graphql.status", _ -> report());
   }
 
   @Override
@@ -164,8 +165,7 @@ final class GraphqlFeature implements Feature {
 
   /** Adds the counts of all nodes to the standard rows. */
   private Object status(AdminCall call) {
-    NodeAnswers answers = node.reports().ask(REPORT);
-    answers.warnings().forEach(call::warn);
+    NodeAnswers answers = statusReport.askFor(call);
     var rows = endpoints.store().status(DocumentEditor.Request.of(call));
     for (Map<String, @Nullable Object> row : rows) {
       Subject subject =
@@ -197,11 +197,6 @@ final class GraphqlFeature implements Feature {
       new JobStatus(JobStatus.combinedState(reports).orElse("unknown"), 0L, lost, null).addTo(row);
     }
     return rows;
-  }
-
-  @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(REPORT, this::report);
   }
 
   private Object report() {

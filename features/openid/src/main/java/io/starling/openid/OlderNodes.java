@@ -1,9 +1,9 @@
 package io.starling.openid;
 
 import io.starling.kit.ClusterNodes;
-import io.starling.kit.ClusterReports;
 import io.starling.kit.RealmStore;
 import io.starling.kit.member.ConfirmedMembers;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.wamp.text.FailureText;
 import java.util.Collection;
@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * Keeps logins away from nodes that predate them, which pass the cookie on to any tenant's API.
  *
  * <p>Logins work only while every member is confirmed. A member is confirmed by answering {@link
- * #REPORT}, which also sets its {@link DowngradeLock}. The store remembers that for the time when
- * the member is down.
+ * #confirmation}, which also sets its {@link DowngradeLock}. The store remembers that for the time
+ * when the member is down.
  *
  * <p>A link to an older node ends all logins, because browsers are about to send it their cookies.
  * They are invalid here from that moment, and are then removed from the store, together with that
@@ -32,15 +32,13 @@ import org.slf4j.LoggerFactory;
  */
 final class OlderNodes {
 
-  static final String REPORT = "openid.confirm";
-
   private static final Logger LOG = LoggerFactory.getLogger(OlderNodes.class);
 
   /** The first cluster protocol version whose nodes keep login cookies from applications. */
   private static final int SAFE_PROTOCOL = 6;
 
   private final ClusterNodes cluster;
-  private final ClusterReports reports;
+  private final ClusterReport confirmation;
   private final LoginTable table;
   private final ConfirmedMembers confirmed;
 
@@ -60,9 +58,10 @@ final class OlderNodes {
 
   private volatile boolean areRuledOut;
 
-  OlderNodes(ClusterNodes cluster, ClusterReports reports, RealmStore realms, LoginTable table) {
+  OlderNodes(
+      ClusterNodes cluster, ClusterReport confirmation, RealmStore realms, LoginTable table) {
     this.cluster = cluster;
-    this.reports = reports;
+    this.confirmation = confirmation;
     this.table = table;
     this.confirmed = new ConfirmedMembers(realms.secrets(), realms.masterRealm(), "login_node");
   }
@@ -191,7 +190,7 @@ final class OlderNodes {
   private boolean check() {
     long changesBefore = changes();
     recordMeetings();
-    NodeAnswers answers = reports.ask(REPORT);
+    NodeAnswers answers = confirmation.ask();
     endLogins(answers.outdated()); // Logins can arrive after the link, when a partition heals.
     confirm(answers.byNode().keySet(), changesBefore);
     return settle(answers, changesBefore);

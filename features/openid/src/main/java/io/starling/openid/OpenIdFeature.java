@@ -13,6 +13,7 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.job.JobRunner;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.openid.ProviderHealth.Refusal;
@@ -35,7 +36,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,7 +51,6 @@ import org.slf4j.LoggerFactory;
 final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenIdFeature.class);
-  private static final String FAILURES_REPORT = "openid.failures";
   private static final long SWEEP_SECONDS = 5;
 
   private static final String STATUS_FIELDS =
@@ -70,6 +69,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
   private final LoginValidity validity;
   private final SessionKeeper sessions;
   private final OlderNodes olderNodes;
+  private final ClusterReport failureReport;
   private final RememberedLogins remembered;
   private final EndedLogins ended;
   private final BrowserLogins logins;
@@ -91,7 +91,9 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
             settings.loginsPerUser(),
             node.credentials().tickets().revoked(),
             providers::settings);
-    this.olderNodes = new OlderNodes(node.cluster(), node.reports(), node.realms(), table);
+    this.failureReport = node.reports().add("openid.failures", _ -> failuresAndRefusals());
+    ClusterReport confirmation = node.reports().add("openid.confirm", _ -> preventDowngrade());
+    this.olderNodes = new OlderNodes(node.cluster(), confirmation, node.realms(), table);
     this.validity =
         new LoginValidity(
             table,
@@ -331,7 +333,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     row.put("node", refreshers.owner(document));
     row.put("logins", grants.size());
     row.put("overdue", grants.stream().filter(grant -> grant.expires().isBefore(now)).count());
-    Collection<?> reports = node.reports().ask(FAILURES_REPORT).byNode().values();
+    Collection<?> reports = failureReport.ask().byNode().values();
     row.put("error", reported(reports, key));
     for (Refusal kind : Refusal.values()) {
       row.put(kind.column(), reported(reports, key + " " + kind.column()));
@@ -361,16 +363,9 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     return report;
   }
 
-  @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(
-        FAILURES_REPORT,
-        this::failuresAndRefusals,
-        OlderNodes.REPORT,
-        () -> {
-          DowngradeLock.set(node.folders().scratch(DowngradeLock.FOLDER));
-          return true;
-        });
+  private boolean preventDowngrade() {
+    DowngradeLock.set(node.folders().scratch(DowngradeLock.FOLDER));
+    return true;
   }
 
   @Override

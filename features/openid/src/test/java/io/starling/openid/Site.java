@@ -23,8 +23,6 @@ import io.starling.settings.Schema;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +34,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -141,23 +138,14 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
 
   /** Returns a context whose other nodes answer as {@link #otherNodes} says. */
   private FeatureContext inCluster(FeatureContext context) {
-    InvocationHandler handler =
-        (_, method, args) -> {
-          Object result = method.invoke(context.reports(), args);
-          NodeAnswers others = cluster;
-          if (!(result instanceof NodeAnswers own)) {
-            return result;
-          }
-          Map<String, Object> answers = new HashMap<>(others.byNode());
-          answers.putAll(own.byNode());
-          return new NodeAnswers(answers, others.silent(), others.outdated(), others.offline());
-        };
-    var reports =
-        (ClusterReports)
-            Proxy.newProxyInstance(
-                ClusterReports.class.getClassLoader(),
-                new Class<?>[] {ClusterReports.class},
-                handler);
+    ClusterReports reports =
+        (name, report) ->
+            query -> {
+              NodeAnswers others = cluster;
+              Map<String, Object> answers = new HashMap<>(others.byNode());
+              answers.put(context.cluster().nodeName(), report.apply(query));
+              return new NodeAnswers(answers, others.silent(), others.outdated(), others.offline());
+            };
     return new FeatureContext(
         context.cluster(),
         reports,
@@ -295,11 +283,6 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
     @Override
     public List<Measure> measures() {
       return logins.measures();
-    }
-
-    @Override
-    public Map<String, Supplier<Object>> reports() {
-      return logins.reports();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PolicyFeature implements Feature, DocumentHandler<Stored> {
 
-  private static final String REPORT = "policy.status";
-
   /** Bounds the number of time series. */
   private static final int MEASURES_MAX = 10_000;
 
@@ -50,6 +48,7 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
 
   private final PolicySettings settings;
   private final FeatureContext node;
+  private final ClusterReport statusReport;
   private final CallPolicies policies = new CallPolicies();
   private final TaskSections taskSections;
   private final DocumentStore<Stored> store;
@@ -61,6 +60,7 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
     this.store = new DocumentStore<>(new PolicyKind(taskSections), node.realms().documents(), this);
     store.open();
     taskSections.applyChangesTo(store);
+    this.statusReport = node.reports().add("policy.status", _ -> report());
   }
 
   @Override
@@ -141,14 +141,13 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
   @Override
   public List<AdminProcedure> procedures() {
     return store.procedures(
-        AdminProcedure.ofRealm(REPORT, this::clusterStatus)
+        AdminProcedure.ofRealm("policy.status", this::clusterStatus)
             .returns(DocumentShapes.status(store.kind(), PolicyStatus.FIELDS))
             .at("GET /realms/{realm}/services/policy_status"));
   }
 
   private Object clusterStatus(AdminCall call) {
-    NodeAnswers answers = node.reports().ask(REPORT);
-    answers.warnings().forEach(call::warn);
+    NodeAnswers answers = statusReport.askFor(call);
     Map<String, List<Map<?, ?>>> reports = reportsByName(answers, call.realm().uri());
     List<Map<String, @Nullable Object>> rows = new ArrayList<>(store.status(Request.of(call)));
     for (Map<String, @Nullable Object> row : rows) {
@@ -188,11 +187,6 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
 
   private static String reportKey(Uri realm, String name) {
     return realm + " " + name;
-  }
-
-  @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(REPORT, this::report);
   }
 
   private Object report() {

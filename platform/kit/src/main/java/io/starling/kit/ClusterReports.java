@@ -1,6 +1,6 @@
 package io.starling.kit;
 
-import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.ClusterReport;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -8,15 +8,8 @@ import java.util.function.Function;
 public interface ClusterReports {
 
   /**
-   * Collects one of the {@linkplain Feature#reports reports} from all nodes. It waits up to two
-   * seconds for them, so never call it on an event loop.
+   * Adds a report, which this node creates from a query. Queries and reports consist of JSON
+   * values. Call it in the feature's constructor: a node without the report counts as outdated.
    */
-  NodeAnswers ask(String report);
-
-  /**
-   * Adds a report that takes parameters, and returns the function that collects it from all nodes,
-   * as {@link #ask} does. Parameters and reports consist of JSON values.
-   */
-  Function<Map<String, Object>, NodeAnswers> addQuery(
-      String name, Function<Map<?, ?>, Object> report);
+  ClusterReport add(String name, Function<Map<?, ?>, Object> report);
 }

@@ -21,7 +21,6 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,15 +143,6 @@ public interface Feature extends AutoCloseable {
   /** Returns the state of each thing that the feature runs on this node, for {@code status}. */
   default List<Status> statuses() {
     return List.of();
-  }
-
-  /**
-   * Returns this node's reports for {@link ClusterReports#ask}, by a name such as {@code
-   * bridge.status}. It is called once. A report consists of JSON values, and its supplier may block
-   * briefly.
-   */
-  default Map<String, Supplier<Object>> reports() {
-    return Map.of();
   }
 
   /** Returns what can be wrong with it; asked once. */

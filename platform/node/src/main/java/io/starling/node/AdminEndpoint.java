@@ -23,7 +23,6 @@ record AdminEndpoint(NodeParts node, NodeMonitoring monitoring) {
   void addProcedures(NodeReports reports, LossReports losses, Reload reload) {
     ClusterHealth health =
         new ClusterHealth(node.name(), reports, monitoring.alarms(), node.features(), losses);
-    reports.add(node.features().reports());
     node.router().reportWith(reports);
     node.administration()
         .procedures()

@@ -52,7 +52,7 @@ final class ClusterHealth {
     this.alarms = alarms;
     this.features = features;
     this.losses = losses;
-    reports.add(Map.of(REPORT, this::ofThisNode));
+    reports.addQuery(REPORT, _ -> ofThisNode());
   }
 
   private Object ofThisNode() {

@@ -51,17 +51,17 @@ final class ClusterOverview {
   }
 
   ClusterOverview withAlarms(Alarms alarms) {
-    reports.add(Map.of(PAST_ALARMS, alarms::past));
+    reports.addQuery(PAST_ALARMS, _ -> alarms.past());
     return this;
   }
 
   ClusterOverview withListeners(OpenListeners listeners) {
-    reports.add(Map.of(LISTENERS, listeners::describe));
+    reports.addQuery(LISTENERS, _ -> listeners.describe());
     return this;
   }
 
   ClusterOverview withConfiguration(Reload reload) {
-    reports.add(Map.of(CONFIGURATION, () -> List.of(reload.describe())));
+    reports.addQuery(CONFIGURATION, _ -> List.of(reload.describe()));
     return this;
   }
 

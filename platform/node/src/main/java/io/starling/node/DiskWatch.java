@@ -8,7 +8,6 @@ import io.starling.router.Router;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -36,7 +35,10 @@ final class DiskWatch implements Feature {
   }
 
   static DiskWatch of(BooleanSupplier hasRoom, Readiness readiness, NodeReports reports) {
-    return new DiskWatch(hasRoom, () -> readiness.state().isReady(), () -> reports.ask(REPORT));
+    DiskWatch disk =
+        new DiskWatch(hasRoom, () -> readiness.state().isReady(), () -> reports.ask(REPORT));
+    reports.addQuery(REPORT, _ -> disk.takesClients());
+    return disk;
   }
 
   static boolean hasRoom(Path data, Administration administration) {
@@ -50,9 +52,8 @@ final class DiskWatch implements Feature {
         || (folder.getUsableSpace() < FULL_BYTES && folder.getTotalSpace() > 4 * FULL_BYTES);
   }
 
-  @Override
-  public Map<String, Supplier<Object>> reports() {
-    return Map.of(REPORT, () -> hasRoom.getAsBoolean() && isReady.getAsBoolean());
+  boolean takesClients() {
+    return hasRoom.getAsBoolean() && isReady.getAsBoolean();
   }
 
   @Override

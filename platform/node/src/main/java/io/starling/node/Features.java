@@ -17,11 +17,8 @@ import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,13 +128,6 @@ final class Features implements Feature {
   @Override
   public List<Status> statuses() {
     return all.stream().flatMap(feature -> feature.statuses().stream()).toList();
-  }
-
-  @Override
-  public Map<String, Supplier<Object>> reports() {
-    return all.stream()
-        .flatMap(feature -> feature.reports().entrySet().stream())
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   @Override

@@ -21,8 +21,8 @@ import io.starling.kit.data.ClusterIdentity;
 import io.starling.kit.data.StoredData;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.Losses;
-import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.Door;
@@ -107,13 +107,7 @@ record NodeContext(
   }
 
   @Override
-  public NodeAnswers ask(String report) {
-    return reports.askAboutRealms(report, Map.of());
-  }
-
-  @Override
-  public Function<Map<String, Object>, NodeAnswers> addQuery(
-      String name, Function<Map<?, ?>, Object> report) {
+  public ClusterReport add(String name, Function<Map<?, ?>, Object> report) {
     reports.addQuery(name, report);
     return query -> reports.askAboutRealms(name, query);
   }

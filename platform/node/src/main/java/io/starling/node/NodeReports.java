@@ -53,10 +53,6 @@ final class NodeReports implements Reporter {
     this.incarnations = incarnations;
   }
 
-  void add(Map<String, Supplier<Object>> added) {
-    added.forEach((name, report) -> addQuery(name, _ -> report.get()));
-  }
-
   /** Adds a report that takes parameters; see {@link #ask(String, Map)}. */
   void addQuery(String name, Function<Map<?, ?>, Object> report) {
     reports.put(name, report);

@@ -19,10 +19,7 @@ class DiskWatchTest {
     DiskWatch other =
         new DiskWatch(() -> otherHasRoom, () -> otherIsReady, () -> NodeAnswers.of("a", hasRoom));
     DiskWatch disk =
-        new DiskWatch(
-            () -> hasRoom,
-            () -> true,
-            () -> NodeAnswers.of("b", other.reports().get("node.has_room").get()));
+        new DiskWatch(() -> hasRoom, () -> true, () -> NodeAnswers.of("b", other.takesClients()));
 
     disk.check();
 

@@ -62,7 +62,7 @@ class NodeReportsTest {
             },
             List::of,
             new RealmIncarnations(() -> realms));
-    reports.add(Map.of("status", () -> "of " + name));
+    reports.addQuery("status", _ -> "of " + name);
     return reports;
   }
 }

@@ -7,8 +7,8 @@ import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.events.reading.FutureEvents;
-import io.starling.kit.ClusterReports;
 import io.starling.kit.OtherFeatures;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.router.Router;
 import io.starling.router.port.UriPatterns;
@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EraseProcedure {
 
-  /** The report in which each node lists its finished erasures. */
-  public static final String REPORT = "history.erasures";
-
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration POLL = Duration.ofMillis(100);
 
@@ -49,18 +46,18 @@ public final class EraseProcedure {
 
   private static final int MISDATED_MAX = 10_000;
 
-  private final ClusterReports reports;
+  private final ClusterReport finishedErasures;
   private final SecretStore secrets;
   private final OtherFeatures features;
   private final Supplier<Router> router;
 
   /** Creates the procedure. */
   public EraseProcedure(
-      ClusterReports reports,
+      ClusterReport finishedErasures,
       SecretStore secrets,
       OtherFeatures features,
       Supplier<Router> router) {
-    this.reports = reports;
+    this.finishedErasures = finishedErasures;
     this.secrets = secrets;
     this.features = features;
     this.router = router;
@@ -144,7 +141,7 @@ public final class EraseProcedure {
   private NodeAnswers await(Erasure erasure) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
-      NodeAnswers answers = reports.ask(REPORT);
+      NodeAnswers answers = finishedErasures.ask();
       if (answers.byNode().values().stream().allMatch(report -> count(report, erasure) != null)
           || System.nanoTime() - deadline > 0) {
         return answers;

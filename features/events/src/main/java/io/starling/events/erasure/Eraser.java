@@ -158,7 +158,7 @@ public final class Eraser implements AutoCloseable {
     }
   }
 
-  /** Returns the latest finished erasures for {@link EraseProcedure#REPORT}. */
+  /** Returns the latest finished erasures for {@link EraseProcedure}. */
   public Map<String, Long> report() {
     synchronized (recent) {
       return Map.copyOf(recent);

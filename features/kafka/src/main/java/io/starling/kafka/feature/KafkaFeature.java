@@ -15,6 +15,7 @@ import io.starling.kit.FeatureException;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.port.Outlet;
@@ -22,7 +23,6 @@ import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -49,6 +49,7 @@ public final class KafkaFeature implements Feature {
 
   private final KafkaSettings settings;
   private final FeatureContext node;
+  private final ClusterReport statusReport;
   private final BrokerBridge bridge;
   private final SpoolData spools;
 
@@ -86,6 +87,8 @@ public final class KafkaFeature implements Feature {
                         settings.clients().keySet(),
                         open));
     this.bridge = spools.bridge();
+    Request all = new Request(null, node.realms().masterRealm(), false, false);
+    this.statusReport = node.reports().add("kafka.status", _ -> bridge.rules().status(all));
   }
 
   private static BrokerBridge open(
@@ -130,13 +133,7 @@ public final class KafkaFeature implements Feature {
 
   @Override
   public List<AdminProcedure> procedures() {
-    return procedures(bridge, call -> RuleStatus.ofAllNodes(node.reports(), node.realms(), call));
-  }
-
-  @Override
-  public Map<String, Supplier<Object>> reports() {
-    Request all = new Request(null, node.realms().masterRealm(), false, false);
-    return Map.of(RuleStatus.REPORT, () -> bridge.rules().status(all));
+    return procedures(bridge, call -> RuleStatus.ofAllNodes(statusReport, node.realms(), call));
   }
 
   @Override

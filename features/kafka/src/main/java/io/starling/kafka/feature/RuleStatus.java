@@ -1,8 +1,8 @@
 package io.starling.kafka.feature;
 
 import io.starling.administration.AdminCall;
-import io.starling.kit.ClusterReports;
 import io.starling.kit.RealmStore;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Subject;
@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The result of {@code kafka.status}. Every node runs every rule, so it adds up their rows. */
 final class RuleStatus {
-
-  static final String REPORT = "kafka.status";
 
   static final String FIELDS =
       """
@@ -33,9 +31,8 @@ final class RuleStatus {
   private RuleStatus() {}
 
   static List<Map<Object, @Nullable Object>> ofAllNodes(
-      ClusterReports reports, RealmStore realms, AdminCall call) {
-    NodeAnswers answers = reports.ask(REPORT);
-    answers.warnings().forEach(call::warn);
+      ClusterReport status, RealmStore realms, AdminCall call) {
+    NodeAnswers answers = status.askFor(call);
     Map<String, Map<Object, @Nullable Object>> rows = new TreeMap<>();
     for (Object report : answers.byNode().values()) {
       for (Object each : (List<?>) report) {

@@ -9,7 +9,7 @@ import io.starling.kit.BackupLoad;
 import io.starling.kit.ClusterNodes;
 import io.starling.kit.ClusterReports;
 import io.starling.kit.RealmStore;
-import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.ClusterReport;
 import io.starling.store.log.JournalEntry;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * The spools of all nodes in backups. They belong to the master realm, like the rules. A chunk is a
@@ -39,8 +38,8 @@ final class SpoolArchive implements EventArchive {
   private final RealmStore realmStore;
   private final BrokerBridge bridge;
   private final Map<String, Long> noted;
-  private final Function<Map<String, Object>, NodeAnswers> ends;
-  private final Function<Map<String, Object>, NodeAnswers> pages;
+  private final ClusterReport ends;
+  private final ClusterReport pages;
 
   SpoolArchive(
       ClusterNodes cluster,
@@ -54,10 +53,10 @@ final class SpoolArchive implements EventArchive {
     this.bridge = bridge;
     this.noted = noted;
     this.ends =
-        reports.addQuery(
+        reports.add(
             "kafka.spool_ends",
             _ -> List.of(bridge.unsent().map(Unsent::spoolEnds).orElse(Map.of()), orphaned > 0));
-    this.pages = reports.addQuery("kafka.spool_page", this::page);
+    this.pages = reports.add("kafka.spool_page", this::page);
   }
 
   /** Returns the last number and the records, or why they cannot be read. */
@@ -89,7 +88,7 @@ final class SpoolArchive implements EventArchive {
     if (!realms.contains(realmStore.masterRealm())) {
       return new Outcome(List.of(), List.of());
     }
-    Map<String, Object> answers = ends.apply(Map.of()).byNode();
+    Map<String, Object> answers = ends.ask().byNode();
     List<String> gaps = new ArrayList<>();
     long events = 0;
     for (String member : cluster.memberNames()) {
@@ -115,7 +114,7 @@ final class SpoolArchive implements EventArchive {
     long copied = 0;
     do {
       Map<String, Object> query = Map.of("node", member, "spool", spool, "from", copied + 1);
-      Object answer = pages.apply(query).byNode().getOrDefault(member, SILENT);
+      Object answer = pages.ask(query).byNode().getOrDefault(member, SILENT);
       if (!(answer instanceof List<?> page && page.get(1) instanceof List<?> records)) {
         gap.accept(answer);
         break;

@@ -2,6 +2,7 @@ package io.starling.kit.job;
 
 import io.starling.kit.ClusterReports;
 import io.starling.kit.document.Document;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -29,7 +30,7 @@ public final class JobReports<T> {
 
   private final JobRunner<T, ?> runner;
   private final Function<Subject, String> key;
-  private final Function<Map<String, Object>, NodeAnswers> allNodes;
+  private final ClusterReport allNodes;
 
   /**
    * Adds the report. Call it while the feature is opened.
@@ -44,7 +45,7 @@ public final class JobReports<T> {
       Columns<T> columns) {
     this.runner = runner;
     this.key = key;
-    this.allNodes = reports.addQuery(name, _ -> report(columns));
+    this.allNodes = reports.add(name, _ -> report(columns));
   }
 
   private Object report(Columns<T> columns) {
@@ -66,7 +67,7 @@ public final class JobReports<T> {
 
   /** Asks all nodes. It blocks, so never call it on an event loop. */
   public NodeAnswers ask() {
-    return allNodes.apply(Map.of());
+    return allNodes.ask();
   }
 
   /**

@@ -26,6 +26,7 @@ import io.starling.kit.admin.ConsoleLogins;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.http.OutboundSettings;
+import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.secret.NamedSecrets;
@@ -558,11 +559,6 @@ public final class SmallNode
   }
 
   @Override
-  public NodeAnswers ask(String report) {
-    return NodeAnswers.of(name(), feature.reports().get(report).get());
-  }
-
-  @Override
   public OutboundPolicy outbound() {
     return OutboundPolicy.of(
         Section.of(configuration).section("outbound").as(OutboundSettings.class), Map.of());
@@ -592,8 +588,7 @@ public final class SmallNode
   }
 
   @Override
-  public Function<Map<String, Object>, NodeAnswers> addQuery(
-      String name, Function<Map<?, ?>, Object> report) {
+  public ClusterReport add(String name, Function<Map<?, ?>, Object> report) {
     return query -> NodeAnswers.of(name(), report.apply(query));
   }
 
