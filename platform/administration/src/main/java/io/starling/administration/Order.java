@@ -25,6 +25,9 @@ record Order(String key, boolean isFalling) implements Comparator<Map<?, ?>> {
   /** So many characters order objects with the same value; of longer ones the rest is hashed. */
   private static final int TEXT_MAX = 400;
 
+  /** Only so many characters of a value are compared, so that a cursor fits in a URL. */
+  private static final int VALUE_MAX = 200;
+
   /** Returns what a call asks for; null when that is the usual order. */
   static @Nullable Order of(AdminCall call) {
     String sort = call.textKeyword("sort");
@@ -65,6 +68,17 @@ record Order(String key, boolean isFalling) implements Comparator<Map<?, ?>> {
   }
 
   private @Nullable Object value(Map<?, ?> object) {
+    Object value = wholeValue(object);
+    if (value == null || value instanceof Number) {
+      return value;
+    }
+    String text = value.toString();
+    return text.codePointCount(0, text.length()) <= VALUE_MAX
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, VALUE_MAX));
+  }
+
+  private @Nullable Object wholeValue(Map<?, ?> object) {
     if (object.containsKey(VALUE)) {
       return object.get(VALUE);
     }

@@ -1,5 +1,6 @@
 package io.starling.administration;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.RealmSettings;
@@ -17,6 +18,7 @@ import io.starling.security.model.User;
 import io.starling.security.ticket.Tickets;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.net.URLEncoder;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -171,6 +173,26 @@ class LongListsTest {
     TestCall call = new TestCall(MASTER, "admin", "starling.user.list", Map.of("group", group));
 
     assertThat((List<?>) answer(call)).hasSize(number);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"meta.note", "-meta"})
+  void theCursorOfALongValueFitsInAUrl(String sort) {
+    for (int i = 0; i < 3; i++) {
+      directory.putGroup(
+          Uri.of(MASTER), new Group("long" + i, Set.of(), Map.of("note", "€".repeat(5_000) + i)));
+    }
+    List<Object> all = new ArrayList<>();
+    Map<String, @Nullable Object> kwargs =
+        new HashMap<>(Map.of("limit", 1L, "sort", sort, "search", "long", "paged", true));
+    do {
+      TestCall call = new TestCall(MASTER, "admin", "starling.group.list", kwargs);
+      all.addAll((List<?>) answer(call));
+      kwargs.put("after", call.remarks().get("next"));
+      assertThat(URLEncoder.encode(kwargs.toString(), UTF_8).length()).isLessThan(6_500);
+    } while (kwargs.get("after") != null);
+
+    assertThat(all).hasSize(3).doesNotHaveDuplicates();
   }
 
   @Test
