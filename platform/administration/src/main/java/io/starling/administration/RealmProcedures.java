@@ -332,6 +332,7 @@ final class RealmProcedures {
     Map<String, @Nullable Object> whole = uploaded(call);
     List<Map<String, String>> items =
         new ArrayList<>(apply(draft, call, sections.without(whole), passwords));
+    context.changes().check(existing(draft, Uri.of(String.valueOf(whole.get("uri")))).definition());
     sections.compare(call, whole).forEach(section -> items.addAll(section.items()));
     return told(call, items);
   }

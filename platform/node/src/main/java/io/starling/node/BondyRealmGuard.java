@@ -11,6 +11,7 @@ import io.starling.security.directory.Changer;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.RealmDefinition;
+import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ final class BondyRealmGuard implements Feature {
     cluster.onLink(
         (member, protocol) -> {
           if (protocol < FIRST_PROTOCOL && isInUse()) {
-            warn(List.of(member));
+            warn(List.of(member), realmsInUse());
           }
         });
   }
@@ -69,20 +70,30 @@ final class BondyRealmGuard implements Feature {
           "compatibility: bondy needs this version on every node; upgrade or start "
               + String.join(", ", older));
     }
-    warn(older);
+    warn(older, List.of(realm.uri()));
   }
 
   private boolean isInUse() {
-    return directory.realms().stream().anyMatch(BondyRealmGuard::imitatesBondy);
+    return !realmsInUse().isEmpty();
+  }
+
+  private List<Uri> realmsInUse() {
+    return directory.realms().stream()
+        .filter(BondyRealmGuard::imitatesBondy)
+        .map(Realm::uri)
+        .toList();
   }
 
   private static boolean imitatesBondy(@Nullable Realm realm) {
     return realm != null && realm.compatibility() == Compatibility.BONDY;
   }
 
-  private static void warn(List<String> members) {
+  private static void warn(List<String> members, List<Uri> realms) {
     LOG.atWarn()
         .addKeyValue("nodes", members)
-        .log("some nodes may run an older version, which ignores 'compatibility: bondy'");
+        .addKeyValue("realms", realms)
+        .log(
+            "some nodes may run an older version, which ignores 'compatibility: bondy'; their"
+                + " clients get Starling's default behavior until you upgrade them");
   }
 }

@@ -372,11 +372,16 @@ public final class DurableDirectory implements Changes {
     definitionCheck = check;
   }
 
+  @Override
+  public void check(RealmDefinition definition) {
+    definitionCheck.accept(definition);
+  }
+
   private void checkDefinition(Change change, SecurityDirectory draft) {
     if (change instanceof Change.DefinitionChanged || change instanceof Change.RealmAdded) {
       Optional.ofNullable(draft.realm(change.realm()))
           .map(Realm::definition)
-          .ifPresent(definitionCheck);
+          .ifPresent(this::check);
     }
   }
 
