@@ -10,6 +10,7 @@ import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.documents.json.Json;
+import io.starling.wamp.message.SerializerFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +142,13 @@ public final class AdminOptions {
   }
 
   private WampClient connect() {
-    return connection.connecting(builder()).join();
+    ClientConfig.Builder builder = builder();
+    boolean negotiates = connection.urls().stream().allMatch(url -> url.startsWith("ws"));
+    if (negotiates && connection.serializer() == null) {
+      // Stored payloads can have integers beyond 64 bits, which MessagePack cannot carry.
+      builder.serializers(SerializerFormat.CBOR, SerializerFormat.MSGPACK, SerializerFormat.JSON);
+    }
+    return connection.connecting(builder).join();
   }
 
   /** A token is valid for one login, so a concurrent command can use it first. */

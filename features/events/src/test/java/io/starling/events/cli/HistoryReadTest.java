@@ -1,6 +1,7 @@
 package io.starling.events.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
 import io.starling.client.ClientConfig;
@@ -83,6 +84,19 @@ class HistoryReadTest {
 
       assertThat(waiting.join().value().toString()).contains("args=[news]");
     }
+  }
+
+  @Test
+  void anIntegerBeyond64BitsKeepsItsDigits() {
+    String digits = "123456789012345678901234567890";
+    String publish = "publish com.shop.wide " + digits + " --serializer json --realm shop --url ";
+    Commands.run((publish + node.url()).split(" ", -1));
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(node.done("history read shop com.shop.wide")).contains("com.shop.wide"));
+    assertThat(node.done("history read shop com.shop.wide")).contains("[" + digits + "]");
   }
 
   @Test
