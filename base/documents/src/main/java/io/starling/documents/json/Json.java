@@ -225,6 +225,11 @@ public final class Json {
     }
   }
 
+  /** Returns the JSON object in a string, or the string itself if it is anything else. */
+  public static Object readObjectOrText(String text) {
+    return readOrText(text) instanceof Map<?, ?> object ? object : text;
+  }
+
   /** Writes a value on one line. */
   public static String write(@Nullable Object value) {
     StringWriter text = new StringWriter();

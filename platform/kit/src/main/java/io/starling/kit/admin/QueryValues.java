@@ -18,7 +18,7 @@ final class QueryValues {
   static Object read(Argument argument, String text) {
     String name = argument.name();
     if (name.equals("after") && text.startsWith("{")) {
-      return objectOrText(text);
+      return Json.readObjectOrText(text);
     }
     return switch (argument.kind()) {
       case NUMBER -> number(name, text);
@@ -29,7 +29,7 @@ final class QueryValues {
             default -> throw ApiError.invalid(name + ": expected true or false");
           };
       case DURATION, UNIX_MILLIS -> text.matches("[+-]?\\d+") ? number(name, text) : text;
-      case OBJECT -> objectOrText(text);
+      case OBJECT -> Json.readObjectOrText(text);
       case TEXT, INSTANT, ARRAY, DOCUMENT -> text;
     };
   }
@@ -44,15 +44,6 @@ final class QueryValues {
   static String escaped(@Nullable Object value) {
     String text = value instanceof Map ? Json.write(value) : String.valueOf(value);
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-  }
-
-  /** A name can start with a brace too. */
-  private static Object objectOrText(String text) {
-    try {
-      return Json.read(text) instanceof Map<?, ?> object ? object : text;
-    } catch (IllegalArgumentException _) {
-      return text;
-    }
   }
 
   private static Long number(String name, String text) {
