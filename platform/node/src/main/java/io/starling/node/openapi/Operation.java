@@ -5,10 +5,9 @@ import io.starling.administration.Argument;
 import io.starling.administration.HttpPath;
 import io.starling.node.openapi.Shape.Field;
 import io.starling.node.openapi.Shape.Plain;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -27,25 +26,25 @@ record Operation(Signature signature, HttpPath path, Components components) {
 
   Map<String, Object> describe() {
     AdminProcedure procedure = signature.procedure();
-    Deque<Argument> positional = new ArrayDeque<>(procedure.arguments());
+    Iterator<Argument> inPath = procedure.arguments().iterator();
+    List<Argument> outside = path.argumentsOutside(procedure);
     List<Object> parameters = new ArrayList<>();
     for (String name : SEGMENT.matcher(path.template()).results().map(it -> it.group(1)).toList()) {
       boolean isRealm = name.equals("realm") && procedure.scope().namesRealm();
-      Shape shape = isRealm ? Plain.STRING : signature.field(positional.removeFirst()).shape();
+      Shape shape = isRealm ? Plain.STRING : signature.field(inPath.next()).shape();
       parameters.add(parameter("path", new Field(name, shape, false)));
     }
-    Stream.concat(positional.stream(), procedure.keywords().stream())
+    Stream.concat(outside.stream(), procedure.keywords().stream())
         .filter(argument -> path.query().contains(argument.name()))
         .forEach(argument -> parameters.add(parameter("query", signature.field(argument))));
-    positional.removeIf(argument -> path.query().contains(argument.name()));
 
     Map<String, Object> operation = new HashMap<>();
     operation.put("operationId", id());
     operation.put("summary", signature.uri());
     operation.put("tags", List.of(procedure.name().split("\\.", -1)[0]));
     operation.put("parameters", parameters);
-    if (!positional.isEmpty()) {
-      operation.put("requestBody", body(List.copyOf(positional)));
+    if (path.hasBody() && !outside.isEmpty()) {
+      operation.put("requestBody", body(outside));
     }
     operation.put("responses", responses());
     return operation;
