@@ -34,7 +34,9 @@ function isPublic(member: ts.Symbol): boolean {
 /** Prints a type's literals and primitives, and the arguments that its overloads take and require. */
 function printType(type: ts.Type): void {
   const simple = ts.TypeFlags.Literal | ts.TypeFlags.String | ts.TypeFlags.Number
-  for (const part of type.isUnion() ? type.types : [type]) {
+  for (const declared of type.isUnion() ? type.types : [type]) {
+    // Code that passes no type argument gets the parameter's default.
+    const part = declared.getDefault() ?? declared
     if (part.flags & simple) console.log(`  can be ${checker.typeToString(part)}`)
   }
   const overloads = type.getCallSignatures().map((signature) => signature.getDeclaration()?.parameters ?? [])
