@@ -1001,12 +1001,12 @@ export type DataSubject = {
 }
 
 export type DeadLetter = {
-  args?: unknown[]
+  args?: unknown[] | null
   attempt: number
   dead_letter_publication: number
   error: string | null
   failed_at: string
-  kwargs?: { [key: string]: unknown }
+  kwargs?: { [key: string]: unknown } | null
   message: string | null
   omitted?: string
   publication: number
@@ -1198,7 +1198,7 @@ export type InspectedTask = {
   conflict?: boolean
   created: string
   due?: string
-  error?: { args?: unknown[]; kwargs?: { [key: string]: unknown }; omitted?: string; uri: string }
+  error?: { args?: unknown[] | null; kwargs?: { [key: string]: unknown } | null; omitted?: string; uri: string }
   expires: string
   id: string
   input: Payload
@@ -1779,11 +1779,11 @@ export type OwnSession = {
 }
 
 export type Passage = {
-  args?: unknown[]
+  args?: unknown[] | null
   cause?: string
   error?: string
   from: string | null
-  kwargs?: { [key: string]: unknown }
+  kwargs?: { [key: string]: unknown } | null
   match?: string
   node: string | null
   number?: number
@@ -1814,8 +1814,8 @@ export type PastAlarm = {
 }
 
 export type Payload = {
-  args?: unknown[]
-  kwargs?: { [key: string]: unknown }
+  args?: unknown[] | null
+  kwargs?: { [key: string]: unknown } | null
   omitted?: string
 }
 
@@ -2285,8 +2285,8 @@ export type Registration = {
 }
 
 export type RetainedEvent = {
-  args?: unknown[]
-  kwargs?: { [key: string]: unknown }
+  args?: unknown[] | null
+  kwargs?: { [key: string]: unknown } | null
   omitted?: string
   publication?: number
   topic: string
@@ -2366,8 +2366,8 @@ export type SourceDocumentAuthenticator = {
 }
 
 export type StoredEvent = {
-  args?: unknown[]
-  kwargs?: { [key: string]: unknown }
+  args?: unknown[] | null
+  kwargs?: { [key: string]: unknown } | null
   omitted?: string
   publication: number
   time: string
@@ -2386,7 +2386,7 @@ export type Task = {
   conflict?: boolean
   created: string
   due?: string
-  error?: { args?: unknown[]; kwargs?: { [key: string]: unknown }; omitted?: string; uri: string }
+  error?: { args?: unknown[] | null; kwargs?: { [key: string]: unknown } | null; omitted?: string; uri: string }
   expires: string
   id: string
   last_error?: { message?: string; uri: string }
@@ -2499,11 +2499,11 @@ export type Top = {
 }
 
 export type TraceLine = {
-  args?: unknown[]
+  args?: unknown[] | null
   cause?: string
   error?: string
   from?: string | null
-  kwargs?: { [key: string]: unknown }
+  kwargs?: { [key: string]: unknown } | null
   left_out?: number
   match?: string
   node: string | null

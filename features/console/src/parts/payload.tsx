@@ -27,8 +27,12 @@ function readable(_: string, value: unknown): unknown {
   return `‹${counted(bytes.length, 'byte')}› ${isText ? text : hex()}`
 }
 
-const partsOf = ({ args = [], kwargs = {} }: Payload) =>
-  Object.entries({ Arguments: args, 'Keyword arguments': kwargs }).filter(
+/** The router replaces a part with null if JSON cannot carry it. */
+const omission = ({ args, kwargs, omitted }: Payload) =>
+  omitted ?? (args === null || kwargs === null ? 'the payload cannot be sent as JSON' : undefined)
+
+const partsOf = ({ args, kwargs }: Payload) =>
+  Object.entries({ Arguments: args ?? [], 'Keyword arguments': kwargs ?? {} }).filter(
     ([, part]) => Object.keys(part).length,
   )
 
@@ -43,14 +47,14 @@ export function Preview({ of }: { of: Payload }) {
   return text ? (
     <code class="preview">{text.length > PREVIEW_LENGTH ? `${text.slice(0, PREVIEW_LENGTH)}…` : text}</code>
   ) : (
-    <span class="quiet">{of.omitted ? 'not shown' : 'empty'}</span>
+    <span class="quiet">{omission(of) ? 'not shown' : 'empty'}</span>
   )
 }
 
 export function PayloadViewer({ of }: { of: Payload }) {
   const parts = partsOf(of)
   if (!parts.length) {
-    return <p class="quiet">{of.omitted ? `Not shown: ${of.omitted}.` : 'The payload is empty.'}</p>
+    return <p class="quiet">{omission(of) ? `Not shown: ${omission(of)}.` : 'The payload is empty.'}</p>
   }
   return (
     <div class="payloads">

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public final class AdminDescription {
 
   private static final String PAYLOAD =
-      "Payload {args?: any[], kwargs?: {*: any}, omitted?: string}";
+      "Payload {args?: any[] | null, kwargs?: {*: any} | null, omitted?: string}";
   private static final String ERROR =
       "ErrorBody {code: string, message: string, description?: string}";
   private static final String CALL = "{procedure: string, args?: any[], kwargs?: {*: any}}";
