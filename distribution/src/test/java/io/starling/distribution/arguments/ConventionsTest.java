@@ -201,21 +201,21 @@ class ConventionsTest {
             // The node keeps or reports a fixed number of entries.
             "alarm.history",
             "contract.violation.list",
-            "session.subscription.list",
             "trace",
             "webhook.attempts",
             "why.dropped",
             "why.login",
+            // A report of conflicts, empty in a healthy cluster. Its sentences have no keys.
+            "doctor",
             // The answer to one question, or a part of one document.
             "connector.reveal_keys",
-            "doctor",
             "kafka.test",
             "realm.diff",
             "realm.differences",
             "realm.issuer.list",
             "source.match");
     assertThat(new CommandConventions().listsWithoutPages())
-        .containsExactlyInAnyOrder("alarm list", "context list", "listener list", "webhook list");
+        .containsExactlyInAnyOrder("context list", "listener list");
   }
 
   @Test
@@ -230,11 +230,12 @@ class ConventionsTest {
   }
 
   @Test
-  void everyListLeadsFromPageToPage() {
+  void everyListLeadsFromPageToPage() throws IOException {
     List<String> walked = new ArrayList<>();
     try (Shop shop = new Shop(node)) {
       HttpAdmin http = httpAdministrator();
       shop.fillLists();
+      checkResultShapes(shop);
       for (AdminProcedure procedure : procedures) {
         PageWalk walk = PageWalk.of(procedure, shop, http);
         int size = walk == null ? 0 : walk.overHttp(1_000).size();
@@ -260,9 +261,36 @@ class ConventionsTest {
             "realm.task.list",
             "retained.read",
             "session.list",
+            "session.subscription.list",
             "subscription.subscriber.list",
             "user.grants",
             "user.list");
+  }
+
+  /** {@link ProcedureArgumentsTest} gets empty lists from many of these procedures. */
+  private static void checkResultShapes(Shop shop) throws IOException {
+    ServedDescription description = new ServedDescription(node);
+    assertThat(procedures)
+        .filteredOn(AdminProcedure::isPaged)
+        .allSatisfy(
+            procedure -> {
+              String uri = "starling." + procedure.name();
+              List<Object> args = shop.validArguments(procedure);
+              if (uri.contains("dead_letter")) {
+                args.set(1, "failing");
+              }
+              assertThat(
+                      shop.root
+                          .call(uri, args.toArray())
+                          .handle(
+                              (result, refusal) ->
+                                  refusal == null
+                                      ? description.faultsOfResult(uri, result.args())
+                                      : List.<String>of())
+                          .join())
+                  .as(uri)
+                  .isEmpty();
+            });
   }
 
   @Test

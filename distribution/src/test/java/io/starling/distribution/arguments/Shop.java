@@ -135,6 +135,7 @@ final class Shop implements AutoCloseable {
             })
         .join();
     ann.subscribe("com.topic", _ -> {}).join();
+    other.subscribe("com.quiet", _ -> {}).join();
     root.call("starling.consumer.create", "shop", VALID.get("failing consumer")).join();
     for (String name : List.of("a", "b", "c")) {
       root.call("starling.policy.load", "shop", Map.of("name", name, "uri", name, "wait", "1s"))

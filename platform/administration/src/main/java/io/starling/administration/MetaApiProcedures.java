@@ -8,6 +8,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.router.port.CallOutcome;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.Uri;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,11 +29,8 @@ final class MetaApiProcedures {
   private static final String SESSION = "wamp.session.";
   private static final String AUTHID = "authid";
   private static final Uri TRAFFIC = Uri.of("starling.traffic");
-  private static final String SUBSCRIBERS = "starling.nodes.subscribers";
+  private static final String INSPECT = "starling.nodes.session";
   static final String SESSION_HOME = "starling.nodes.session_home";
-
-  /** Nodes tell all subscriptions of a session, whatever topic they are asked about. */
-  private static final String ANY_TOPIC = "any";
 
   private static final String TOP_SHAPE =
       """
@@ -103,6 +101,7 @@ final class MetaApiProcedures {
             .at("GET " + sessions + "/{id}"),
         ofRealm("session.subscription.list", this::subscriptions, number("id"))
             .returns("{...SessionRoute, id: integer | null}[]")
+            .inPages(number("after"))
             .at("GET " + sessions + "/{id}/subscriptions"),
         ofOne("session.drain", "starling.nodes.drain")
             .returns("Session")
@@ -299,20 +298,28 @@ final class MetaApiProcedures {
     return session;
   }
 
-  /**
-   * Returns the subscriptions of a session as far as its node tells them for {@code
-   * starling.why.event}. The meta API knows the other direction only, so that each subscription of
-   * the realm would have to be asked.
-   */
   private Object subscriptions(AdminCall call) {
-    Long id = id(call);
-    ask(call, SESSION + "get", id); // It fails when there is no such session.
-    Object found = ask(call, SUBSCRIBERS, ANY_TOPIC, id.toString());
-    return itemsOf(found, "sessions")
-        .filter(session -> id.equals(((Map<?, ?>) session).get("session")))
-        .flatMap(session -> itemsOf(session, "subscriptions"))
-        .map(told -> subscription(call, (List<?>) told))
+    return Pages.ofBatches(
+        call,
+        after -> subscriptionsAfter(call, after),
+        MetaApiProcedures::idOf,
+        route -> subscription(call, route));
+  }
+
+  /** An older node ignores {@code after}, and always returns the same unsorted batch. */
+  private List<Map<?, ?>> subscriptionsAfter(AdminCall call, long after) {
+    Map<String, ?> keywords = after == 0 ? Map.of() : Map.of("after", after);
+    Object session =
+        answer(meta.call(call.realm().uri(), Uri.of(INSPECT), List.of(id(call)), keywords));
+    return itemsOf(session, "subscriptions")
+        .<Map<?, ?>>map(Map.class::cast)
+        .filter(route -> idOf(route) > after)
+        .sorted(Comparator.comparingLong(MetaApiProcedures::idOf))
         .toList();
+  }
+
+  private static long idOf(Map<?, ?> route) {
+    return (Long) Objects.requireNonNull(route.get("id"));
   }
 
   private static Stream<?> itemsOf(@Nullable Object object, String key) {
@@ -322,9 +329,9 @@ final class MetaApiProcedures {
   }
 
   /** Its id is null until this node has heard of it. */
-  private Map<String, @Nullable Object> subscription(AdminCall call, List<?> told) {
-    Object uri = told.get(0);
-    Object match = told.get(1);
+  private Map<String, @Nullable Object> subscription(AdminCall call, Map<?, ?> route) {
+    String uri = String.valueOf(route.get("uri"));
+    String match = String.valueOf(route.get("match"));
     Map<String, @Nullable Object> subscription = new LinkedHashMap<>();
     subscription.put("id", ask(call, "wamp.subscription.lookup", uri, Map.of("match", match)));
     subscription.put("uri", uri);

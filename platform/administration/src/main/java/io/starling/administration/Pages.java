@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -135,6 +136,24 @@ public final class Pages {
     return order == null
         ? page(call, found, object -> Objects.requireNonNull(object.get(key)), object -> object)
         : sorted(call, order, found);
+  }
+
+  /**
+   * Of items that are fetched in batches, in the order of their ids.
+   *
+   * @param batchAfter returns some of the items that follow an id; none at the end
+   */
+  static <T, V extends Map<String, ?>> List<V> ofBatches(
+      AdminCall call, LongFunction<List<T>> batchAfter, Function<T, Long> id, Function<T, V> view) {
+    Order order = Order.of(call);
+    Stream<T> all =
+        Stream.iterate(
+                batchAfter.apply(order == null ? call.numberKeyword(AFTER, 0) : 0),
+                batch -> !batch.isEmpty(),
+                batch -> batchAfter.apply(id.apply(batch.getLast())))
+            .flatMap(List::stream);
+    Stream<T> found = Search.in(call, all, view);
+    return order == null ? page(call, found, id, view) : sorted(call, order, found.map(view));
   }
 
   /** Of the ids alone. */

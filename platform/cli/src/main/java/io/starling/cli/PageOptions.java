@@ -2,7 +2,10 @@ package io.starling.cli;
 
 import io.starling.administration.Pages;
 import io.starling.documents.json.Json;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -27,7 +30,8 @@ public final class PageOptions {
 
   /** Returns the keyword arguments for a list of objects with names. */
   public Map<String, Object> kwargs() {
-    return AdminOptions.given("limit", limit, "after", after == null ? null : cursor(after));
+    return AdminOptions.given(
+        "limit", limit, "after", after == null ? null : Json.readObjectOrText(after));
   }
 
   /** Returns the keywords of a single call, whose result then says whether more entries follow. */
@@ -56,13 +60,23 @@ public final class PageOptions {
     }
   }
 
-  /** Entries without a unique name have an object as their cursor. */
-  private static Object cursor(String text) {
-    try {
-      return Json.read(text) instanceof Map<?, ?> object ? object : text;
-    } catch (IllegalArgumentException _) {
-      return text;
+  /**
+   * Returns the requested page of rows that a command has assembled, and suggests the next page.
+   */
+  public <R extends Map<String, ?>> List<R> cut(List<R> rows, String key, Terminal terminal) {
+    if (limit() < 1) {
+      throw new CommandFailure("starling: --limit: expected a positive number");
     }
+    Function<R, String> name = row -> String.valueOf(row.get(key));
+    String start = after == null ? "" : after;
+    List<R> rest =
+        rows.stream()
+            .filter(row -> name.apply(row).compareTo(start) > 0)
+            .sorted(Comparator.comparing(name))
+            .toList();
+    List<R> page = rest.stream().limit(limit()).toList();
+    suggest(terminal, page.size() < rest.size() ? name.apply(page.getLast()) : null);
+    return page;
   }
 
   /** For a list of objects with numbers. */

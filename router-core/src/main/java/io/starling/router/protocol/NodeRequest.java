@@ -244,7 +244,8 @@ public sealed interface NodeRequest<R> {
 
   /** Returns a session's age and routes if the receiver has it. */
   @Declared(name = "starling.nodes.session", since = 5)
-  record InspectSession(long session) implements NodeRequest<Map<?, ?>> {}
+  record InspectSession(long session, @Keywords Map<String, ?> options)
+      implements NodeRequest<Map<?, ?>> {}
 
   /** Ranks the traffic of one realm, or of all. */
   @Declared(name = "starling.traffic", since = 4)

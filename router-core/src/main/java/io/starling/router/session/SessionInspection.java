@@ -13,9 +13,11 @@ import io.starling.router.port.RemoteNode;
 import io.starling.router.protocol.NodeRequest.InspectSession;
 import io.starling.wamp.message.WampUris;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -93,6 +95,7 @@ final class SessionInspection {
   /** Passes an empty map if this node does not have the session. */
   private void findHere(InspectSession request, MetaCall call, Consumer<Map<?, ?>> then) {
     long id = request.session();
+    long after = call.positiveKeyword("after", 0);
     LocalRealm home = id <= 0 ? null : realm.local(SessionIds.loopOf(id));
     if (home == null) {
       then.accept(Map.of());
@@ -103,12 +106,13 @@ final class SessionInspection {
             home.loop(),
             () -> {
               Session session = home.session(id);
-              return session == null ? Map.of() : view(session);
+              return session == null ? Map.of() : view(session, after);
             });
     LoopPoll.ask(call, List.of(question), parts -> then.accept(parts.getFirst()));
   }
 
-  private static Map<String, Object> view(Session session) {
+  /** Lists only subscriptions with an id above {@code after}, so that all can be read in turn. */
+  private static Map<String, Object> view(Session session, long after) {
     List<Map<String, Object>> registrations = session.participant().describeRegistrations();
     List<Map<String, Object>> subscriptions = session.subscriber().describeSubscriptions();
     return Map.of(
@@ -118,7 +122,16 @@ final class SessionInspection {
         "registration_count", registrations.size(),
         "registrations", bounded(registrations),
         "subscription_count", subscriptions.size(),
-        "subscriptions", bounded(subscriptions));
+        "subscriptions",
+            bounded(
+                subscriptions.stream()
+                    .filter(route -> idOf(route) > after)
+                    .sorted(Comparator.comparingLong(SessionInspection::idOf))
+                    .toList()));
+  }
+
+  private static long idOf(Map<String, Object> route) {
+    return (Long) Objects.requireNonNull(route.get("id"));
   }
 
   private static List<Map<String, Object>> bounded(List<Map<String, Object>> routes) {

@@ -2,6 +2,7 @@ package io.starling.connectors.cli;
 
 import io.starling.cli.AdminOptions;
 import io.starling.cli.CommandFailure;
+import io.starling.cli.PageOptions;
 import io.starling.cli.Terminal;
 import io.starling.connectors.webhook.Procedures;
 import io.starling.connectors.webhook.WebhookEditor;
@@ -93,10 +94,13 @@ public final class WebhookCommand {
   }
 
   @Command(name = "list", description = "Lists the webhooks, with their backlogs and last errors.")
-  int list(@Mixin AdminOptions admin, @Parameters(paramLabel = "REALM") String realm) {
+  int list(
+      @Mixin AdminOptions admin,
+      @Mixin PageOptions page,
+      @Parameters(paramLabel = "REALM") String realm) {
     try (SessionProcedures node = new SessionProcedures(admin.session(), terminal)) {
       admin.print(
-          webhooks(node, realm),
+          page.cut(webhooks(node, realm), "name", terminal),
           "name",
           "topic",
           "url",

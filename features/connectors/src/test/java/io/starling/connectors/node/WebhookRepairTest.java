@@ -285,5 +285,7 @@ class WebhookRepairTest {
         .pollInterval(Duration.ofMillis(500))
         .untilAsserted(
             () -> assertThat(webhook("list shop")).containsPattern("orphan .* webhook.orphan"));
+    assertThat(webhook("list shop --limit 1 --after orpha")).containsOnlyOnce("com.orphan");
+    assertThat(webhook("list shop --after orphan")).doesNotContain("com.orphan");
   }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The result of {@code starling.alarm.list} as a table, with consequences under their cause. */
 final class AlarmTable {
@@ -17,7 +18,11 @@ final class AlarmTable {
   private AlarmTable() {}
 
   static List<?> fetch(AdminOptions.Session session) {
-    return session.call("alarm.list", List.of(), Map.of()) instanceof List<?> alarms
+    return fetch(session, Map.of());
+  }
+
+  static List<?> fetch(AdminOptions.Session session, Map<String, ?> page) {
+    return session.call("alarm.list", List.of(), page) instanceof List<?> alarms
         ? alarms
         : List.of();
   }
@@ -35,22 +40,22 @@ final class AlarmTable {
 
   static List<Map<?, ?>> rows(List<?> alarms) {
     List<Map<?, ?>> rows = new ArrayList<>();
-    for (int i = 0; i < alarms.size(); i++) {
-      Map<?, ?> alarm = (Map<?, ?>) alarms.get(i);
-      if (!isConsequence(alarm)) {
-        rows.add(alarm);
-        alarms.subList(i + 1, alarms.size()).stream()
-            .<Map<?, ?>>map(next -> (Map<?, ?>) next)
-            .takeWhile(AlarmTable::isConsequence)
-            .collect(groupingBy(next -> "  " + next.get("name"), LinkedHashMap::new, toList()))
-            .forEach((label, same) -> rows.addAll(shortened(label, same)));
-      }
+    int index = 0;
+    while (index < alarms.size()) {
+      Map<?, ?> alarm = (Map<?, ?>) alarms.get(index++);
+      // A page is ordered by name, so a consequence need not follow its cause.
+      List<Map<?, ?>> consequences =
+          alarms.subList(index, alarms.size()).stream()
+              .<Map<?, ?>>map(next -> (Map<?, ?>) next)
+              .takeWhile(next -> Objects.equals(next.get("caused_by"), alarm.get("name")))
+              .toList();
+      rows.add(alarm);
+      consequences.stream()
+          .collect(groupingBy(next -> "  " + next.get("name"), LinkedHashMap::new, toList()))
+          .forEach((label, same) -> rows.addAll(shortened(label, same)));
+      index += consequences.size();
     }
     return rows;
-  }
-
-  private static boolean isConsequence(Map<?, ?> alarm) {
-    return alarm.containsKey("caused_by");
   }
 
   private static List<Map<Object, Object>> shortened(String label, List<Map<?, ?>> same) {

@@ -29,6 +29,14 @@ class AlarmTableTest {
   }
 
   @Test
+  void aPageShowsAConsequenceWithoutItsCause() {
+    Map<String, String> orphan = Map.of("name", "tasks_refused", "caused_by", "disk_full");
+    List<?> page = List.of(orphan, Map.of("name", "other"), orphan);
+
+    assertThat(AlarmTable.rows(page)).isEqualTo(page);
+  }
+
+  @Test
   void aNarrowTerminalKeepsTheIndentation() {
     assertThat(Table.aligned(List.of(List.of("  tasks_refused")), 8))
         .containsExactly("  tasks_", "refused");

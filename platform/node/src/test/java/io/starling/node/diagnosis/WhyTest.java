@@ -146,6 +146,17 @@ class WhyTest {
     assertThatThrownBy(subscriptionsOf(4711)::join).hasMessageContaining("no_such_session");
   }
 
+  @Test
+  void allSubscriptionsOfASessionAreListedEvenIfTheyNeedSeveralMessages() {
+    WampClient bob = bob();
+    long session = bob.session().orElseThrow().id();
+    for (int i = 0; i < 300; i++) {
+      bob.subscribe("com.shop." + "x".repeat(1_000) + i, event -> {}).join();
+    }
+
+    assertThat((List<?>) subscriptionsOf(session).join()).hasSize(300).doesNotHaveDuplicates();
+  }
+
   private CompletableFuture<Object> subscriptionsOf(long session) {
     return administrator
         .call("starling.session.subscription.list", "com.shop", session)
