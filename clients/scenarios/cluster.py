@@ -47,6 +47,7 @@ def _node(realms: str) -> Node:
         limits__outbound_soft='1MiB',
         # On an overloaded machine, the defaults could lose a node or a session that a scenario expects to survive.
         cluster__link__silence='20s',
+        limits__hello_timeout='2m',
         limits__resume_timeout='5m',
         limits__drain_timeout='5m',
     )
