@@ -13,7 +13,7 @@ import { repairDeadLetters, traceCalls, tryAsUser } from './data.mjs';
 import { deleteMqttSession, editGraphqlSchema, repairWebhook } from './integrations.mjs';
 import { reloadAndShare, seeAnotherNodesAlarm, seeAStoppedNode, seeConsequences } from './operations.mjs';
 import { inspect } from './pages.mjs';
-import { browser, person, step } from './steps.mjs';
+import { browser, longStep, person, step } from './steps.mjs';
 import { repairTask } from './tasks.mjs';
 
 const ORDERS = 'com.shop.orders';
@@ -62,11 +62,11 @@ step('a stranger is refused, and whoever has the token becomes the administrator
 
 step('a reload keeps the login and the page, and scripts see no credential', () => reloadAndShare(night));
 
-step('an alarm of node c appears on node a, and then among the past alarms', () => seeAnotherNodesAlarm(night));
+longStep('an alarm of node c appears on node a, and then among the past alarms', () => seeAnotherNodesAlarm(night));
 
-step('an alarm appears under its cause on another node', () => seeConsequences(night));
+longStep('an alarm appears under its cause on another node', () => seeConsequences(night));
 
-step('the map shows that a user of node b calls a procedure of node c', async () => {
+longStep('the map shows that a user of node b calls a procedure of node c', async () => {
   await till.session.call('com.shop.price');
   await night.choose('Who calls what?');
   await night.main.getByRole('list', { name: 'Users' }).getByRole('button', { name: 'till' }).click();
@@ -192,15 +192,15 @@ step('a consumer is made, paused, resumed, sent back and edited', async () => {
   assert.deepEqual([time, size], ['2d', '8MiB']);
 });
 
-step('a dead letter is found from its alarm, read, replayed and processed', () => repairDeadLetters(night, till.session));
+longStep('a dead letter is found from its alarm, read, replayed and processed', () => repairDeadLetters(night, till.session));
 
 step('a waiting task is found, canceled and retried', () => repairTask(night, till.session));
 
 step('calls, events and subscriptions have the chosen user\'s permissions, and are audited', () => tryAsUser(night));
 
-step('a contract is read, its example is sent, and a violation is found', () => readContract(night));
+longStep('a contract is read, its example is sent, and a violation is found', () => readContract(night));
 
-step('a trace has one row for each call, even if the answers come out of order', () => traceCalls(night, till.session));
+longStep('a trace has one row for each call, even if the answers come out of order', () => traceCalls(night, till.session));
 
 step('an API is loaded and edited, and nobody overwrites what they have not seen', async () => {
   const api = (name, path = '/price') => ({
@@ -231,7 +231,7 @@ step('an API is loaded and edited, and nobody overwrites what they have not seen
   await night.sees('/api/prices');
 });
 
-step('a kind without a page of its own is loaded from its example, edited and deleted', async () => {
+longStep('a kind without a page of its own is loaded from its example, edited and deleted', async () => {
   await night.chooseUnused('Agent tools');
   await night.change('Add a description', {}, 'Load');
   await night.follow('com.shop.price');
@@ -242,11 +242,11 @@ step('a kind without a page of its own is loaded from its example, edited and de
   await night.sees('There are no descriptions.');
 });
 
-step('an offline MQTT session shows its queue, and is deleted', () => deleteMqttSession(night, till.session));
+longStep('an offline MQTT session shows its queue, and is deleted', () => deleteMqttSession(night, till.session));
 
-step('a GraphQL schema is added and edited as text', () => editGraphqlSchema(night));
+longStep('a GraphQL schema is added and edited as text', () => editGraphqlSchema(night));
 
-step('a webhook is added, fails, and is retried, tested and deleted', () => repairWebhook(night, till.session));
+longStep('a webhook is added, fails, and is retried, tested and deleted', () => repairWebhook(night, till.session));
 
 step('rules for Kafka and a bridge are loaded, paused and resumed', async () => {
   await night.chooseUnused('Kafka rules');
@@ -360,7 +360,7 @@ step('the administrator of a realm sees that realm only, and a user what is gran
   await otto.page.close();
 });
 
-step('it works with a ticket below a path of a proxy, and says so when the node is away', async () => {
+longStep('it works with a ticket below a path of a proxy, and says so when the node is away', async () => {
   const [host, port] = a['admin-http'].split(':');
   let isAway = false;
   const proxy = await serve((asked, answer) => {
@@ -421,7 +421,7 @@ step('a page of another site can neither show the console nor use its administra
   assert.equal((await administer('user.get', [REALM, 'zoe'])).username, 'zoe');
 });
 
-step('what was made is deleted', async () => {
+longStep('what was made is deleted', async () => {
   const things = [
     ['kafka/shop', 'There are no rules.'],
     ['bridges/centre', 'There are no bridges.'],
@@ -439,4 +439,4 @@ step('what was made is deleted', async () => {
   assert.deepEqual((await night.rows()).map(([topic]) => topic), ['com.shop.invoices', 'com.shop.invoices_failed']);
 });
 
-step('a stopped node is not shown as ready, and a logout outlasts a reload', () => seeAStoppedNode(night));
+longStep('a stopped node is not shown as ready, and a logout outlasts a reload', () => seeAStoppedNode(night));

@@ -41,3 +41,6 @@ export function step(name, act) {
     }
   });
 }
+
+/** A step that only the long tier runs. No ordinary step may depend on it. */
+export const longStep = process.env.STARLING_E2E_SMALL ? () => {} : step;
