@@ -35,6 +35,7 @@ import io.starling.router.session.SessionHandle;
 import io.starling.testing.FullTier;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -102,8 +103,7 @@ class ArchitectureTest {
                       "administration",
                       "cluster",
                       "kit",
-                      "cli",
-                      "gateway")),
+                      "cli")),
               entry("client", Set.of("wamp")),
               entry("testkit", Set.of("wamp", "router", "transport", "client"))));
 
@@ -164,6 +164,45 @@ class ArchitectureTest {
                     .and(resideOutsideOfPackages(allowed)))
             .because(
                 "imports point inwards, so that the inner modules can be read and tested alone"));
+  }
+
+  /** Reads the poms, so it covers tests too. The order of the folders is the one in the manual. */
+  @Test
+  void importsBetweenTopLevelFoldersRunOneWay() {
+    Map<String, Integer> depths = new HashMap<>();
+    String page = Sources.read(Path.of("../ARCHITECTURE.md"));
+    String[] lines = page.split("below its own:\n\n", 2)[1].split("\n\n", 2)[0].split("\n", -1);
+    for (int depth = 0; depth < lines.length; depth++) {
+      for (String folder : lines[depth].strip().split(" +", -1)) {
+        depths.put(folder, depth);
+      }
+    }
+    Map<String, Pom> poms = new TreeMap<>();
+    Sources.modules().stream().map(Pom::of).forEach(pom -> poms.put(pom.artifact(), pom));
+    assertThat(poms.values()).extracting(Pom::folder).hasSameElementsAs(depths.keySet());
+    assertThat(poms.get("node").dependencies()).contains("kit");
+
+    for (Pom pom : poms.values()) {
+      assertThat(pom.dependencies().stream().map(poms::get))
+          .as("dependencies of %s", pom.artifact())
+          .filteredOn(used -> !used.folder().equals(pom.folder()) && !used.isTool())
+          .allMatch(used -> depths.get(used.folder()) > depths.get(pom.folder()), "is below it");
+    }
+  }
+
+  /** A module's top-level folder, and the modules that it depends on in any scope. */
+  private record Pom(String folder, String artifact, List<String> dependencies) {
+    private static final Pattern ARTIFACT = Pattern.compile("<artifactId>starling-(.+?)<");
+
+    static Pom of(String module) {
+      String text = Sources.read(Path.of("..", module, "pom.xml"));
+      List<String> names = ARTIFACT.matcher(text).results().map(name -> name.group(1)).toList();
+      return new Pom(module.split("/", 2)[0], names.getFirst(), names.subList(1, names.size()));
+    }
+
+    boolean isTool() {
+      return folder.equals("dev") && dependencies.isEmpty();
+    }
   }
 
   /** Every top-level package that is neither platform nor distribution, so none is forgotten. */

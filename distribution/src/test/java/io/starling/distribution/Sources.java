@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,6 +27,11 @@ public final class Sources {
     return below("src/test/java");
   }
 
+  /** Returns the folders of the modules, relative to the root. */
+  static List<String> modules() {
+    return MODULE.matcher(read(ROOT.resolve("pom.xml"))).results().map(it -> it.group(1)).toList();
+  }
+
   /** Returns the content of a file. */
   public static String read(Path file) {
     try {
@@ -39,8 +43,8 @@ public final class Sources {
 
   private static List<Path> below(String folder) {
     List<Path> found = new ArrayList<>();
-    for (MatchResult module : MODULE.matcher(read(ROOT.resolve("pom.xml"))).results().toList()) {
-      Path sources = ROOT.resolve(module.group(1)).resolve(folder);
+    for (String module : modules()) {
+      Path sources = ROOT.resolve(module).resolve(folder);
       try (Stream<Path> files = Files.isDirectory(sources) ? Files.walk(sources) : Stream.of()) {
         files.filter(file -> file.toString().endsWith(".java")).forEach(found::add);
       } catch (IOException e) {
