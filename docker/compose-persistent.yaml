@@ -1,4 +1,4 @@
-# Three nodes on one machine, whose data survives `docker compose down`. See docs/compose.md.
+# Three nodes on one machine, whose data survives `docker compose down`. See docs/install.md.
 #
 #   docker compose -f docker/compose-persistent.yaml up -d                        the nodes, on ports 18080, 18180 and 18280
 #   docker compose -f docker/compose-persistent.yaml --profile monitoring up -d   with Prometheus on 9090 and Grafana on 3000

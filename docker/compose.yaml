@@ -1,5 +1,5 @@
 # A temporary cluster on one machine: three nodes that find each other by the name of their service.
-# After `docker compose down`, it starts empty. To keep the data, use compose-persistent.yaml; see docs/compose.md.
+# After `docker compose down`, it starts empty. To keep the data, use compose-persistent.yaml; see docs/install.md.
 #
 #   docker compose -f docker/compose.yaml up -d                         the nodes, on ports 18080 to 18089 of this machine
 #   docker compose -f docker/compose.yaml up -d --scale node=5          more nodes

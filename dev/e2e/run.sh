@@ -14,9 +14,9 @@ here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 export STARLING_HOME=${STARLING_HOME:-$root/distribution/target/starling}
 export STARLING_E2E_NODE_OPTS=${STARLING_E2E_NODE_OPTS-$(grep '^-' "$root/dev/harness/short-lived.options" | xargs)}
-# What docs/features.md says works (a Java test compares it with WELCOME): a case that needs something else is skipped and says so.
+# What docs/protocol.md says works (a Java test compares it with WELCOME): a case that needs something else is skipped and says so.
 # shellcheck disable=SC2016 # backquotes of Markdown
-STARLING_E2E_FEATURES=$(sed -n 's/^| `\([a-z_]*\)` | [a-z]* | works.*/\1/p' "$root/docs/features.md" | sort -u | tr '\n' ' ')
+STARLING_E2E_FEATURES=$(sed -n 's/^| `\([a-z_]*\)` | [a-z]* | works.*/\1/p' "$root/docs/protocol.md" | sort -u | tr '\n' ' ')
 export STARLING_E2E_FEATURES
 results=$here/target/results
 python=/usr/bin/python3 # the one that sees Debian's packages

@@ -147,7 +147,7 @@ def main(old, new):
         compare('started again', {**before, 'realm': {}}, observe(node, secrets))
         node.stop()
 
-        # As docs/upgrade.md has it.
+        # As docs/operations.md has it.
         later = node.data.rename(node.data.with_suffix('.later'))
         node.command = old / 'bin/starling'
         node.run('backup', 'load', next(later.rglob(pathlib.Path(backup).name)), '--data-dir', node.data)

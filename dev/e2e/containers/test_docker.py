@@ -1,4 +1,4 @@
-"""The Compose files and the examples of docs/compose.md, run by Docker and its `compose`."""
+"""The Compose files and their examples in the manual, run by Docker and its `compose`."""
 
 import contextlib
 import json
@@ -77,7 +77,7 @@ def test_removed_containers_hand_their_events_over_or_leave_them_in_their_volume
 
     scaled_away = unused_volumes()
     assert len(scaled_away) == 1
-    docker.run('docker', 'rm', '--force', 'starling-node-2')  # No hand-over. The recovery follows docs/scaling.md.
+    docker.run('docker', 'rm', '--force', 'starling-node-2')  # No hand-over. The recovery follows docs/rare-cases.md.
     volume, = unused_volumes() - scaled_away
     compose(docker, 'run', '--detach', '--name=rescue', f'--volume={volume}:/data', 'node')
     until(lambda: 'Ready.' in docker.run('docker', 'logs', 'rescue'), 'the rescue node is ready', DEADLINE, pause=1)
@@ -109,7 +109,7 @@ def test_named_volumes_keep_the_data_through_down_an_upgrade_and_a_restore(docke
 
     with (docker.folder / 'docker/compose-node.yaml').open('a') as configuration:
         configuration.write(example('backups.md', 'backup-schedule'))
-    start = example('compose.md', 'persistent.yaml\ndocker compose up')
+    start = example('install.md', 'persistent.yaml\ndocker compose up')
     shell(docker, start)
     on_persistent(docker, 1, 'history', 'set', 'realm1', 'com.single', '--durable', '--copies=1')
     for index in 1, 2, 3:
@@ -125,13 +125,13 @@ def test_named_volumes_keep_the_data_through_down_an_upgrade_and_a_restore(docke
     for port in 18080, 18180, 18280:
         docker.run('curl', '--silent', '--fail', f'http://127.0.0.1:{port}/')
 
-    shell(docker, example('compose.md', '--force-recreate'))
-    shell(docker, example('compose.md', 'backup create nightly'))
+    shell(docker, example('install.md', '--force-recreate'))
+    shell(docker, example('backups.md', 'exec node1'))
     assert (docker.folder / 'nightly').is_file()
     publish(1)
     assert events() == 4
 
-    shell(docker, example('compose.md', 'volume rm'))
+    shell(docker, example('backups.md', 'volume rm'))
     assert events() == 3
 
 
@@ -152,6 +152,6 @@ def test_the_data_of_anonymous_volumes_is_recovered_after_down_and_moves_to_name
     for volume in rescuers:
         docker.run('docker', 'exec', f'rescue-{volume}', *starling_command('cluster', 'leave'))
         docker.run('docker', 'rm', '--force', f'rescue-{volume}')
-    shell(docker, example('compose.md', 'backup create move'))
+    shell(docker, example('rare-cases.md', 'backup create move'))
 
     assert 'kept' in on_persistent(docker, 3, 'history', 'read', 'realm1', 'com.orders')

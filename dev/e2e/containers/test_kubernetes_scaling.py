@@ -1,4 +1,4 @@
-"""The Helm chart in Kubernetes while replicas changes and every volume is replaced, as docs/scaling.md describes it."""
+"""The Helm chart in Kubernetes while replicas changes and every volume is replaced, as docs/cluster.md describes it."""
 
 import contextlib
 import json

@@ -69,10 +69,10 @@ def test_tls_is_served_on_port_443(shell):
 
 
 def test_an_encrypted_node_is_backed_up_and_restored(shell):
-    shell(example('store.md', 'openssl rand') + example('store.md', 'chown'))
-    restart_with(shell, REALM + example('store.md', 'keys: {file') + '  backups: /var/backups/starling\n')
+    shell(example('backups.md', 'openssl rand') + example('backups.md', 'chown'))
+    restart_with(shell, REALM + example('backups.md', 'keys: {file') + '  backups: /var/backups/starling\n')
     shell(f'starling history set realm1 com.example.news --durable {ADMIN}; {PUBLISH} before')
-    shell(f"{example('backups.md', 'backup create').strip()} {ADMIN}; {PUBLISH} after")
+    shell(f"{example('backups.md', 'backup status nightly').splitlines()[0]} {ADMIN}; {PUBLISH} after")
 
     shell(example('backups.md', 'systemctl stop'))
 
@@ -87,9 +87,9 @@ def test_a_node_is_reloaded_suspended_upgraded_and_rolled_back(shell):
         assert shell('curl --silent http://127.0.0.1:18081/ready').startswith(state)
 
     same_version = 'apt() { dpkg --install /packages/*.deb; }\n'
-    shell(same_version + example('upgrade.md', 'backup create'))
+    shell(same_version + example('operations.md', 'backup create'))
     shell(f'starling realm create com.later {ADMIN}')
-    shell(same_version + example('upgrade.md', '--allow-downgrades'))
+    shell(same_version + example('operations.md', '--allow-downgrades'))
 
     realms = shell(f'starling realm list {ADMIN}')
     assert 'realm1' in realms and 'com.later' not in realms

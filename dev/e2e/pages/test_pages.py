@@ -286,7 +286,7 @@ def checked():
         conf.mkdir()
         (conf / 'security_config.json').write_text('[{"uri": "com.example"}]', encoding='utf-8')
         terminal.run('cp certificate.pem conf/node.crt && cp key.pem conf/node.key && cp certificate.pem conf/clients-ca.pem')
-        terminal.run(find('docs/store.md', 'sh').text.replace('/etc/starling', str(conf)))
+        terminal.run(find('docs/backups.md', 'sh').text.replace('/etc/starling', str(conf)))
         terminal.run('(umask 077 && openssl rand -base64 32 > conf/cluster-secret)')
         for number, snippet in enumerate(CONFIGURATIONS):
             (terminal.home / f'{number}.yaml').write_text(configuration(snippet).replace('/etc/starling', str(conf)), encoding='utf-8')
@@ -310,15 +310,15 @@ def test_a_client_gets_what_it_missed(terminal):
     terminal.start(python(terminal, find('docs/other-clients.md', 'python').text), until='order 7')
 
 
-# --- docs/tracing.md
+# --- docs/monitoring.md
 
 
 @pytest.mark.long
 def test_a_trace_goes_from_javascript_to_python(terminal):
     start(terminal)
-    service = terminal.start(python(terminal, find('docs/tracing.md', 'python').text))
+    service = terminal.start(python(terminal, find('docs/monitoring.md', 'python').text))
     terminal.run('until starling call com.example.price coffee; do sleep 0.1; done')
-    program = find('docs/tracing.md', 'js').text
+    program = find('docs/monitoring.md', 'js').text
     assert terminal.run(javascript(terminal, program)).startswith('3\n')
     terminal.expect(service, 'tea is asked for by ' + re.search("'(00-.*)'", program)[1])
 
@@ -394,12 +394,12 @@ def test_every_snippet_is_tried():
     """
     tried = collections.Counter({
         ('README.md', 'sh'): 4, ('README.md', 'js'): 1, ('docs/cli.md', 'sh'): 3, ('docs/administration.md', 'sh'): 3, ('docs/operations.md', 'sh'): 1,
-        ('docs/other-clients.md', 'html'): 1, ('docs/other-clients.md', 'js'): 1, ('docs/logins.md', 'js'): 1, ('docs/logins.md', 'python'): 3, ('docs/cluster.md', 'sh'): 2, ('docs/store.md', 'sh'): 1,
+        ('docs/other-clients.md', 'html'): 1, ('docs/other-clients.md', 'js'): 1, ('docs/logins.md', 'js'): 1, ('docs/logins.md', 'python'): 3, ('docs/cluster.md', 'sh'): 2, ('docs/backups.md', 'sh'): 1,
         ('docs/events.md', 'sh'): 1, ('docs/tls.md', 'sh'): 2, ('docs/tls.md', 'nginx'): 1, ('docs/agents.md', 'js'): 1, ('docs/agents.md', 'python'): 1,
         ('docs/calls.md', 'js'): 1, ('docs/calls.md', 'python'): 1, ('docs/events.md', 'js'): 1, ('docs/events.md', 'python'): 1,
         ('docs/tasks.md', 'sh'): 1, ('docs/tasks.md', 'js'): 1, ('docs/tasks.md', 'python'): 1,
         ('docs/consumers.md', 'sh'): 2, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
-        ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/other-clients.md', 'python'): 1, ('docs/tracing.md', 'js'): 1, ('docs/tracing.md', 'python'): 1,
+        ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/other-clients.md', 'python'): 1, ('docs/monitoring.md', 'js'): 1, ('docs/monitoring.md', 'python'): 1,
         ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/passwords.md', 'sh'): 1, ('docs/python-client.md', 'python'): 7, ('docs/presence.md', 'js'): 1,
         ('docs/typescript-client.md', 'ts'): 6, ('docs/typescript-client.md', 'tsx'): 2,
         ('docs/call-policies.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1, ('docs/postgres.md', 'sh'): 2,

@@ -1,4 +1,4 @@
-"""What the router has, as docs/features.md says; dev/e2e/run.sh passes it on."""
+"""What the router has, as docs/protocol.md says; dev/e2e/run.sh passes it on."""
 
 import os
 

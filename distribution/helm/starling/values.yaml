@@ -1,4 +1,4 @@
-# Nodes of the cluster. Read docs/scaling.md before you lower it.
+# Nodes of the cluster. Read docs/cluster.md before you lower it.
 replicas: 3
 
 image:

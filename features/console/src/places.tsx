@@ -89,7 +89,7 @@ const OF_CLUSTER: Kind[] = [
   ...inGroup(
     'Cluster',
     { name: 'realms', title: 'Realms', help: 'administration', Page: Realms },
-    { name: 'listeners', title: 'Listeners', help: 'transports', Page: Listeners },
+    { name: 'listeners', title: 'Listeners', help: 'protocol', Page: Listeners },
     { name: 'replicas', title: 'Replicas', help: 'cluster', needs: 'data.status', Page: Replicas },
     {
       name: 'configuration',
@@ -149,7 +149,7 @@ const OF_REALM: Kind[] = [
     {
       name: 'retained',
       title: 'Retained events',
-      help: 'stored-events',
+      help: 'administration',
       needs: 'retained.read',
       Page: RetainedEvents,
     },

@@ -19,9 +19,9 @@ node:
   name: starling
   # What the node keeps on disk. Relative paths start at the working directory.
   data-dir: data
-  # Identifies the pod or machine. A node that has left its cluster joins again once it changes: docs/scaling.md.
+  # Identifies the pod or machine. A node that has left its cluster joins again once it changes: docs/rare-cases.md.
   # instance: i-0abc123
-  # The id of a removed member that joins again with its data: docs/cluster.md.
+  # The id of a removed member that joins again with its data: docs/rare-cases.md.
   # rejoin: 5e21c7a4-90b3-4c1e-8f6d-2a7b9c0d1e3f
   # Set it to false once the cluster runs, so that empty nodes never start a second one.
   bootstrap: true
@@ -255,7 +255,7 @@ secrets: {}
 #    env: BILLING_TOKEN
 #    realms: [com.shop]
 
-# How the node keeps realms and all that belongs to them: docs/store.md.
+# How the node keeps realms and all that belongs to them: docs/backups.md.
 store:
   # What a node does whose store is damaged: refuse to start, or cut-off what was written later.
   on-damage: refuse
@@ -525,7 +525,7 @@ bridges:
   ping-interval: 10s                   # time without an answer before a ping
   ping-timeout: 5s                     # time without progress after the ping before a reconnect
 
-# Traces for a collector of OpenTelemetry: docs/tracing.md.
+# Traces for a collector of OpenTelemetry: docs/monitoring.md.
 telemetry:
   # otlp: http://127.0.0.1:4318
   headers: {}                          # like {X-Api-Key: {file: key}}

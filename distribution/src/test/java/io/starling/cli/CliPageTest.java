@@ -132,7 +132,7 @@ class CliPageTest {
   void everyCommandStandsBesideItsProcedure() throws IOException {
     Set<String> beside =
         PROCEDURE
-            .matcher(Files.readString(Path.of("../docs/administration.md")))
+            .matcher(Files.readString(Path.of("../docs/procedures.md")))
             .results()
             .flatMap(row -> Stream.of(row.group(1).split(", ")))
             .map(command -> command.replace("`", ""))

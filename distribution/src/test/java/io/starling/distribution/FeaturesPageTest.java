@@ -19,12 +19,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares {@code docs/features.md}, and the options in {@code docs/internals/messages.md}, with
- * what the router announces in WELCOME.
+ * Compares the features and options in {@code docs/protocol.md} with what the router announces in
+ * WELCOME.
  */
 class FeaturesPageTest {
-  private static final Path FEATURES = Path.of("../docs/features.md");
-  private static final Path OPTIONS = Path.of("../docs/internals/messages.md");
+  private static final Path PAGE = Path.of("../docs/protocol.md");
   private static final Pattern FEATURE =
       Pattern.compile("\\| `(\\w+)` \\| (broker|dealer) \\| (works|not yet|never).* \\|");
   private static final Pattern OPTION =
@@ -33,7 +32,7 @@ class FeaturesPageTest {
   @Test
   void whatWorksIsAnnouncedAndTheReverse() throws IOException {
     Set<String> works =
-        rows(FEATURES, FEATURE)
+        rows(FEATURE)
             .filter(row -> row.group(3).equals("works"))
             .map(row -> row.group(2) + " " + row.group(1))
             .collect(Collectors.toCollection(TreeSet::new));
@@ -43,8 +42,7 @@ class FeaturesPageTest {
 
   @Test
   void everyFeatureOfARouterIsListed() throws IOException {
-    Set<String> listed =
-        rows(FEATURES, FEATURE).map(row -> row.group(1)).collect(Collectors.toSet());
+    Set<String> listed = rows(FEATURE).map(row -> row.group(1)).collect(Collectors.toSet());
 
     assertThat(Arrays.stream(Feature.values()).map(Feature::wireName)).allMatch(listed::contains);
   }
@@ -53,7 +51,7 @@ class FeaturesPageTest {
   void anOptionWorksExactlyWhenItsFeatureIsAnnounced() throws IOException {
     Set<String> features =
         announced().stream().map(name -> name.split(" ")[1]).collect(Collectors.toSet());
-    List<MatchResult> options = rows(OPTIONS, OPTION).filter(row -> row.group(2) != null).toList();
+    List<MatchResult> options = rows(OPTION).filter(row -> row.group(2) != null).toList();
 
     assertThat(options).hasSizeGreaterThan(30);
     assertThat(options)
@@ -64,8 +62,8 @@ class FeaturesPageTest {
                     .isEqualTo(features.contains(row.group(2))));
   }
 
-  private static Stream<MatchResult> rows(Path page, Pattern pattern) throws IOException {
-    return Files.readAllLines(page).stream()
+  private static Stream<MatchResult> rows(Pattern pattern) throws IOException {
+    return Files.readAllLines(PAGE).stream()
         .map(pattern::matcher)
         .filter(matcher -> matcher.matches())
         .map(matcher -> matcher.toMatchResult());

@@ -18,7 +18,8 @@ public record SocketSettings(
         int loops,
     @Key(
             fallback = "auto",
-            doc = "The operating system's socket interface. See [Tuning](tuning.md).")
+            doc =
+                "The operating system's socket interface. See [Tuning](production.md#tune-a-node).")
         IoBackend io,
     @Key(fallback = "pooled", doc = "Netty's buffer allocator.") Allocator allocator) {
 

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the tables of {@code docs/administration.md} with the procedures and paths that are
- * served. After a wanted change, {@code -Dpage=write} writes the paths.
+ * Compares the tables of {@code docs/procedures.md} with the procedures and paths that are served.
+ * After a wanted change, {@code -Dpage=write} writes the paths.
  */
 @QuickTier
 class ProceduresPageTest {
-  private static final Path PAGE = Path.of("../docs/administration.md");
+  private static final Path PAGE = Path.of("../docs/procedures.md");
   private static final Pattern ROW =
       Pattern.compile("\\| `(starling\\.[a-z0-9_.]+)` \\| (.*) \\| (.*) \\| ?(.*) ?\\|");
 

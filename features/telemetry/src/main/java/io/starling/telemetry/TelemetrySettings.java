@@ -11,9 +11,9 @@ public record TelemetrySettings(
     @Key(
             unset = "traces are not recorded",
             doc =
-                "URL of a collector that accepts [traces](tracing.md) as OTLP over HTTP, such"
-                    + " as `http://127.0.0.1:4318`. The path `/v1/traces` is optional."
-                    + " `OTEL_EXPORTER_OTLP_ENDPOINT` can be set instead.")
+                "URL of a collector that accepts [traces](monitoring.md#distributed-tracing) as"
+                    + " OTLP over HTTP, such as `http://127.0.0.1:4318`. The path `/v1/traces` is"
+                    + " optional. `OTEL_EXPORTER_OTLP_ENDPOINT` can be set instead.")
         @Nullable String otlp,
     @Key(fallback = "{}", doc = "Headers for requests to the collector, such as `X-Api-Key`.")
         Map<String, Secret> headers,

@@ -55,7 +55,7 @@ public final class Connection extends Timer implements Work {
 
   static final String EXTENSIONS_KEY = "x_extensions";
 
-  /** What a client can use without probing; see {@code docs/internals/messages.md}. */
+  /** What a client can use without probing; see {@code docs/protocol.md}. */
   private static final List<String> EXTENSIONS =
       List.of(
           "ping",

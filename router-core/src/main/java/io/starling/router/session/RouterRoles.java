@@ -6,7 +6,7 @@ import io.starling.wamp.message.PeerRoles;
 import io.starling.wamp.message.Role;
 import java.util.Map;
 
-/** What this router announces in WELCOME: exactly what works ({@code docs/features.md}). */
+/** What this router announces in WELCOME: exactly what works ({@code docs/protocol.md}). */
 public final class RouterRoles {
 
   /** All roles and features, those included that only realms with a history have. */

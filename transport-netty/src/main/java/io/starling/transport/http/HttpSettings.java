@@ -180,7 +180,7 @@ public record HttpSettings(
    * @param receiveTimeout below the time that clients and proxies wait for an answer
    */
   public record LongPoll(
-      @Key(fallback = "true", doc = "Accepts [long-poll](transports.md#long-poll).")
+      @Key(fallback = "true", doc = "Accepts [long-poll](protocol.md#wamp-over-plain-http).")
           boolean enabled,
       @Key(
               fallback = "/wamp/longpoll",
@@ -232,7 +232,7 @@ public record HttpSettings(
   public record EventStream(
       @Key(
               fallback = "true",
-              doc = "Accepts [server-sent events](transports.md#server-sent-events).")
+              doc = "Accepts [server-sent events](protocol.md#wamp-over-plain-http).")
           boolean enabled,
       @Key(
               fallback = "/wamp/sse",

@@ -82,7 +82,8 @@ public interface Driver extends AutoCloseable {
   String feature();
 
   /**
-   * Returns the column of the table in {@code docs/values.md} that describes what receivers get.
+   * Returns the column of the table in {@code docs/conventions.md} that describes what receivers
+   * get.
    */
   String valueFormat();
 

@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** The table in {@code docs/values.md}. Its second column has the values that the test sends. */
+/**
+ * The table in {@code docs/conventions.md}. Its second column has the values that the test sends.
+ */
 record ConversionTable(List<String> header, List<List<String>> rows) {
 
   static final String REFUSED = "refused";
 
-  private static final Path PAGE = Path.of("../../docs/values.md");
+  private static final Path PAGE = Path.of("../../docs/conventions.md");
   private static final int SENT = 1;
 
   static ConversionTable read() throws IOException {

@@ -79,7 +79,7 @@ class AutobahnJavaTest {
     assertThat(connect(serializer).leave()).isEqualTo("wamp.close.goodbye_and_out");
   }
 
-  /** Skips a case while docs/features.md does not say that a feature works. */
+  /** Skips a case while docs/protocol.md does not say that a feature works. */
   private static void assumeWorks(String feature) {
     String works = System.getenv("STARLING_E2E_FEATURES");
     assumeTrue(

@@ -28,19 +28,19 @@ public record NodeSettings(
             unset = "none",
             doc =
                 "Identifies the pod or machine. A node that has left its cluster [joins"
-                    + " again](scaling.md#reuse-a-volume) once this value changes.")
+                    + " again](rare-cases.md#reuse-a-volume) once this value changes.")
         @Nullable String instance,
     @Key(
             unset = "none",
             doc =
                 "The id of a removed member. The node with that id [joins again with its"
-                    + " data](cluster.md#recover-the-data-of-a-removed-node), under a new id.")
+                    + " data](rare-cases.md#recover-the-data-of-a-removed-node), under a new id.")
         @Nullable String rejoin,
     @Key(
             fallback = "true",
             doc =
                 "Whether a cluster node with an empty disk may [start a new"
-                    + " cluster](replacing-nodes.md#prevent-a-second-cluster).")
+                    + " cluster](production.md#prevent-a-second-cluster).")
         boolean bootstrap,
     @Key(
             fallback = "0s",
@@ -49,7 +49,7 @@ public record NodeSettings(
             max = "24h",
             doc =
                 "How long a stopping node may take to [copy its data to other"
-                    + " nodes](scaling.md#compose-and-autoscalers), before it drains.")
+                    + " nodes](cluster.md#compose-and-autoscalers), before it drains.")
         Duration handOverOnStop) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,255}");
 

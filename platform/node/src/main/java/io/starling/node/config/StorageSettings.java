@@ -23,7 +23,7 @@ public record StorageSettings(
     @Key(
             unset = "none, nothing is encrypted",
             doc =
-                "Keys that [encrypt the store](store.md#encryption), one per line, each 32"
+                "Keys that [encrypt the store](backups.md#encryption), one per line, each 32"
                     + " random bytes in Base64. The first key encrypts, and all of them"
                     + " decrypt.")
         @Nullable Secret keys,
