@@ -182,8 +182,14 @@ class ProcedureIsolationTest extends TwoTenants {
   private CompletableFuture<String> ask(
       WampClient client, String procedure, Function<Names, List<?>> form, Names names) {
     List<?> args = form.apply(names);
+    // A destructive meta procedure refuses these keywords, and must be reached without them.
     return answer(
-        client, procedure, args, args.isEmpty() ? Map.of() : keywordsFor(procedure, names));
+            client, procedure, args, args.isEmpty() ? Map.of() : keywordsFor(procedure, names))
+        .thenCompose(
+            first ->
+                first.contains("nothing was changed: unknown keyword")
+                    ? answer(client, procedure, args, Map.of())
+                    : CompletableFuture.completedFuture(first));
   }
 
   private String askAndCheck(
