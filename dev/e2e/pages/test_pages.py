@@ -106,13 +106,13 @@ def test_administration_over_http(terminal):
     assert 'com.shop' in listed
 
 
-# --- docs/passwords.md
+# --- docs/logins.md
 
 
 @pytest.mark.long
 def test_a_device_gets_a_secret(terminal):
     start(terminal)
-    *_, added = terminal.type(find('docs/passwords.md', 'sh', 'starling user secret').text)
+    *_, added = terminal.type(find('docs/logins.md', 'sh', 'starling user secret').text)
     assert 'pump1' in added
 
 
@@ -155,8 +155,18 @@ def test_a_history_is_set(terminal):
 # --- docs/security.md, docs/logins.md
 
 
+@pytest.mark.long
+def test_teams_are_kept_apart(terminal):
+    start(terminal)
+    (terminal.home / 'desk.yaml').write_text(find('docs/security.md', 'yaml', 'realms:').text, encoding='utf-8')
+    *_, explained = terminal.type(find('docs/security.md', 'sh').text)
+    assert 'not_granted' in explained
+    printed = terminal.run(javascript(terminal, find('docs/security.md', 'js').text))
+    assert printed.splitlines() == ['opened by ada', 'wamp.error.not_authorized']
+
+
 def test_logins(terminal):
-    start_configured(terminal, find('docs/security.md', 'yaml', 'realms:\n  - uri: com.example\n    authmethods: [wampcra').text)
+    start_configured(terminal, find('docs/logins.md', 'yaml', 'realms:\n  - uri: com.example\n    authmethods: [wampcra').text)
     program = find('docs/logins.md', 'js').text
     assert 'logged in as ann' in terminal.run(javascript(terminal, program))
     assert 'logged in as ann' in terminal.run(python(terminal, find('docs/logins.md', 'python', 'from autobahn.twisted.component import Component, run\n\n').text))
@@ -400,7 +410,7 @@ def test_every_snippet_is_tried():
         ('docs/tasks.md', 'sh'): 1, ('docs/tasks.md', 'js'): 1, ('docs/tasks.md', 'python'): 1,
         ('docs/consumers.md', 'sh'): 2, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
         ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/other-clients.md', 'python'): 1, ('docs/monitoring.md', 'js'): 1, ('docs/monitoring.md', 'python'): 1,
-        ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/passwords.md', 'sh'): 1, ('docs/python-client.md', 'python'): 7, ('docs/presence.md', 'js'): 1,
+        ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/logins.md', 'sh'): 1, ('docs/security.md', 'sh'): 1, ('docs/security.md', 'js'): 1, ('docs/python-client.md', 'python'): 7, ('docs/presence.md', 'js'): 1,
         ('docs/typescript-client.md', 'ts'): 6, ('docs/typescript-client.md', 'tsx'): 2,
         ('docs/call-policies.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1, ('docs/postgres.md', 'sh'): 2,
         ('docs/graphql.md', 'graphql'): 1, ('docs/graphql.md', 'sh'): 2, ('docs/graphql.md', 'js'): 1,

@@ -73,8 +73,7 @@ record ProviderKeys(
     @Key(
             fallback = "[]",
             needsValue = true,
-            doc =
-                "The tenants of an [Entra application](openid-providers.md#several-entra-tenants).")
+            doc = "The tenants of an [Entra application](#several-entra-tenants).")
         List<String> allowedTenants,
     @Key(fallback = "5m", min = "10s", max = "400d", doc = "Time after which a login is refreshed.")
         Duration refreshInterval,

@@ -235,7 +235,7 @@ enum ProviderModel {
       provider.onDiscovery = metadata -> metadata.remove("end_session_endpoint");
     }
     String document =
-        Files.readString(Path.of("../../docs/openid-providers.md"))
+        Files.readString(Path.of("../../docs/openid.md"))
             .split("# " + heading + "\n\n", 2)[1]
             .split("\n\n", 2)[0]
             .stripIndent()

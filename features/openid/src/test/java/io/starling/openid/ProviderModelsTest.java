@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs the documents of {@code docs/openid-providers.md} against models of their providers. */
+/** Runs the documents of {@code docs/openid.md} against models of their providers. */
 @LongTier
 class ProviderModelsTest {
 

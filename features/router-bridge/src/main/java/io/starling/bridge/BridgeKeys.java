@@ -41,7 +41,7 @@ record BridgeKeys(
               fallback = "\"\"",
               doc =
                   "A PEM file with a client certificate, which also [logs"
-                      + " in](logins.md#client-certificates) if there are no other credentials.")
+                      + " in](tls.md#client-certificates) if there are no other credentials.")
           String certificate,
       @Key(fallback = "\"\"", doc = "A PEM file with that certificate's key.") String key) {}
 

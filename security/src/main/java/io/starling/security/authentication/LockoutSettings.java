@@ -27,7 +27,7 @@ public record LockoutSettings(
             zero = "off",
             doc =
                 "Failed logins for one user at one address before a"
-                    + " [lock-out](passwords.md#lock-outs).")
+                    + " [lock-out](logins.md#lock-outs).")
         int failuresPerUserAndAddress,
     @Key(
             fallback = "100",

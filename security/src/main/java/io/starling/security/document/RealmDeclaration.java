@@ -16,7 +16,7 @@ public record RealmDeclaration(
     @Key(
             fallback = "false",
             doc =
-                "Makes the realm a [prototype](security.md#share-settings-between-realms), from"
+                "Makes the realm a [prototype](rights.md#share-settings-between-realms), from"
                     + " which other realms inherit. By default, clients cannot join it.")
         boolean isPrototype,
     @Key(unset = "none", doc = "URI of the prototype to inherit from.")
@@ -25,7 +25,7 @@ public record RealmDeclaration(
             fallback = "false",
             doc =
                 "Makes the realm a [single sign-on"
-                    + " realm](security.md#let-users-log-in-to-several-realms), which stores"
+                    + " realm](rights.md#let-users-log-in-to-several-realms), which stores"
                     + " passwords and keys for other realms' users.")
         boolean isSsoRealm,
     @Key(unset = "none", doc = "URI of the single sign-on realm.") @Nullable String ssoRealmUri,

@@ -68,7 +68,7 @@ public record ListenerSettings(
             onlyFor = {"http", "raw-tcp", "raw-unix"},
             doc =
                 "Realm that checks the login of a client whose [HELLO names no"
-                    + " realm](logins.md#assign-a-realm).")
+                    + " realm](rare-cases.md#assign-a-realm).")
         @Nullable String defaultRealm,
     @Key(
             fallback = "[]",
@@ -81,7 +81,7 @@ public record ListenerSettings(
             fallback = "[]",
             onlyFor = {"http", "admin-http", "raw-tcp", "mqtt"},
             doc =
-                "Networks of [proxies](security.md#trusted-proxies) that are"
+                "Networks of [proxies](tls.md#trusted-proxies) that are"
                     + " trusted to report the client's address in `Forwarded`,"
                     + " `X-Forwarded-For` or the PROXY protocol.")
         List<Cidr> trustedProxies,
@@ -106,7 +106,7 @@ public record ListenerSettings(
             doc =
                 "Origins of the web pages that can connect, as `scheme://host[:port]`."
                     + " `\"null\"` matches pages that hide their origin, and `\"*\"` matches"
-                    + " all. See [the defaults](security.md#let-web-pages-connect). For"
+                    + " all. See [the defaults](tls.md#let-web-pages-connect). For"
                     + " `admin-http`, these pages can administer the node, and `\"*\"` matches"
                     + " none.")
         List<String> origins,

@@ -45,7 +45,7 @@ public record ListenerTls(
     @Key(
             unset = "no certificate is revoked",
             doc =
-                "PEM or DER file with the [revocation lists](certificates.md#revoke-a-certificate)"
+                "PEM or DER file with the [revocation lists](tls.md#revoke-a-certificate)"
                     + " of the certificate authorities in `trust`.")
         @Nullable Path revocationList,
     @Key(fallback = "[TLSv1.3, TLSv1.2]", doc = "Accepted TLS versions.") List<Version> versions,
