@@ -283,7 +283,7 @@ def configuration(snippet):
 
 
 RABBITMQ_RULE = find('docs/rabbitmq.md', 'yaml', 'name: orders')  # not a configuration; the suite rabbitmq loads it
-CALL_POLICY = find('docs/call-policies.md', 'yaml')  # not a configuration; test_a_drained_callee_is_replaced loads it
+CALL_POLICY = find('docs/call-policies.md', 'yaml', 'name:')  # not a configuration; test_a_drained_callee_is_replaced loads it
 CONFIGURATIONS = [each for each in all_snippets() if each.language == 'yaml' and each not in (RABBITMQ_RULE, CALL_POLICY)]
 
 
@@ -386,7 +386,7 @@ def test_a_failed_order_is_noticed_found_and_replayed(terminal):
 @pytest.mark.long
 def test_a_drained_callee_is_replaced(terminal):
     start(terminal)
-    (terminal.home / 'orders.yaml').write_text(find('docs/call-policies.md', 'yaml').text, encoding='utf-8')
+    (terminal.home / 'orders.yaml').write_text(CALL_POLICY.text, encoding='utf-8')
     terminal.run(find('docs/call-policies.md', 'sh', 'starling policy').text)
     terminal.start("starling register com.shop.orders.place --exec 'echo 1'", until='{"registered"')
     [session] = json.loads(terminal.run('starling session list realm1 --json'))

@@ -414,7 +414,7 @@ transport:
   io: auto                             # or epoll, io_uring, nio
   allocator: pooled                    # or adaptive
 
-# Where HTTP requests may go, and how they get there: docs/outbound.md.
+# Where HTTP requests may go, and how they get there: docs/connectors.md#outbound-requests.
 outbound:
   allow: []                            # private networks, like [10.0.0.0/8]
   allow-hosts: []                      # like [svc.cluster.local]
@@ -497,7 +497,7 @@ kafka:
   topics: {}                           # like {orders: shop.orders}, for rules
   rules: []                            # files with rules
 
-# HTTP endpoints that are compatible with Crossbar.io: docs/http-bridge.md.
+# HTTP endpoints that are compatible with Crossbar.io: docs/migration.md#crossbarios-http-bridge.
 http-bridge:
   endpoints: []                        # like {type: caller, path: /call, realm: shop, role: website}
 #   - {type: webhook, path: /hook, realm: shop, role: website, topic: shop.hook, success-response: OK, error-response: NOT OK}

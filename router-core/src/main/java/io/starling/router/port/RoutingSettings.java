@@ -93,14 +93,15 @@ public record RoutingSettings(
     @Key(
             fallback = "[]",
             doc =
-                "[Circuit breakers](outbound.md#circuit-breakers-for-procedures) that skip callees"
+                "[Circuit breakers](call-policies.md#circuit-breakers-for-procedures)"
+                    + " that skip callees"
                     + " whose calls keep timing out.")
         List<CircuitBreakerSettings> circuitBreakers,
     @Key(
             fallback = "none",
             doc =
-                "Imitates [Crossbar.io](crossbar-compatibility.md) or"
-                    + " [Bondy](bondy-compatibility.md) where it differs from the WAMP"
+                "Imitates [Crossbar.io](migration.md#crossbario-compatibility) or"
+                    + " [Bondy](migration.md#bondy-compatibility) where it differs from the WAMP"
                     + " specification or from Starling.")
         Compatibility compatibility)
     implements Checked {

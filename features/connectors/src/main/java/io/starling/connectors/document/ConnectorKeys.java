@@ -50,7 +50,8 @@ public record ConnectorKeys(
     @Key(
             fallback = "true",
             doc =
-                "`false` opens a [new connection](#services-that-respond-twice) for each request.")
+                "`false` opens a [new connection](rare-cases.md#services-that-respond-twice)"
+                    + " for each request.")
         boolean reuseConnections,
     @Key(min = "1", doc = "The list of procedures.") List<Operation> procedures) {
 

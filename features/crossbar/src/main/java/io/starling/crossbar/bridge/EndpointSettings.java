@@ -35,7 +35,7 @@ public record EndpointSettings(
     @Key(
             unset = "requests are not signed",
             onlyFor = {"caller", "publisher"},
-            doc = "Name of the key in [signed requests](http-bridge.md#signed-requests).")
+            doc = "Name of the key in [signed requests](migration.md#signed-requests).")
         @Nullable String key,
     @Key(
             unset = "requests are not signed",

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The section {@code http-bridge} of the configuration. */
 public record HttpBridgeSettings(
-    @Key(fallback = "[]", doc = "[HTTP bridge](http-bridge.md) endpoints.")
+    @Key(fallback = "[]", doc = "[HTTP bridge](migration.md#crossbarios-http-bridge) endpoints.")
         List<EndpointSettings> endpoints) {
 
   /** Refuses two endpoints at the same path of a listener. */

@@ -14,8 +14,9 @@ public record OutboundSettings(
     @Key(
             fallback = "[]",
             doc =
-                "Private networks that [outbound requests](outbound.md) can reach, in addition to"
-                    + " public addresses. In development mode, they can also reach this machine.")
+                "Private networks that [outbound requests](connectors.md#outbound-requests) can"
+                    + " reach, in addition to public addresses. In development mode, they can also"
+                    + " reach this machine.")
         List<Cidr> allow,
     @Key(
             fallback = "[]",
