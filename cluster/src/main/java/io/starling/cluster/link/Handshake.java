@@ -13,13 +13,12 @@ import io.starling.cluster.link.Greeting.TunnelWanted;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
+import io.starling.wamp.auth.Hashes;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  * <p>In the place of any message but the first two there may be {@link Refused}.
  */
 final class Handshake {
-
-  private static final String ALGORITHM = "HmacSHA256";
 
   /** Where certificates alone prove who is who. */
   private static final List<byte[]> NO_SECRET = List.of(new byte[32]);
@@ -277,25 +274,16 @@ final class Handshake {
   }
 
   private static byte[] digest(byte[] dialer, byte[] acceptor) {
-    try {
-      MessageDigest sha = MessageDigest.getInstance("SHA-256");
-      sha.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, dialer.length));
-      sha.update(dialer);
-      return sha.digest(acceptor);
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    MessageDigest sha = Hashes.sha256();
+    sha.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, dialer.length));
+    sha.update(dialer);
+    return sha.digest(acceptor);
   }
 
   private Octets proof(Side side, byte[] secret) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(secret, ALGORITHM));
-      mac.update(side.label.getBytes(US_ASCII));
-      mac.update(digest);
-      return Octets.of(mac.doFinal(connection.exporter().bytes()));
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    Mac mac = Hashes.hmacSha256(secret);
+    mac.update(side.label.getBytes(US_ASCII));
+    mac.update(digest);
+    return Octets.of(mac.doFinal(connection.exporter().bytes()));
   }
 }

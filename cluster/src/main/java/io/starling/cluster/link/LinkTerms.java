@@ -3,8 +3,7 @@ package io.starling.cluster.link;
 import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.wire.Octets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.starling.wamp.auth.Hashes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +31,6 @@ record LinkTerms(
    * Returns what shows the other node that a connection to a third one is asked for by this one.
    */
   Octets pass() {
-    try {
-      return Octets.of(MessageDigest.getInstance("SHA-256").digest(ticket.bytes()));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return Octets.of(Hashes.sha256().digest(ticket.bytes()));
   }
 }

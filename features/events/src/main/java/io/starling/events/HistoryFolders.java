@@ -5,6 +5,7 @@ import io.starling.router.port.TopicPattern;
 import io.starling.store.disk.FileDisk;
 import io.starling.store.disk.FileFolder;
 import io.starling.store.disk.Folder;
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -13,8 +14,6 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -280,12 +279,6 @@ record HistoryFolders(Path folder, FolderCase letterCase) {
   }
 
   private static String shortened(String name, String text) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      byte[] hash = digest.digest(text.getBytes(StandardCharsets.UTF_8));
-      return name.substring(0, NAME_MAX) + "%" + HexFormat.of().formatHex(hash);
-    } catch (NoSuchAlgorithmException everyPlatformHasIt) {
-      throw new IllegalStateException(everyPlatformHasIt);
-    }
+    return name.substring(0, NAME_MAX) + "%" + Hashes.sha256Hex(text);
   }
 }

@@ -3,6 +3,7 @@ package io.starling.openid;
 import io.starling.documents.json.Json;
 import io.starling.security.authentication.CookieLogins;
 import io.starling.security.token.SecretStore;
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ record BrowserLogin(
 
   /** Returns the id of the login that a cookie's secret stands for. */
   static String idOf(String secret) {
-    return Digests.of(secret).substring(0, 32);
+    return Hashes.sha256Hex(secret).substring(0, 32);
   }
 
   static BrowserLogin read(SecretStore.Entry entry) {

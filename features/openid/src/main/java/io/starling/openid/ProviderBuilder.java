@@ -6,6 +6,7 @@ import io.starling.security.model.OAuthIssuer;
 import io.starling.security.token.VerifyingKey;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
+import io.starling.wamp.auth.Hashes;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,8 @@ final class ProviderBuilder {
         endpoints,
         client,
         RequestParameters.of(keys, reading),
-        Digests.of(issuer.name() + " " + client.id() + endpoints.fingerprint()).substring(0, 16),
+        Hashes.sha256Hex(issuer.name() + " " + client.id() + endpoints.fingerprint())
+            .substring(0, 16),
         returnUrls(client.redirectUri()),
         keys.nameClaim(),
         Set.copyOf(keys.defaultGroups()),

@@ -2,6 +2,7 @@ package io.starling.openid;
 
 import io.starling.security.model.OAuthIssuer;
 import io.starling.security.oauth.ClaimRules;
+import io.starling.wamp.auth.Hashes;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +61,7 @@ record ProviderSettings(
 
   /** Returns the authid of a subject. It is valid in a URI if the subject is. */
   String authid(@Nullable String tenant, String subject) {
-    return subject + "@" + Digests.of(tenants.issuerOf(tenant)).substring(0, 12);
+    return subject + "@" + Hashes.sha256Hex(tenants.issuerOf(tenant)).substring(0, 12);
   }
 
   /** Returns the groups of a user with some values of the groups claim. */

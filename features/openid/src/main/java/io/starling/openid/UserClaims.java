@@ -5,6 +5,7 @@ import io.starling.security.model.OAuthIssuer;
 import io.starling.security.oauth.ClaimRules;
 import io.starling.security.token.Token;
 import io.starling.security.token.TokenException;
+import io.starling.wamp.auth.Hashes;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -120,7 +121,7 @@ final class UserClaims {
   }
 
   private static String ruleId(String claim, @Nullable Object required) {
-    return Digests.of(claim + " " + Json.write(required)).substring(0, 12);
+    return Hashes.sha256Hex(claim + " " + Json.write(required)).substring(0, 12);
   }
 
   private static Token token(Map<String, Object> claims) {

@@ -16,6 +16,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.documents.json.Json;
 import io.starling.kit.testing.HttpApi;
+import io.starling.wamp.auth.Hashes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -234,7 +235,7 @@ final class FakeProvider implements AutoCloseable {
   }
 
   private static String challengeOf(String verifier) {
-    return RandomText.encode(HexFormat.of().parseHex(Digests.of(verifier)));
+    return RandomText.encode(HexFormat.of().parseHex(Hashes.sha256Hex(verifier)));
   }
 
   private static Map<String, Object> withSubject(Map<String, Object> claims, String subject) {

@@ -3,6 +3,7 @@ package io.starling.openid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.testing.FullTier;
+import io.starling.wamp.auth.Hashes;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -65,7 +66,7 @@ class LoginFlowTest {
     Map<?, ?> welcome = site.loggedIn().welcome();
 
     assertThat(welcome.get("authid"))
-        .isEqualTo("u1@" + Digests.of(site.provider.issuer()).substring(0, 12));
+        .isEqualTo("u1@" + Hashes.sha256Hex(site.provider.issuer()).substring(0, 12));
     assertThat(welcome.get("authrole")).isEqualTo("staff");
     assertThat(((Map<?, ?>) welcome.get("authextra")).get("name")).isEqualTo("ann");
   }

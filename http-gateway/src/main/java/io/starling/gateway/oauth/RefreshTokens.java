@@ -6,17 +6,14 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.token.SecretStore;
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.uri.Uri;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -222,7 +219,7 @@ final class RefreshTokens {
             family.username,
             family.client,
             clock.instant().plus(settings.refreshToken()),
-            hash(secret));
+            Hashes.sha256Hex(secret));
     writing.put(renewed.entry());
     return new Issued(renewed, family.id + "." + secret);
   }
@@ -242,7 +239,7 @@ final class RefreshTokens {
                 return null;
               }
               String secret = token.substring(token.indexOf('.') + 1);
-              if (!family.hash.equals(hash(secret)) || !mayGoOn.test(family)) {
+              if (!family.hash.equals(Hashes.sha256Hex(secret)) || !mayGoOn.test(family)) {
                 end(writing, family);
                 return null;
               }
@@ -301,14 +298,5 @@ final class RefreshTokens {
     byte[] octets = new byte[length];
     random.nextBytes(octets);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(octets);
-  }
-
-  private static String hash(String secret) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      return HexFormat.of().formatHex(digest.digest(secret.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("this Java runtime does not support SHA-256", impossible);
-    }
   }
 }

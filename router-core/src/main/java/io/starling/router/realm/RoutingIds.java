@@ -1,15 +1,14 @@
 package io.starling.router.realm;
 
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.message.Ids;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoutingIds {
 
-  private static final String HMAC = "HmacSHA256";
-
   private final Supplier<byte[]> secret;
   private final Uri realm;
-  private volatile @Nullable SecretKeySpec key;
+  private volatile byte @Nullable [] key;
   private volatile long ownId;
 
   /**
@@ -74,24 +71,19 @@ public final class RoutingIds {
     }
   }
 
-  private SecretKeySpec key() {
-    SecretKeySpec present = key;
+  private byte[] key() {
+    byte[] present = key;
     if (present == null) {
-      present = new SecretKeySpec(secret.get(), HMAC);
+      present = secret.get().clone();
       key = present;
     }
     return present;
   }
 
   private long hash(byte[] text, int attempt) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(key());
-      mac.update((byte) attempt);
-      byte[] hash = mac.doFinal(text);
-      return (ByteBuffer.wrap(hash).getLong() & (Ids.MAX - 1)) + 1;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(HMAC + " is part of every Java runtime", e);
-    }
+    Mac mac = Hashes.hmacSha256(key());
+    mac.update((byte) attempt);
+    byte[] hash = mac.doFinal(text);
+    return (ByteBuffer.wrap(hash).getLong() & (Ids.MAX - 1)) + 1;
   }
 }

@@ -1,18 +1,14 @@
 package io.starling.security.authentication;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.starling.security.token.SecretStore;
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.uri.Uri;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.text.ParseException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.function.Supplier;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * What users who do not exist are made from, and what locks are named by. With another secret the
@@ -29,20 +25,19 @@ public final class LoginSecret {
   /** What it is in a {@link SecretStore}. */
   public static final String KIND = "login_secret";
 
-  private static final String HMAC = "HmacSHA256";
   private static final Uri NO_REALM = Uri.of("");
 
-  private volatile SecretKeySpec key;
+  private volatile byte[] key;
 
   private LoginSecret(byte[] secret) {
     this.key = keyOf(secret);
   }
 
-  private static SecretKeySpec keyOf(byte[] secret) {
+  private static byte[] keyOf(byte[] secret) {
     if (secret.length < BYTES) {
       throw new IllegalArgumentException("the secret has " + secret.length + " bytes");
     }
-    return new SecretKeySpec(secret, HMAC);
+    return secret.clone();
   }
 
   /**
@@ -101,12 +96,6 @@ public final class LoginSecret {
 
   /** Returns 32 bytes that follow from a text, and that nobody else can make. */
   public byte[] hmac(String text) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(key);
-      return mac.doFinal(text.getBytes(UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java runtime does not support " + HMAC, e);
-    }
+    return Hashes.hmacSha256(key, text);
   }
 }

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.starling.security.model.Kdf;
 import io.starling.security.model.PasswordRecord;
 import io.starling.wamp.auth.DeviceSecret;
+import io.starling.wamp.auth.Hashes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 
@@ -41,11 +41,6 @@ public final class DeviceSecretHash {
   }
 
   private static String hash(String secret) {
-    try {
-      return Base64.getEncoder()
-          .encodeToString(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
+    return Base64.getEncoder().encodeToString(Hashes.sha256(secret));
   }
 }

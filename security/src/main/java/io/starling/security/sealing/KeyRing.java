@@ -1,8 +1,7 @@
 package io.starling.security.sealing;
 
+import io.starling.wamp.auth.Hashes;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -78,12 +77,8 @@ public final class KeyRing {
 
   /** Returns what names a key without telling it: the beginning of its SHA-256. */
   private static int idOf(byte[] secret) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(secret);
-      return ByteBuffer.wrap(hash).getInt();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
-    }
+    byte[] hash = Hashes.sha256().digest(secret);
+    return ByteBuffer.wrap(hash).getInt();
   }
 
   /** Returns whether there is no key. */

@@ -1,20 +1,16 @@
 package io.starling.security.token;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.starling.wamp.auth.Hashes;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -202,7 +198,7 @@ public final class TokenVerifier {
 
   private void judgeSignature(String text, SignedJWT token, VerifyingKey key)
       throws TokenException {
-    String digest = digest(text);
+    String digest = Hashes.sha256Hex(text);
     if (!isSame(known.getIfPresent(digest), key)) {
       require(key.hasSigned(token), "the signature is wrong");
       known.put(digest, key);
@@ -212,15 +208,6 @@ public final class TokenVerifier {
   @SuppressWarnings("ReferenceEquality") // A key that was read anew is verified with anew.
   private static boolean isSame(@Nullable VerifyingKey one, VerifyingKey other) {
     return one == other;
-  }
-
-  private static String digest(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
-    }
   }
 
   private static void require(boolean holds, String otherwise) throws TokenException {

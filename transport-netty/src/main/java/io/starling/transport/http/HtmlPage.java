@@ -6,9 +6,8 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.starling.wamp.auth.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /** Small pages for people who open a listener in a browser. Nothing in them runs or loads. */
@@ -20,7 +19,7 @@ public final class HtmlPage {
 
   private static final String POLICY =
       "default-src 'none'; style-src 'sha256-"
-          + digest(STYLE)
+          + Base64.getEncoder().encodeToString(Hashes.sha256(STYLE))
           + "'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
   private HtmlPage() {}
@@ -59,15 +58,5 @@ public final class HtmlPage {
         .set("Referrer-Policy", "no-referrer")
         .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
     return response;
-  }
-
-  private static String digest(String text) {
-    try {
-      return Base64.getEncoder()
-          .encodeToString(
-              MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("this Java runtime does not support SHA-256", impossible);
-    }
   }
 }

@@ -17,10 +17,9 @@ import io.starling.transport.link.StreamLink;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.transport.link.WebSocketLink;
 import io.starling.transport.link.WebSocketTerms;
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.framing.Subprotocol;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -185,14 +184,8 @@ final class WebSocketUpgrade {
 
   /** Proves that the request was understood (RFC 6455, section 4.2.2); SHA-1 is its choice. */
   static String accept(String key) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-1")
-              .digest((key + GUID).getBytes(StandardCharsets.US_ASCII));
-      return Base64.getEncoder().encodeToString(digest);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("this Java runtime does not support SHA-1", impossible);
-    }
+    byte[] digest = Hashes.digest("SHA-1").digest((key + GUID).getBytes(StandardCharsets.US_ASCII));
+    return Base64.getEncoder().encodeToString(digest);
   }
 
   /** The client's preference decides (WAMP, "WebSocket Transport"). */

@@ -2,15 +2,10 @@ package io.starling.wamp.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** What both ends of {@code wampcra} compute (WAMP, "Challenge Response Authentication"). */
 public final class Cra {
-
-  private static final String HMAC = "HmacSHA256";
 
   private Cra() {}
 
@@ -33,12 +28,6 @@ public final class Cra {
    * @return the signature as AUTHENTICATE has it
    */
   public static String signature(byte[] key, String challenge) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(key, HMAC));
-      return Base64.getEncoder().encodeToString(mac.doFinal(challenge.getBytes(UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java runtime does not support " + HMAC, e);
-    }
+    return Base64.getEncoder().encodeToString(Hashes.hmacSha256(key, challenge));
   }
 }

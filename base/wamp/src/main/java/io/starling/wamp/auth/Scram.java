@@ -2,11 +2,8 @@ package io.starling.wamp.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +14,6 @@ public final class Scram {
 
   /** The bytes of keys, signatures and proofs. */
   public static final int KEY_BYTES = 32;
-
-  private static final String HMAC = "HmacSHA256";
 
   private static final byte[] UNBOUND = "n,,".getBytes(UTF_8);
 
@@ -67,26 +62,22 @@ public final class Scram {
 
   /** Returns the client's key. */
   public static byte[] clientKey(byte[] saltedPassword) {
-    return hmac(saltedPassword, "Client Key");
+    return Hashes.hmacSha256(saltedPassword, "Client Key");
   }
 
   /** Returns what the router keeps of the client's key. */
   public static byte[] storedKey(byte[] clientKey) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(clientKey);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
-    }
+    return Hashes.sha256().digest(clientKey);
   }
 
   /** Returns the router's key. */
   public static byte[] serverKey(byte[] saltedPassword) {
-    return hmac(saltedPassword, "Server Key");
+    return Hashes.hmacSha256(saltedPassword, "Server Key");
   }
 
   /** Returns what the client sends, to show that it has the salted password. */
   public static byte[] clientProof(byte[] clientKey, Exchange exchange) {
-    return xor(clientKey, hmac(storedKey(clientKey), exchange.authMessage()));
+    return xor(clientKey, Hashes.hmacSha256(storedKey(clientKey), exchange.authMessage()));
   }
 
   /** Returns what the router answers, to show that it has the server key. */
@@ -96,7 +87,7 @@ public final class Scram {
 
   /** Returns the same for a text of another dialect. */
   public static byte[] serverSignature(byte[] serverKey, String authMessage) {
-    return hmac(serverKey, authMessage);
+    return Hashes.hmacSha256(serverKey, authMessage);
   }
 
   /** Returns whether a proof is that of the stored key; takes as long for a wrong one. */
@@ -106,7 +97,7 @@ public final class Scram {
 
   /** Returns the same for a text of another dialect. */
   public static boolean isProof(byte[] proof, byte[] storedKey, String authMessage) {
-    byte[] signature = hmac(storedKey, authMessage);
+    byte[] signature = Hashes.hmacSha256(storedKey, authMessage);
     byte[] candidate = proof.length == KEY_BYTES ? proof : new byte[KEY_BYTES];
     boolean same = MessageDigest.isEqual(storedKey(xor(candidate, signature)), storedKey);
     return same && proof.length == KEY_BYTES;
@@ -118,15 +109,5 @@ public final class Scram {
       result[i] = (byte) (a[i] ^ b[i]);
     }
     return result;
-  }
-
-  private static byte[] hmac(byte[] key, String text) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(key, HMAC));
-      return mac.doFinal(text.getBytes(UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java runtime does not support " + HMAC, e);
-    }
   }
 }

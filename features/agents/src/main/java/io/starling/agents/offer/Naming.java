@@ -2,11 +2,9 @@ package io.starling.agents.offer;
 
 import io.starling.kit.description.Description;
 import io.starling.kit.description.Kind;
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.uri.Uri;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -169,20 +167,11 @@ final class Naming {
   // ------------------------------------------------------------------------------------ codes
 
   private static String code(Uri uri) {
-    String digits = new BigInteger(1, digest(uri)).toString(Character.MAX_RADIX);
+    String digits = new BigInteger(1, Hashes.sha256(uri.text())).toString(Character.MAX_RADIX);
     return digits.substring(digits.length() - CODE_LENGTH);
   }
 
   private static String hash(Uri uri) {
-    return HexFormat.of().formatHex(digest(uri), 0, HASH_BYTES);
-  }
-
-  private static byte[] digest(Uri uri) {
-    try {
-      return MessageDigest.getInstance("SHA-256")
-          .digest(uri.text().getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return HexFormat.of().formatHex(Hashes.sha256(uri.text()), 0, HASH_BYTES);
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.administration.audit;
 
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -159,12 +159,8 @@ final class AuditFiles {
 
   /** Returns the hash of a line that says something, behind a line of a hash. */
   static String hash(String before, Map<String, ? extends @Nullable Object> said) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(before.getBytes(StandardCharsets.US_ASCII));
-      return HexFormat.of().formatHex(sha256.digest(Dicts.write(SerializerFormat.JSON, said)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
-    }
+    MessageDigest sha256 = Hashes.sha256();
+    sha256.update(before.getBytes(StandardCharsets.US_ASCII));
+    return HexFormat.of().formatHex(sha256.digest(Dicts.write(SerializerFormat.JSON, said)));
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.administration.backup;
 
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import java.io.BufferedOutputStream;
@@ -12,7 +13,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ final class BackupLines {
 
   /** Writes a backup, and holds one dict at a time. */
   static final class Writer {
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Hashes.sha256();
     private final DataOutputStream out;
     private long count = -1; // The head is not counted.
 
@@ -56,7 +56,7 @@ final class BackupLines {
 
   /** Reads a backup, and holds one dict at a time. */
   static final class Reader {
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Hashes.sha256();
     private final DataInputStream in;
     private long count = -1; // The head is not counted.
 
@@ -94,14 +94,6 @@ final class BackupLines {
   static void require(boolean holds, String otherwise) {
     if (!holds) {
       throw new IllegalArgumentException(otherwise);
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
     }
   }
 }

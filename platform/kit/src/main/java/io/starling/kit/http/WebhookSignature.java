@@ -2,10 +2,9 @@ package io.starling.kit.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
+import io.starling.wamp.auth.Hashes;
 import java.util.Base64;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The HMAC signatures of the Standard Webhooks specification. */
 public final class WebhookSignature {
@@ -57,13 +56,8 @@ public final class WebhookSignature {
 
   /** Returns the HMAC of a start followed by a body, with an algorithm such as {@code HmacSHA1}. */
   public static byte[] hmac(String algorithm, byte[] key, byte[] start, byte[] body) {
-    try {
-      Mac mac = Mac.getInstance(algorithm);
-      mac.init(new SecretKeySpec(key, algorithm));
-      mac.update(start);
-      return mac.doFinal(body);
-    } catch (GeneralSecurityException missing) {
-      throw new IllegalStateException("the Java runtime lacks " + algorithm, missing);
-    }
+    Mac mac = Hashes.hmac(algorithm, key);
+    mac.update(start);
+    return mac.doFinal(body);
   }
 }

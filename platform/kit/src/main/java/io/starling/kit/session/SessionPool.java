@@ -9,9 +9,9 @@ import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
 import io.starling.router.port.Origin;
 import io.starling.security.authentication.FairPool;
+import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Comparator;
@@ -24,7 +24,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: safe for all.
  */
 public final class SessionPool {
-
-  private static final String HASH = "HmacSHA256";
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(20);
 
   /** How many logins wait for a key from their password, as many as for a check of one. */
@@ -92,7 +89,7 @@ public final class SessionPool {
   private final Connector connector;
   private final Times times;
   private final int sessionsMax;
-  private final SecretKeySpec secret;
+  private final byte[] secret;
   private final Map<Key, CompletableFuture<ActingSession>> sessions = new ConcurrentHashMap<>();
   private final FairPool deriving = new FairPool("admin-password", 1, DERIVING_MAX);
 
@@ -110,7 +107,7 @@ public final class SessionPool {
     this.sessionsMax = sessionsMax;
     byte[] key = new byte[32];
     new SecureRandom().nextBytes(key);
-    this.secret = new SecretKeySpec(key, HASH);
+    this.secret = key;
     this.proven = Caffeine.newBuilder().maximumSize(sessionsMax).build();
   }
 
@@ -201,23 +198,18 @@ public final class SessionPool {
     if (credential.isAnonymous()) {
       return "anonymous in " + credential.realm();
     }
-    try {
-      Mac mac = Mac.getInstance(HASH);
-      mac.init(secret);
-      for (String part :
-          new String[] {
-            credential.realm().text(),
-            String.join(" ", credential.methods()),
-            String.valueOf(credential.authid())
-          }) {
-        mac.update(part.getBytes(StandardCharsets.UTF_8));
-        mac.update((byte) 0);
-      }
-      return HexFormat.of()
-          .formatHex(mac.doFinal(credential.secret().getBytes(StandardCharsets.UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
+    Mac mac = Hashes.hmacSha256(secret);
+    for (String part :
+        new String[] {
+          credential.realm().text(),
+          String.join(" ", credential.methods()),
+          String.valueOf(credential.authid())
+        }) {
+      mac.update(part.getBytes(StandardCharsets.UTF_8));
+      mac.update((byte) 0);
     }
+    return HexFormat.of()
+        .formatHex(mac.doFinal(credential.secret().getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Forgets the sessions of a name, whose credentials may be others now. */

@@ -1,10 +1,7 @@
 package io.starling.mqtt.persistent.state;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.starling.wamp.auth.Hashes;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -60,11 +57,7 @@ public record Owner(
 
   private long hash(String kind, String first, String second) {
     String text = realm + ' ' + incarnation + ' ' + kind + ' ' + first.length() + ' ' + first;
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest((text + second).getBytes(UTF_8));
-      return Math.max(1, ByteBuffer.wrap(digest).getLong() >>> 1);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    byte[] digest = Hashes.sha256(text + second);
+    return Math.max(1, ByteBuffer.wrap(digest).getLong() >>> 1);
   }
 }
