@@ -3,6 +3,7 @@ package io.starling.distribution.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.node.host.ReadyFile;
+import io.starling.wamp.auth.RandomBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -88,9 +88,7 @@ final class TrainingNode {
   /** Starts the node, and waits until it is ready. */
   static TrainingNode start(Workspace workspace, String javaOptions)
       throws IOException, InterruptedException {
-    byte[] random = new byte[16];
-    new SecureRandom().nextBytes(random);
-    String secret = HexFormat.of().formatHex(random);
+    String secret = HexFormat.of().formatHex(RandomBytes.of(16));
     Files.writeString(workspace.file("secret"), secret);
     Files.writeString(workspace.file("starling.yaml"), CONFIGURATION.replace("SECRET", secret));
     Path ready = workspace.file("ready.json");

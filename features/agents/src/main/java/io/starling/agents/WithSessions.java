@@ -9,7 +9,7 @@ import io.starling.agents.rpc.RpcMessage;
 import io.starling.agents.rpc.Versions;
 import io.starling.documents.json.Json;
 import io.starling.transport.http.SentEvents;
-import java.security.SecureRandom;
+import io.starling.wamp.auth.RandomBytes;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,7 +41,6 @@ final class WithSessions {
   private final Features features;
   private final Changes changes;
   private final Map<String, ?> server;
-  private final SecureRandom random = new SecureRandom();
   private final AgentSessions sessions;
   private final AgentLimits limits;
   private final KeptEvents kept;
@@ -106,8 +105,7 @@ final class WithSessions {
   private Map<String, ?> begin(AgentRequest agentRequest, Map<String, ?> params) {
     Map<String, ?> capabilities = RpcMessage.dict(params.get("capabilities"));
     limits.checkCapabilities(capabilities);
-    byte[] secret = new byte[16];
-    random.nextBytes(secret);
+    byte[] secret = RandomBytes.of(16);
     AgentSession session =
         new AgentSession(
             HexFormat.of().formatHex(secret),

@@ -7,12 +7,11 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.auth.Hashes;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.uri.Uri;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +82,6 @@ final class RefreshTokens {
   private final RevokedTokens revoked;
   private final OAuthTokenSettings settings;
   private final Clock clock;
-  private final SecureRandom random = new SecureRandom();
   private final Map<String, Family> families = new ConcurrentHashMap<>();
 
   /** The families of clients themselves. */
@@ -190,7 +188,13 @@ final class RefreshTokens {
   private Family make(SecretStore.Writing writing, Client client) {
     Instant expires = clock.instant().plus(settings.accessToken()).plus(settings.refreshToken());
     Family made =
-        new Family(client.realm, draw(ID_BYTES), client.username, client.username, expires, "");
+        new Family(
+            client.realm,
+            RandomBytes.base64Url(ID_BYTES),
+            client.username,
+            client.username,
+            expires,
+            "");
     writing.put(made.entry());
     return made;
   }
@@ -206,12 +210,14 @@ final class RefreshTokens {
             remove(writing, present.removeFirst());
           }
           return next(
-              writing, new Family(realm, draw(ID_BYTES), username, client, Instant.MIN, ""));
+              writing,
+              new Family(
+                  realm, RandomBytes.base64Url(ID_BYTES), username, client, Instant.MIN, ""));
         });
   }
 
   private Issued next(SecretStore.Writing writing, Family family) {
-    String secret = draw(SECRET_BYTES);
+    String secret = RandomBytes.base64Url(SECRET_BYTES);
     Family renewed =
         new Family(
             family.realm,
@@ -292,11 +298,5 @@ final class RefreshTokens {
 
   private static void remove(SecretStore.Writing writing, Family family) {
     writing.remove(family.realm, KIND, family.id);
-  }
-
-  private String draw(int length) {
-    byte[] octets = new byte[length];
-    random.nextBytes(octets);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(octets);
   }
 }

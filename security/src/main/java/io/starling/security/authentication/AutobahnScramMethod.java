@@ -3,10 +3,10 @@ package io.starling.security.authentication;
 import io.starling.router.port.Authenticator.Challenge;
 import io.starling.router.port.Authenticator.Step;
 import io.starling.security.model.PasswordRecord;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.auth.SaslPrep;
 import io.starling.wamp.auth.Scram;
 import java.nio.ByteBuffer;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,12 +19,6 @@ import org.jspecify.annotations.Nullable;
  * that is signed, in the names, and in the stored form: {@link PasswordRecord.AutobahnScram}.
  */
 final class AutobahnScramMethod implements Method {
-
-  private final SecureRandom random;
-
-  AutobahnScramMethod(SecureRandom random) {
-    this.random = random;
-  }
 
   @Override
   public boolean fits(Claim claim) {
@@ -69,8 +63,7 @@ final class AutobahnScramMethod implements Method {
 
   private String nonce(String clientNonce) {
     byte[] client = Base64.getDecoder().decode(clientNonce);
-    byte[] own = new byte[ScramMethod.NONCE_BYTES];
-    random.nextBytes(own);
+    byte[] own = RandomBytes.of(ScramMethod.NONCE_BYTES);
     byte[] both = ByteBuffer.allocate(client.length + own.length).put(client).put(own).array();
     return Base64.getEncoder().encodeToString(both);
   }

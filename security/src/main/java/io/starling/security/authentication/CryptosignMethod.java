@@ -4,8 +4,8 @@ import io.starling.router.port.Authenticator.Attempt;
 import io.starling.router.port.Authenticator.Challenge;
 import io.starling.router.port.Authenticator.Step;
 import io.starling.wamp.auth.ChannelBinding;
+import io.starling.wamp.auth.RandomBytes;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -27,12 +27,6 @@ final class CryptosignMethod implements Method {
   private static final int CHALLENGE_BYTES = 32;
   private static final int SIGNATURE_DIGITS = 2 * Ed25519.SIGNATURE_BYTES;
   private static final int KEY_DIGITS = 2 * Ed25519.KEY_BYTES;
-
-  private final SecureRandom random;
-
-  CryptosignMethod(SecureRandom random) {
-    this.random = random;
-  }
 
   /** Returns the key that a client announces, in lower case, or null when there is none. */
   static @Nullable String announcedKey(Attempt attempt) {
@@ -59,8 +53,7 @@ final class CryptosignMethod implements Method {
       next.accept(claim.disproven("HELLO needs authextra.pubkey, with 64 hexadecimal digits"));
       return;
     }
-    byte[] challenge = new byte[CHALLENGE_BYTES];
-    random.nextBytes(challenge);
+    byte[] challenge = RandomBytes.of(CHALLENGE_BYTES);
     String asked = HexFormat.of().formatHex(challenge);
     ChannelBinding binding = binding(claim);
     byte[] expected = binding == null ? challenge : binding.bind(challenge);

@@ -3,8 +3,8 @@ package io.starling.security.authentication;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.auth.Hashes;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.uri.Uri;
-import java.security.SecureRandom;
 import java.text.ParseException;
 import java.util.Base64;
 import java.util.Map;
@@ -55,8 +55,7 @@ public final class LoginSecret {
    * @param made what is kept when there is none yet
    */
   public static LoginSecret in(SecretStore secrets, Supplier<byte[]> made) {
-    byte[] own = new byte[BYTES];
-    new SecureRandom().nextBytes(own); // Holds while the one that is kept cannot be read.
+    byte[] own = RandomBytes.of(BYTES); // Holds while the one that is kept cannot be read.
     LoginSecret secret = new LoginSecret(own);
     boolean[] isKept = new boolean[1];
     secrets.follow(

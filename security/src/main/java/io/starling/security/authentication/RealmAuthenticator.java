@@ -17,7 +17,6 @@ import io.starling.security.ticket.Tickets;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.net.InetAddress;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -147,7 +146,6 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
             ASKED_AT_ONCE,
             new Room(ASKED_AT_ONCE, settings.waitingMax()),
             ASKED_AT_ONCE + " at procedures");
-    SecureRandom random = new SecureRandom();
     LoginCounters counters = new LoginCounters();
     PasswordUpgrades passwordUpgrades =
         settings.upgradePasswords()
@@ -174,12 +172,12 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
     methods.put(AuthMethod.COOKIE, cookies);
     methods.put(AuthMethod.TRUST, new TrustMethod());
     methods.put(AuthMethod.PASSWORD, password);
-    methods.put(AuthMethod.WAMPCRA, new WampCraMethod(random, clock));
-    methods.put(AuthMethod.WAMP_SCRAM, new ScramMethod(random));
+    methods.put(AuthMethod.WAMPCRA, new WampCraMethod(clock));
+    methods.put(AuthMethod.WAMP_SCRAM, new ScramMethod());
     if (settings.autobahnScram()) {
-      methods.put(AuthMethod.SCRAM, new AutobahnScramMethod(random));
+      methods.put(AuthMethod.SCRAM, new AutobahnScramMethod());
     }
-    methods.put(AuthMethod.CRYPTOSIGN, new CryptosignMethod(random));
+    methods.put(AuthMethod.CRYPTOSIGN, new CryptosignMethod());
     methods.put(
         AuthMethod.TICKET,
         new TicketMethod(signatures, tickets, settings.passwordAsTicket() ? password : null));

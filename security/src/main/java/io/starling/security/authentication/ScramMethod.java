@@ -5,9 +5,9 @@ import io.starling.router.port.Authenticator.Step;
 import io.starling.security.model.Kdf;
 import io.starling.security.model.PasswordRecord;
 import io.starling.wamp.auth.ChannelBinding;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.auth.SaslPrep;
 import io.starling.wamp.auth.Scram;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,12 +24,6 @@ final class ScramMethod implements Method {
   static final int NONCE_BYTES = 16;
   private static final int NONCE_LENGTH_MAX = 256;
 
-  private final SecureRandom random;
-
-  ScramMethod(SecureRandom random) {
-    this.random = random;
-  }
-
   @Override
   public boolean fits(Claim claim) {
     return whatIsWrong(claim) == null;
@@ -44,7 +38,7 @@ final class ScramMethod implements Method {
     }
     PasswordRecord.Scram password = claim.password(PasswordRecord.Scram.class);
     String clientNonce = String.valueOf(claim.attempt().hello().authExtra().get("nonce"));
-    String nonce = clientNonce + serverNonce();
+    String nonce = clientNonce + RandomBytes.base64(NONCE_BYTES);
     Scram.Exchange exchange =
         new Scram.Exchange(
             claim.authid(),
@@ -90,12 +84,6 @@ final class ScramMethod implements Method {
     } catch (IllegalArgumentException _) {
       return false;
     }
-  }
-
-  private String serverNonce() {
-    byte[] nonce = new byte[NONCE_BYTES];
-    random.nextBytes(nonce);
-    return Base64.getEncoder().encodeToString(nonce);
   }
 
   private static int iterations(Kdf kdf) {

@@ -7,12 +7,11 @@ import io.starling.router.port.Authenticator.Challenge;
 import io.starling.router.port.Authenticator.Step;
 import io.starling.security.model.PasswordRecord;
 import io.starling.wamp.auth.Cra;
+import io.starling.wamp.auth.RandomBytes;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -29,12 +28,9 @@ final class WampCraMethod implements Method {
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
   private static final int NONCE_BYTES = 16;
-
-  private final SecureRandom random;
   private final Clock clock;
 
-  WampCraMethod(SecureRandom random, Clock clock) {
-    this.random = random;
+  WampCraMethod(Clock clock) {
     this.clock = clock;
   }
 
@@ -67,8 +63,6 @@ final class WampCraMethod implements Method {
 
   /** Returns what the client signs; it says nothing that the client does not know already. */
   private String text(Claim claim) {
-    byte[] nonce = new byte[NONCE_BYTES];
-    random.nextBytes(nonce);
     String role = claim.attempt().hello().authrole();
     return "{\"authid\":"
         + quoted(claim.authid())
@@ -77,7 +71,7 @@ final class WampCraMethod implements Method {
         + ",\"authmethod\":\"wampcra\",\"authprovider\":"
         + quoted(LoginPolicy.PROVIDER)
         + ",\"nonce\":"
-        + quoted(Base64.getEncoder().encodeToString(nonce))
+        + quoted(RandomBytes.base64(NONCE_BYTES))
         + ",\"timestamp\":"
         + quoted(TIMESTAMP.format(clock.instant()))
         + ",\"session\":"

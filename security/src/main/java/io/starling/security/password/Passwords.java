@@ -9,10 +9,10 @@ import io.starling.security.model.Kdf;
 import io.starling.security.model.PasswordRecord;
 import io.starling.wamp.auth.DeviceSecret;
 import io.starling.wamp.auth.Pbkdf2;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.auth.SaslPrep;
 import io.starling.wamp.auth.Scram;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -37,7 +37,6 @@ public final class Passwords implements PasswordMaker {
   private static final Base64.Encoder BASE64 = Base64.getEncoder();
 
   private final PasswordSettings settings;
-  private final SecureRandom random = new SecureRandom();
 
   /** The stored forms that can be made, the cheapest to verify a password against first. */
   public enum Form {
@@ -103,8 +102,7 @@ public final class Passwords implements PasswordMaker {
    * @throws IllegalArgumentException when the password has characters that the form does not allow
    */
   PasswordRecord make(String password, Form form) {
-    byte[] salt = new byte[SALT_BYTES];
-    random.nextBytes(salt);
+    byte[] salt = RandomBytes.of(SALT_BYTES);
     return switch (form) {
       case CRA -> cra(password, settings.cra(), BASE64.encodeToString(salt));
       case SCRAM -> scram(password, settings.scram(), salt);

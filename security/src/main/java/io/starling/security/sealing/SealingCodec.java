@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.store.Key;
 import io.starling.store.ValueCodec;
+import io.starling.wamp.auth.RandomBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -35,7 +35,6 @@ public final class SealingCodec implements ValueCodec {
   private static final int HEAD_BYTES = 1 + KeyRing.ID_BYTES + NONCE_BYTES;
 
   private final KeyRing keys;
-  private final SecureRandom random = new SecureRandom();
 
   /** Makes a codec; without keys it leaves values in clear, and cannot read others. */
   public SealingCodec(KeyRing keys) {
@@ -47,8 +46,7 @@ public final class SealingCodec implements ValueCodec {
     if (keys.isEmpty()) {
       return value;
     }
-    byte[] nonce = new byte[NONCE_BYTES];
-    random.nextBytes(nonce);
+    byte[] nonce = RandomBytes.of(NONCE_BYTES);
     SecretKey secret = keys.key(keys.current());
     try {
       Cipher cipher = cipher(Cipher.ENCRYPT_MODE, secret, nonce, key, field);

@@ -8,8 +8,8 @@ import io.starling.security.token.CookieCredential;
 import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SigningKey;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.uri.Uri;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,6 @@ final class TicketIssuer {
   private final RealmKeys keys;
   private final TicketSettings settings;
   private final Clock clock;
-  private final SecureRandom random = new SecureRandom();
 
   TicketIssuer(
       TicketTable table,
@@ -144,8 +143,7 @@ final class TicketIssuer {
   }
 
   private String drawId() {
-    byte[] id = new byte[ID_BYTES];
-    random.nextBytes(id);
+    byte[] id = RandomBytes.of(ID_BYTES);
     id[0] &= 0x7F; // The id then starts with a letter. Commands would take a dash for an option.
     return Base64.getUrlEncoder().withoutPadding().encodeToString(id);
   }

@@ -15,10 +15,9 @@ import io.starling.transport.link.ConnectionInfo;
 import io.starling.transport.link.HttpLink;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.message.ProtocolViolation;
 import java.net.InetAddress;
-import java.security.SecureRandom;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,7 +67,6 @@ abstract class HttpTransports<L extends HttpLink> {
   private final AddressLimit perAddress;
   private final Map<String, Transport<L>> transports = new ConcurrentHashMap<>();
   private final AtomicInteger count = new AtomicInteger();
-  private final SecureRandom random = new SecureRandom();
 
   HttpTransports(
       HttpSettings settings, Pages pages, String path, int transportsMax, AddressLimit perAddress) {
@@ -218,9 +216,7 @@ abstract class HttpTransports<L extends HttpLink> {
   }
 
   private void open(Caller caller, Choice<L> chosen) {
-    byte[] octets = new byte[ID_OCTETS];
-    random.nextBytes(octets);
-    String id = Base64.getUrlEncoder().withoutPadding().encodeToString(octets);
+    String id = RandomBytes.base64Url(ID_OCTETS);
     HttpExchange exchange = caller.exchange;
     InetAddress address = exchange.arrival().inetAddress();
     L link = chosen.newLink(exchange.connection().loop(), () -> forget(id, address));

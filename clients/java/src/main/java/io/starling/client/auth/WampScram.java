@@ -3,12 +3,12 @@ package io.starling.client.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.wamp.auth.ChannelBinding;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.auth.SaslPrep;
 import io.starling.wamp.auth.Scram;
 import io.starling.wamp.message.Authenticate;
 import io.starling.wamp.message.Challenge;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class WampScram implements Authentication {
   private final Supplier<String> nonces;
 
   WampScram(String authid, String password) {
-    this(authid, password, WampScram::newNonce);
+    this(authid, password, () -> RandomBytes.base64(NONCE_BYTES));
   }
 
   /** With nonces of a test's own. */
@@ -52,12 +52,6 @@ final class WampScram implements Authentication {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(what + " " + e.getMessage(), e);
     }
-  }
-
-  private static String newNonce() {
-    byte[] nonce = new byte[NONCE_BYTES];
-    new SecureRandom().nextBytes(nonce);
-    return Base64.getEncoder().encodeToString(nonce);
   }
 
   @Override

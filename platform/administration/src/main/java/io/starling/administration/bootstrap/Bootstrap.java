@@ -15,6 +15,7 @@ import io.starling.security.password.Passwords;
 import io.starling.settings.FileTrouble;
 import io.starling.store.StoreException;
 import io.starling.store.disk.SmallFile;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -23,8 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -79,7 +78,6 @@ public final class Bootstrap {
   private final Path file;
   private final Executor executor;
   private final Witness witness;
-  private final SecureRandom random = new SecureRandom();
   private volatile @Nullable String token;
   private volatile boolean keepsToken;
 
@@ -137,7 +135,7 @@ public final class Bootstrap {
     if (master.effectiveGroup(MasterRealm.ADMINISTRATORS) == null || isRetired()) {
       return;
     }
-    String first = draw();
+    String first = RandomBytes.base64Url(TOKEN_BYTES);
     try {
       writeFile(first);
     } catch (UncheckedIOException e) {
@@ -163,12 +161,6 @@ public final class Bootstrap {
   /** Returns the token that is valid now, or null if there is none. */
   public @Nullable String token() {
     return token;
-  }
-
-  private String draw() {
-    byte[] bytes = new byte[TOKEN_BYTES];
-    random.nextBytes(bytes);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
   private static List<PasswordRecord> formsOf(String token) {
@@ -276,7 +268,7 @@ public final class Bootstrap {
 
   /** Changes nothing when the next token cannot be written: nobody would know it. */
   private void renew() {
-    String next = draw();
+    String next = RandomBytes.base64Url(TOKEN_BYTES);
     writeFile(next);
     setForms(formsOf(next));
     token = next;

@@ -15,10 +15,10 @@ import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.Credential;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.transport.http.HttpExchange;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -78,7 +78,6 @@ public final class ConsoleLogins {
 
   private final LoginSecret secret;
   private final InstantSource clock;
-  private final SecureRandom random = new SecureRandom();
 
   /** The names of the cookies that were logged out on this node. */
   private final Cache<String, Boolean> loggedOut =
@@ -148,8 +147,7 @@ public final class ConsoleLogins {
   }
 
   private String encrypt(Browser browser, String content) {
-    byte[] nonce = new byte[NONCE_BYTES];
-    random.nextBytes(nonce);
+    byte[] nonce = RandomBytes.of(NONCE_BYTES);
     try {
       byte[] sealed = cipher(Cipher.ENCRYPT_MODE, browser, nonce).doFinal(content.getBytes(UTF_8));
       byte[] value =

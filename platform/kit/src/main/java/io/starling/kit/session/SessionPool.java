@@ -10,9 +10,9 @@ import io.starling.kit.work.WorkRefusal;
 import io.starling.router.port.Origin;
 import io.starling.security.authentication.FairPool;
 import io.starling.wamp.auth.Hashes;
+import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -89,7 +89,7 @@ public final class SessionPool {
   private final Connector connector;
   private final Times times;
   private final int sessionsMax;
-  private final byte[] secret;
+  private final byte[] secret = RandomBytes.of(32);
   private final Map<Key, CompletableFuture<ActingSession>> sessions = new ConcurrentHashMap<>();
   private final FairPool deriving = new FairPool("admin-password", 1, DERIVING_MAX);
 
@@ -105,9 +105,6 @@ public final class SessionPool {
     this.connector = connector;
     this.times = times;
     this.sessionsMax = sessionsMax;
-    byte[] key = new byte[32];
-    new SecureRandom().nextBytes(key);
-    this.secret = key;
     this.proven = Caffeine.newBuilder().maximumSize(sessionsMax).build();
   }
 

@@ -4,12 +4,11 @@ import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.FirstUser;
 import io.starling.store.disk.OwnerOnly;
 import io.starling.store.disk.SmallFile;
+import io.starling.wamp.auth.RandomBytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.Base64;
 
 /**
  * The password of the {@link FirstUser}: in the file {@value #FILE} of the data directory, readable
@@ -34,7 +33,8 @@ public final class FirstPassword {
         if (!Files.isDirectory(data)) {
           Files.createDirectories(data, OwnerOnly.folder());
         }
-        SmallFile.make(file, (random() + '\n').getBytes(StandardCharsets.US_ASCII));
+        SmallFile.make(
+            file, (RandomBytes.base64Url(BYTES) + '\n').getBytes(StandardCharsets.US_ASCII));
       }
       String password = Files.readString(file).strip();
       if (password.isEmpty()) {
@@ -45,11 +45,5 @@ public final class FirstPassword {
     } catch (IOException e) {
       throw DataDirectory.unusable(data, e);
     }
-  }
-
-  private static String random() {
-    byte[] bytes = new byte[BYTES];
-    new SecureRandom().nextBytes(bytes);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 }

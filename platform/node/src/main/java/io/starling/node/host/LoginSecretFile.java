@@ -3,11 +3,11 @@ package io.starling.node.host;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.token.SecretStore;
 import io.starling.settings.FileTrouble;
+import io.starling.wamp.auth.RandomBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 
 /**
  * Where earlier versions had the {@link LoginSecret}: the file {@value #FILE} of the data
@@ -42,9 +42,7 @@ public final class LoginSecretFile {
       if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)
           || Files.isDirectory(file)
           || Files.size(file) == 0) {
-        byte[] secret = new byte[LoginSecret.BYTES];
-        new SecureRandom().nextBytes(secret);
-        return secret;
+        return RandomBytes.of(LoginSecret.BYTES);
       }
       byte[] secret = Files.readAllBytes(file);
       if (secret.length != LoginSecret.BYTES) {

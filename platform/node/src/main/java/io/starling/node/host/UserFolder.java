@@ -4,6 +4,7 @@ import io.starling.settings.FileTrouble;
 import io.starling.settings.HomePath;
 import io.starling.store.disk.OwnerOnly;
 import io.starling.store.disk.SmallFile;
+import io.starling.wamp.auth.RandomBytes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +57,7 @@ public final class UserFolder {
   }
 
   private void make(Path file) throws IOException {
-    byte[] secret = new byte[SECRET_BYTES];
-    new SecureRandom().nextBytes(secret);
+    byte[] secret = RandomBytes.of(SECRET_BYTES);
     open();
     String text = HexFormat.of().formatHex(secret) + '\n';
     SmallFile.make(file, text.getBytes(StandardCharsets.US_ASCII));
