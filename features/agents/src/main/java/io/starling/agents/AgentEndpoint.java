@@ -33,6 +33,7 @@ import io.starling.security.model.OAuthIssuer;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -302,7 +303,7 @@ public final class AgentEndpoint {
    * belongs to, and its client for the connection.
    */
   private Span trace(HttpHeaders headers, RpcMessage message) {
-    TraceContext own = TraceContext.of(RpcMessage.dict(message.params().get("_meta"))::get);
+    TraceContext own = TraceContext.of(Untyped.dict(message.params().get("_meta"))::get);
     TraceContext came = own != null ? own : TraceContext.of(headers::get);
     String method = AgentTraffic.known(String.valueOf(message.method()));
     Span span;

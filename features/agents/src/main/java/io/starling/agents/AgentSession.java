@@ -2,6 +2,7 @@ package io.starling.agents;
 
 import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.Collections;
 import java.util.HashSet;
@@ -102,7 +103,7 @@ final class AgentSession {
 
   /** Returns what the agent can do. */
   Map<String, ?> capabilities() {
-    return RpcMessage.dict(Json.read(capabilities));
+    return Untyped.dict(Json.read(capabilities));
   }
 
   /** Returns a stream for the answer to a request. */

@@ -5,6 +5,7 @@ import io.starling.agents.rpc.RpcMessage;
 import io.starling.kit.session.ActingSession;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ abstract class RequestingAgent implements Conversation {
 
   RequestingAgent(AgentRequest agentRequest, Map<String, ?> params) {
     this.agentRequest = agentRequest;
-    this.meta = RpcMessage.dict(params.get("_meta"));
+    this.meta = Untyped.dict(params.get("_meta"));
     this.progressToken = RpcMessage.progressToken(meta);
   }
 

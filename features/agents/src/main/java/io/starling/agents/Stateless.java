@@ -7,6 +7,7 @@ import io.starling.agents.offer.Features;
 import io.starling.agents.rpc.RpcException;
 import io.starling.agents.rpc.RpcMessage;
 import io.starling.agents.rpc.Versions;
+import io.starling.wamp.message.Untyped;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
@@ -91,7 +92,7 @@ final class Stateless {
     switch (method) {
       case "server/discover" -> answer(agentRequest, id, discovered(), HOUR_MILLIS, "public");
       case LISTEN -> {
-        Map<String, ?> wanted = RpcMessage.dict(params.get("notifications"));
+        Map<String, ?> wanted = Untyped.dict(params.get("notifications"));
         if (wanted.containsKey("taskIds")) {
           requireTasks(agent);
         }
@@ -138,7 +139,7 @@ final class Stateless {
       whole.put("ttlMs", cachedMillis);
       whole.put("cacheScope", cacheScope);
     }
-    Map<String, @Nullable Object> meta = RpcMessage.dict(result.get("_meta"));
+    Map<String, @Nullable Object> meta = Untyped.dict(result.get("_meta"));
     meta.put(META + "serverInfo", server);
     whole.put("_meta", meta);
     agentRequest.reply().finish(200, RpcMessage.response(id, whole));
@@ -173,7 +174,7 @@ final class Stateless {
       HttpHeaders headers, String method, Map<String, ?> params, Conversation agent) {
     if (method.equals("tools/call") && params.get("name") instanceof String tool) {
       features
-          .headersOf(tool, RpcMessage.dict(params.get("arguments")), agent)
+          .headersOf(tool, Untyped.dict(params.get("arguments")), agent)
           .forEach((name, value) -> checkHeader(headers, name, value));
     }
   }
@@ -260,7 +261,7 @@ final class Stateless {
 
     @Override
     public Map<String, ?> capabilities() {
-      return RpcMessage.dict(meta.get(META + "clientCapabilities"));
+      return Untyped.dict(meta.get(META + "clientCapabilities"));
     }
 
     @Override
@@ -285,7 +286,7 @@ final class Stateless {
 
     @Override
     public boolean takesTasks() {
-      return RpcMessage.dict(capabilities().get("extensions")).get(TASKS) instanceof Map;
+      return Untyped.dict(capabilities().get("extensions")).get(TASKS) instanceof Map;
     }
 
     @Override

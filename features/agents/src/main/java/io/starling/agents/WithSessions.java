@@ -10,6 +10,7 @@ import io.starling.agents.rpc.Versions;
 import io.starling.documents.json.Json;
 import io.starling.transport.http.SentEvents;
 import io.starling.wamp.auth.RandomBytes;
+import io.starling.wamp.message.Untyped;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -103,7 +104,7 @@ final class WithSessions {
   }
 
   private Map<String, ?> begin(AgentRequest agentRequest, Map<String, ?> params) {
-    Map<String, ?> capabilities = RpcMessage.dict(params.get("capabilities"));
+    Map<String, ?> capabilities = Untyped.dict(params.get("capabilities"));
     limits.checkCapabilities(capabilities);
     byte[] secret = RandomBytes.of(16);
     AgentSession session =
@@ -331,7 +332,7 @@ final class WithSessions {
                   session.ask(
                       stream(),
                       String.valueOf(each.get("method")),
-                      RpcMessage.dict(each.get("params")))));
+                      Untyped.dict(each.get("params")))));
       onGone(() -> asked.values().forEach(each -> each.cancel(false)));
       Map<String, Object> answers = new LinkedHashMap<>();
       try {

@@ -3,6 +3,7 @@ package io.starling.graphql;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.StandardForm;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,8 +57,8 @@ final class SchemaDraft {
    */
   static Map<String, Object> of(List<?> procedures, List<?> topics) {
     SchemaDraft draft = new SchemaDraft();
-    procedures.forEach(procedure -> draft.addProcedure(map(procedure)));
-    topics.forEach(topic -> draft.addTopic(map(topic)));
+    procedures.forEach(procedure -> draft.addProcedure(Untyped.object(procedure)));
+    topics.forEach(topic -> draft.addTopic(Untyped.object(topic)));
     StringBuilder schema = new StringBuilder();
     draft.roots.forEach(
         (name, fields) ->
@@ -79,7 +80,7 @@ final class SchemaDraft {
       warnings.add(uri + " is left out, because a field needs an exact URI");
       return;
     }
-    Map<?, ?> description = map(procedure.get("description"));
+    Map<?, ?> description = Untyped.object(procedure.get("description"));
     String name = unique(camelCase(uri));
     Map<?, ?> schema = target(begin(description.get("arguments")));
     String parameters = "args: [JSON], kwargs: JSON";
@@ -89,9 +90,12 @@ final class SchemaDraft {
     } else {
       parameters = String.join(", ", members(schema, name, Direction.INPUT, 0));
       mapping =
-          mapping(map(schema.get("properties")).keySet(), list(description.get("positional")));
+          mapping(
+              Untyped.object(schema.get("properties")).keySet(),
+              Untyped.list(description.get("positional")));
     }
-    boolean isQuery = Boolean.TRUE.equals(map(description.get("hints")).get("read_only"));
+    boolean isQuery =
+        Boolean.TRUE.equals(Untyped.object(description.get("hints")).get("read_only"));
     addField(
         isQuery ? "Query" : "Mutation",
         description,
@@ -120,7 +124,7 @@ final class SchemaDraft {
 
   private void addTopic(Map<?, ?> topic) {
     String uri = String.valueOf(topic.get("uri"));
-    Map<?, ?> description = map(topic.get("description"));
+    Map<?, ?> description = Untyped.object(topic.get("description"));
     String name = unique(camelCase(uri));
     String type = typeOf(begin(description.get("result")), name + "Event", Direction.TYPE, 0);
     addField(
@@ -137,12 +141,12 @@ final class SchemaDraft {
 
   private List<String> members(Map<?, ?> object, String owner, Direction direction, int depth) {
     List<String> members = new ArrayList<>();
-    map(object.get("properties"))
+    Untyped.object(object.get("properties"))
         .forEach(
             (name, schema) -> {
               boolean isRequired =
-                  list(object.get("required")).contains(name)
-                      && target(map(schema)).get("type") instanceof String;
+                  Untyped.list(object.get("required")).contains(name)
+                      && target(Untyped.object(schema)).get("type") instanceof String;
               String type = typeOf(schema, owner + "_" + name, direction, depth + 1);
               members.add(name + ": " + type + (isRequired ? "!" : ""));
             });
@@ -151,7 +155,7 @@ final class SchemaDraft {
 
   private Map<?, ?> begin(@Nullable Object schema) {
     referenced.clear();
-    root = map(StandardForm.of(schema));
+    root = Untyped.object(StandardForm.of(schema));
     return root;
   }
 
@@ -165,7 +169,7 @@ final class SchemaDraft {
 
   /** A definition is converted once. Inside itself, it has the type JSON. */
   private String typeOf(@Nullable Object json, String name, Direction direction, int depth) {
-    Map<?, ?> schema = map(json);
+    Map<?, ?> schema = Untyped.object(json);
     if (!(schema.get("$ref") instanceof String reference) || schema.containsKey("properties")) {
       return ownTypeOf(schema, name, direction, depth);
     }
@@ -197,7 +201,7 @@ final class SchemaDraft {
               ? "[JSON]"
               : "[" + typeOf(schema.get("items"), name, direction, depth + 1) + "]";
       case "object" ->
-          map(schema.get("properties")).isEmpty() || !hasValidNames(schema)
+          Untyped.object(schema.get("properties")).isEmpty() || !hasValidNames(schema)
               ? fallback(name)
               : declare(
                   direction.name().toLowerCase(Locale.ROOT),
@@ -223,7 +227,7 @@ final class SchemaDraft {
 
   private static boolean hasValidNames(Map<?, ?> object) {
     return COMBINATIONS.stream().noneMatch(object::containsKey)
-        && map(object.get("properties")).keySet().stream().allMatch(SchemaDraft::isName);
+        && Untyped.object(object.get("properties")).keySet().stream().allMatch(SchemaDraft::isName);
   }
 
   private static boolean isEnum(List<?> values) {
@@ -254,13 +258,5 @@ final class SchemaDraft {
       free = name + suffix;
     }
     return free;
-  }
-
-  private static Map<?, ?> map(@Nullable Object value) {
-    return value instanceof Map<?, ?> map ? map : Map.of();
-  }
-
-  private static List<?> list(@Nullable Object value) {
-    return value instanceof List<?> list ? list : List.of();
   }
 }

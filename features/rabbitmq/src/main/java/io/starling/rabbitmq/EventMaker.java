@@ -11,13 +11,13 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.serializer.ValueCodec;
 import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,9 +106,7 @@ final class EventMaker {
     if (!(valueOr(mapping.kwargs(), Map.of(), context) instanceof Map<?, ?> named)) {
       throw new ExpressionException("kwargs must be an object");
     }
-    Map<String, @Nullable Object> kwargs = new LinkedHashMap<>();
-    named.forEach((name, value) -> kwargs.put(String.valueOf(name), value));
-    return Payload.of(args, kwargs);
+    return Payload.of(args, Untyped.dict(named));
   }
 
   private static @Nullable Object valueOr(@Nullable Expression it, Object absent, Context context) {

@@ -9,6 +9,7 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.ReceiverLists;
 import io.starling.wamp.message.Receivers;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -136,16 +137,9 @@ final class Arguments {
     return switch (given(expression, context)) {
       case null -> Map.of();
       case String text when text.isEmpty() -> Map.of();
-      case Map<?, ?> map -> named(map);
+      case Map<?, ?> map -> Untyped.dict(map);
       default -> throw new ExpressionException(name + " must be an object");
     };
-  }
-
-  /** Returns an object with texts for names. */
-  static Map<String, @Nullable Object> named(Map<?, ?> map) {
-    Map<String, @Nullable Object> named = new LinkedHashMap<>();
-    map.forEach((key, value) -> named.put(String.valueOf(key), value));
-    return named;
   }
 
   /** Returns a value; null when the request lacks it and the expression is one tag alone. */

@@ -10,6 +10,7 @@ import io.starling.documents.expression.Function;
 import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
 import io.starling.kit.schema.SchemaView;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +70,7 @@ final class CalledProcedure {
 
   private void readArguments(Expression args, Expression kwargs) {
     if (args instanceof Elements list) {
-      List<?> positional = list(description.get("positional"));
+      List<?> positional = Untyped.list(description.get("positional"));
       for (int i = 0; i < Math.min(positional.size(), list.elements().size()); i++) {
         readArgument(String.valueOf(positional.get(i)), list.elements().get(i));
       }
@@ -139,10 +140,6 @@ final class CalledProcedure {
       }
     }
     return new Source(whole, hasDefault);
-  }
-
-  private static List<?> list(@Nullable Object value) {
-    return value instanceof List<?> list ? list : List.of();
   }
 
   // ------------------------------------------------------------------------- what is told

@@ -10,6 +10,7 @@ import io.starling.gateway.api.Endpoint.Operation;
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;
+import io.starling.wamp.message.Untyped;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -163,7 +164,7 @@ final class DryRun {
             operation.action(),
             new CallOutcome.Result(
                 result.get("args") instanceof List<?> args ? new ArrayList<>(args) : List.of(),
-                Arguments.named(
+                Untyped.dict(
                     result.get("kwargs") instanceof Map<?, ?> kwargs ? kwargs : Map.of())));
     full.putAll(result);
     Map<String, @Nullable Object> names = new HashMap<>(context.names());

@@ -1,8 +1,8 @@
 package io.starling.gateway.api;
 
 import io.starling.documents.Packed;
+import io.starling.wamp.message.Untyped;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +25,7 @@ record KeptApi(Instant since, Map<String, @Nullable Object> document) {
     if (Packed.read(text) instanceof Map<?, ?> both
         && both.get(SINCE) instanceof Number since
         && both.get(DOCUMENT) instanceof Map<?, ?> said) {
-      Map<String, @Nullable Object> document = new LinkedHashMap<>();
-      said.forEach((name, value) -> document.put(String.valueOf(name), value));
-      return new KeptApi(Instant.ofEpochMilli(since.longValue()), document);
+      return new KeptApi(Instant.ofEpochMilli(since.longValue()), Untyped.dict(said));
     }
     throw new IllegalArgumentException("a stored API is damaged");
   }

@@ -5,6 +5,7 @@ import io.starling.gateway.api.CalledProcedure.Part;
 import io.starling.gateway.api.Endpoint.Action;
 import io.starling.gateway.api.Endpoint.Operation;
 import io.starling.gateway.api.Endpoint.Security;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,7 +119,7 @@ final class OpenApi {
 
   private Map<String, Object> operation(Endpoint endpoint, String method, String path) {
     Map<?, ?> said = written.getOrDefault(endpoint.path(), Map.of());
-    Map<?, ?> own = map(said.get(method.toLowerCase(Locale.ROOT)));
+    Map<?, ?> own = Untyped.object(said.get(method.toLowerCase(Locale.ROOT)));
     Operation served = Objects.requireNonNull(endpoint.operations().get(method));
     CalledProcedure called = called(served);
     Map<String, Object> operation = new LinkedHashMap<>();
@@ -126,7 +127,8 @@ final class OpenApi {
     putText(operation, "summary", own, said, called.text("title"));
     putText(operation, "description", own, said, called.text("description"));
     operation.put(
-        "parameters", parameters(path, map(own.get("info")), called, new ReadParameters(served)));
+        "parameters",
+        parameters(path, Untyped.object(own.get("info")), called, new ReadParameters(served)));
     if (WITH_BODY.contains(method)) {
       operation.put(
           "requestBody", Map.of("content", content(endpoint.media().accepts(), called.body())));
@@ -196,10 +198,6 @@ final class OpenApi {
     return method.equals("POST") && reply.uri() != null ? "201" : "200";
   }
 
-  private static Map<?, ?> map(@Nullable Object value) {
-    return value instanceof Map<?, ?> map ? map : Map.of();
-  }
-
   private static Map<String, Object> content(List<String> mediaTypes, @Nullable Object schema) {
     Map<String, Object> content = new LinkedHashMap<>();
     mediaTypes.forEach(
@@ -224,7 +222,7 @@ final class OpenApi {
     TOLD_OTHERWISE.forEach(ofHeaders::remove);
     if (info.get("parameters") instanceof List<?> list) {
       for (Object said : list) {
-        Map<?, ?> parameter = map(said);
+        Map<?, ?> parameter = Untyped.object(said);
         if (parameter.get("name") instanceof String name
             && parameter.get("in") instanceof String place
             && PLACES.contains(place)) {

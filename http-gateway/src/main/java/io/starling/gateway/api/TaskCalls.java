@@ -10,6 +10,7 @@ import io.starling.router.port.CallOutcome;
 import io.starling.router.port.TaskUris;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,7 +120,7 @@ record TaskCalls(ActingSession session, Uri procedure, CallOptions options) {
     if (!(value instanceof Map<?, ?> task) || !procedure.text().equals(task.get("procedure"))) {
       return CallOutcome.Failure.of(TaskUris.NO_SUCH_TASK, "this path has no task with that id");
     }
-    Map<String, @Nullable Object> view = Arguments.named(task);
+    Map<String, @Nullable Object> view = Untyped.dict(task);
     view.keySet().retainAll(FIELDS);
     return result(view);
   }
@@ -130,6 +131,6 @@ record TaskCalls(ActingSession session, Uri procedure, CallOptions options) {
   }
 
   private static CallOutcome result(Map<String, ?> body) {
-    return new CallOutcome.Result(List.of(), Arguments.named(body));
+    return new CallOutcome.Result(List.of(), Untyped.dict(body));
   }
 }

@@ -15,6 +15,7 @@ import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.SentEvents;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Untyped;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -115,7 +116,7 @@ final class TaskEvents {
 
   private void send(CallOutcome outcome, ValueMemory.Share values) {
     poll = null; // It refers to the page, which is charged only until this method returns.
-    Map<String, @Nullable Object> page = Arguments.named(TaskCalls.value(orThrow(outcome)));
+    Map<String, @Nullable Object> page = Untyped.dict(TaskCalls.value(orThrow(outcome)));
     page.put("task", orThrow(calls.view(page.get("task"))).kwargs());
     String position = String.valueOf(page.remove("position"));
     boolean isDone = Boolean.TRUE.equals(page.get("done"));

@@ -8,6 +8,7 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.kafka.rule.Content;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.serializer.ValueCodec;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -93,15 +94,10 @@ public final class RecordReader {
   }
 
   private static Map<String, ?> map(@Nullable Object value) {
-    if (value == null) {
-      return Map.of();
-    }
-    if (!(value instanceof Map<?, ?> map)) {
+    if (value != null && !(value instanceof Map)) {
       throw new ExpressionException("kwargs must be an object");
     }
-    Map<String, @Nullable Object> named = new LinkedHashMap<>();
-    map.forEach((key, member) -> named.put(String.valueOf(key), member));
-    return named;
+    return Untyped.dict(value);
   }
 
   /** Returns what expressions can ask of a record; the value is decoded only for those that ask. */

@@ -9,6 +9,7 @@ import io.starling.kafka.rule.OutgoingRule;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Told;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,10 +133,7 @@ public final class Production {
     }
     Object args = event.get("args");
     Object kwargs = event.get("kwargs");
-    Map<String, @Nullable Object> named = new LinkedHashMap<>();
-    if (kwargs instanceof Map<?, ?> map) {
-      map.forEach((key, value) -> named.put(String.valueOf(key), value));
-    }
+    Map<String, @Nullable Object> named = Untyped.dict(kwargs);
     Outlet.Outgoing tried =
         new Outlet.Outgoing(
             Uri.of(realm),

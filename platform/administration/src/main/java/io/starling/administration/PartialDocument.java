@@ -7,6 +7,7 @@ import io.starling.security.document.RoutingKeys;
 import io.starling.security.model.Group;
 import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -73,16 +74,8 @@ final class PartialDocument {
   }
 
   private static Map<String, Object> changed(@Nullable Object limits, Map<?, ?> changes) {
-    Map<String, Object> before = ObjectForms.changed(Map.of(), dict(limits), "");
-    return ObjectForms.changed(before, dict(changes), "");
-  }
-
-  private static Map<String, @Nullable Object> dict(@Nullable Object value) {
-    Map<String, @Nullable Object> dict = new LinkedHashMap<>();
-    if (value instanceof Map<?, ?> map) {
-      map.forEach((key, entry) -> dict.put(String.valueOf(key), entry));
-    }
-    return dict;
+    Map<String, Object> before = ObjectForms.changed(Map.of(), Untyped.dict(limits), "");
+    return ObjectForms.changed(before, Untyped.dict(changes), "");
   }
 
   /**
@@ -128,7 +121,7 @@ final class PartialDocument {
         laid.add(item);
         continue;
       }
-      Map<String, @Nullable Object> changes = dict(item);
+      Map<String, @Nullable Object> changes = Untyped.dict(item);
       form.keySet().stream()
           .filter(key -> !changes.containsKey(key) && !HARMLESS.contains(key))
           .forEach(key -> keep(key, String.valueOf(form.get(identity))));
@@ -202,7 +195,7 @@ final class PartialDocument {
 
   /** Returns a warning about pruned users whose trust level the document sets; null for none. */
   @Nullable DocumentProblem keptTrustLevels() {
-    Set<String> names = pruned(dict(document.get("trust_levels_by_authid")).keySet());
+    Set<String> names = pruned(Untyped.dict(document.get("trust_levels_by_authid")).keySet());
     return names.isEmpty()
         ? null
         : new DocumentProblem(
@@ -218,17 +211,17 @@ final class PartialDocument {
     Set<String> pruned = new TreeSet<>(names);
     pruned.removeIf(name -> present.user(name) == null);
     items(document.get("users"))
-        .forEach(user -> pruned.remove(String.valueOf(dict(user).get("username"))));
+        .forEach(user -> pruned.remove(String.valueOf(Untyped.dict(user).get("username"))));
     return pruned;
   }
 
   private void addNeededGroups(Map<String, @Nullable Object> all) {
     List<@Nullable Object> groups = new ArrayList<>(items(document.get(GROUPS)));
     Set<Object> there = new HashSet<>(items(document.get("unresolved"))); // Not those of today.
-    groups.forEach(group -> there.add(String.valueOf(dict(group).get("name"))));
+    groups.forEach(group -> there.add(String.valueOf(Untyped.dict(group).get("name"))));
     Deque<Map<String, @Nullable Object>> members = new ArrayDeque<>();
-    items(document.get("users")).forEach(user -> members.add(dict(user)));
-    groups.forEach(group -> members.add(dict(group)));
+    items(document.get("users")).forEach(user -> members.add(Untyped.dict(user)));
+    groups.forEach(group -> members.add(Untyped.dict(group)));
     while (!members.isEmpty()) {
       for (Object item : items(members.remove().get(GROUPS))) {
         String name = String.valueOf(item);
@@ -236,7 +229,7 @@ final class PartialDocument {
         if (group != null && there.add(name)) {
           needed.add(name);
           groups.add(ObjectForms.group(group));
-          members.add(dict(ObjectForms.group(group)));
+          members.add(Untyped.dict(ObjectForms.group(group)));
         }
       }
     }
@@ -261,7 +254,7 @@ final class PartialDocument {
         && said.get("username") instanceof String name) {
       User user = present.user(name);
       if (user != null && !user.enabled()) {
-        Map<String, @Nullable Object> disabled = dict(said);
+        Map<String, @Nullable Object> disabled = Untyped.dict(said);
         disabled.put(ENABLED, false);
         return disabled;
       }

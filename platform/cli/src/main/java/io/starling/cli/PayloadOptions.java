@@ -2,6 +2,7 @@ package io.starling.cli;
 
 import io.starling.documents.json.Json;
 import io.starling.settings.FileTrouble;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.message.ValuePayload;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,9 +81,10 @@ public final class PayloadOptions {
         case List<?> args -> new ValuePayload(args, Map.of());
         case Map<?, ?> object
             when PARTS.containsAll(object.keySet())
-                && named(object).getOrDefault("args", List.of()) instanceof List<?> args
-                && named(object).getOrDefault("kwargs", Map.of()) instanceof Map<?, ?> kwargs ->
-            new ValuePayload(args, named(kwargs));
+                && Untyped.dict(object).getOrDefault("args", List.of()) instanceof List<?> args
+                && Untyped.dict(object).getOrDefault("kwargs", Map.of())
+                    instanceof Map<?, ?> kwargs ->
+            new ValuePayload(args, Untyped.dict(kwargs));
         case null, default ->
             throw wrong(
                 "--payload-file: "
@@ -95,12 +97,6 @@ public final class PayloadOptions {
     } catch (IllegalArgumentException e) {
       throw wrong("--payload-file: " + source + " " + e.getMessage());
     }
-  }
-
-  private static Map<String, @Nullable Object> named(Map<?, ?> object) {
-    Map<String, @Nullable Object> values = new LinkedHashMap<>();
-    object.forEach((name, value) -> values.put(String.valueOf(name), value));
-    return values;
   }
 
   private List<@Nullable Object> args() {
@@ -118,7 +114,7 @@ public final class PayloadOptions {
       if (!(value("--kwargs", all) instanceof Map<?, ?> object)) {
         throw wrong("--kwargs: '" + all + "' is not a JSON object");
       }
-      values.putAll(named(object));
+      values.putAll(Untyped.dict(object));
     }
     for (String pair : single) {
       int equals = pair.indexOf('=');

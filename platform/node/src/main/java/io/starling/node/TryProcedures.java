@@ -25,6 +25,7 @@ import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.SubscribeOptions;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -216,9 +217,7 @@ final class TryProcedures {
     if (!(Objects.requireNonNullElse(keywords.get("kwargs"), Map.of()) instanceof Map<?, ?> map)) {
       throw AdminException.invalid("kwargs: expected an object");
     }
-    Map<String, @Nullable Object> kwargs = new LinkedHashMap<>();
-    map.forEach((key, value) -> kwargs.put(String.valueOf(key), value));
-    return Payload.of(args, kwargs);
+    return Payload.of(args, Untyped.dict(map));
   }
 
   /** An error of the callee or the router is a result here: it is what the user would see. */

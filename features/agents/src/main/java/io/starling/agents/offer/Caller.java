@@ -2,7 +2,6 @@ package io.starling.agents.offer;
 
 import io.starling.agents.rpc.OriginalResult;
 import io.starling.agents.rpc.RpcException;
-import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.expression.Context;
 import io.starling.documents.json.Json;
 import io.starling.kit.session.RunningCall;
@@ -13,6 +12,7 @@ import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.TraceContext;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -140,7 +140,7 @@ final class Caller {
     if (offer.takesAnything()) {
       return new ValuePayload(
           arguments.get("args") instanceof List<?> args ? args : List.of(),
-          RpcMessage.dict(arguments.get("kwargs")));
+          Untyped.dict(arguments.get("kwargs")));
     }
     Map<String, @Nullable Object> named = new LinkedHashMap<>(arguments);
     List<@Nullable Object> places = new ArrayList<>();
@@ -237,7 +237,7 @@ final class Caller {
     if (!params.containsKey("inputResponses")) {
       return Map.of();
     }
-    Map<String, @Nullable Object> responses = RpcMessage.dict(params.get("inputResponses"));
+    Map<String, @Nullable Object> responses = Untyped.dict(params.get("inputResponses"));
     if (!(params.get("inputResponses") instanceof Map)
         || !responses.values().stream().allMatch(Map.class::isInstance)) {
       throw RpcException.invalid("inputResponses: expected an object of objects");
@@ -249,10 +249,10 @@ final class Caller {
   private static Map<String, Map<String, ?>> possible(@Nullable Object all, Conversation agent) {
     Map<String, Map<String, ?>> possible = new LinkedHashMap<>();
     Map<String, Object> missing = new TreeMap<>();
-    RpcMessage.dict(all)
+    Untyped.dict(all)
         .forEach(
             (name, each) -> {
-              Map<String, @Nullable Object> request = RpcMessage.dict(each);
+              Map<String, @Nullable Object> request = Untyped.dict(each);
               String needed = CAPABILITIES.get(String.valueOf(request.get("method")));
               if (needed != null && agent.capabilities().containsKey(needed)) {
                 possible.put(name, request);

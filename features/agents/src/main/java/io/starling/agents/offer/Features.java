@@ -5,6 +5,7 @@ import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
 import io.starling.kit.description.Kind;
 import io.starling.router.port.Descriptions;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -170,12 +171,12 @@ public final class Features {
   }
 
   private Map<String, ?> complete(Map<String, ?> params, Conversation agent) {
-    Map<String, @Nullable Object> ref = RpcMessage.dict(params.get("ref"));
+    Map<String, @Nullable Object> ref = Untyped.dict(params.get("ref"));
     Offer offer =
         "ref/prompt".equals(ref.get("type"))
             ? find(Kind.PROMPT, ref, agent)
             : template(RpcMessage.text(ref, "uri"), agent);
-    return Prompts.complete(offer, RpcMessage.dict(params.get("argument")));
+    return Prompts.complete(offer, Untyped.dict(params.get("argument")));
   }
 
   private Offer template(String uri, Conversation agent) {
@@ -201,15 +202,15 @@ public final class Features {
 
   private static void collect(
       Map<String, ?> schema, Map<String, ?> arguments, Map<String, String> headers) {
-    RpcMessage.dict(schema.get("properties"))
+    Untyped.dict(schema.get("properties"))
         .forEach(
             (name, each) -> {
-              Map<String, @Nullable Object> property = RpcMessage.dict(each);
+              Map<String, @Nullable Object> property = Untyped.dict(each);
               Object value = arguments.get(name);
               if (property.get("x-mcp-header") instanceof String header && value != null) {
                 headers.put("Mcp-Param-" + header, String.valueOf(value));
               } else if (value instanceof Map) {
-                collect(property, RpcMessage.dict(value), headers);
+                collect(property, Untyped.dict(value), headers);
               }
             });
   }

@@ -4,6 +4,7 @@ import io.starling.agents.rpc.RpcException;
 import io.starling.agents.rpc.RpcMessage;
 import io.starling.kit.schema.SchemaView;
 import io.starling.router.port.CallOutcome;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,7 @@ final class Prompts {
 
   Map<String, ?> get(Offer prompt, Map<String, ?> params, Conversation agent) {
     Map<String, @Nullable Object> arguments =
-        TextArguments.read(prompt, RpcMessage.dict(params.get("arguments")), agent.memory());
+        TextArguments.read(prompt, Untyped.dict(params.get("arguments")), agent.memory());
     List<String> faults = checks.run(agent.realm(), () -> prompt.argumentFaults(arguments));
     if (!faults.isEmpty()) {
       throw RpcException.invalid("the arguments are invalid: " + String.join("; ", faults));

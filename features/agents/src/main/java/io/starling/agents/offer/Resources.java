@@ -6,6 +6,7 @@ import io.starling.kit.description.Kind;
 import io.starling.router.port.CallOutcome;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -155,7 +156,7 @@ final class Resources {
                 .join());
     return result.args().getFirst() instanceof Map<?, ?> event
             && event.get("args") instanceof List<?> args
-        ? Description.value(args, RpcMessage.dict(event.get("kwargs")))
+        ? Description.value(args, Untyped.dict(event.get("kwargs")))
         : null;
   }
 

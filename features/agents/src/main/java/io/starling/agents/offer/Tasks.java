@@ -6,6 +6,7 @@ import io.starling.kit.description.Kind;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.TaskUris;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -134,11 +135,10 @@ final class Tasks {
   }
 
   private static CallOutcome outcome(Map<String, ?> task) {
-    Map<String, ?> stored =
-        RpcMessage.dict(task.get(task.containsKey("error") ? "error" : "result"));
+    Map<String, ?> stored = Untyped.dict(task.get(task.containsKey("error") ? "error" : "result"));
     List<@Nullable Object> args =
         new ArrayList<>(stored.get("args") instanceof List<?> list ? list : List.of());
-    Map<String, @Nullable Object> kwargs = RpcMessage.dict(stored.get("kwargs"));
+    Map<String, @Nullable Object> kwargs = Untyped.dict(stored.get("kwargs"));
     return stored.get("uri") instanceof String error
         ? new CallOutcome.Failure(Uri.of(error), args, kwargs)
         : new CallOutcome.Result(args, kwargs);
@@ -161,6 +161,6 @@ final class Tasks {
   }
 
   private static Map<String, ?> value(CallOutcome result) {
-    return RpcMessage.dict(result.args().getFirst());
+    return Untyped.dict(result.args().getFirst());
   }
 }

@@ -6,6 +6,7 @@ import io.starling.agents.rpc.RpcMessage;
 import io.starling.kit.description.Description;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Descriptions;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.message.WampUris;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ final class Tools {
     if (given != null && !(given instanceof Map)) {
       throw RpcException.invalid("arguments: expected an object");
     }
-    Map<String, @Nullable Object> arguments = RpcMessage.dict(given);
+    Map<String, @Nullable Object> arguments = Untyped.dict(given);
     List<String> faults = checks.run(agent.realm(), () -> tool.argumentFaults(arguments));
     if (!faults.isEmpty()) {
       return error("the arguments are invalid: " + String.join("; ", faults));

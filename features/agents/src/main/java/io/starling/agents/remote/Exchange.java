@@ -3,6 +3,7 @@ package io.starling.agents.remote;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.agents.rpc.RpcException;
 import io.starling.agents.rpc.RpcMessage;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.message.WampUris;
 import java.time.Duration;
 import java.util.Collections;
@@ -88,7 +89,7 @@ final class Exchange {
       } else if (message.containsKey("method")) {
         take(message);
       } else if (isAnswer(message) && message.get("result") instanceof Map<?, ?> result) {
-        return RpcMessage.dict(result);
+        return Untyped.dict(result);
       } else if (isAnswer(message) || message.get("id") == null || !response.isWelcome()) {
         throw refusal(message, hasAnswered(message, response) ? OK : response.status());
       }
@@ -109,7 +110,7 @@ final class Exchange {
 
   /** Returns the error that a message tells. */
   static RpcException refusal(Map<?, ?> message, int status) {
-    Map<String, @Nullable Object> error = RpcMessage.dict(message.get("error"));
+    Map<String, @Nullable Object> error = Untyped.dict(message.get("error"));
     int code = error.get("code") instanceof Number number ? number.intValue() : 0;
     return new RpcException(code, status, String.valueOf(error.get("message")), null);
   }
@@ -124,7 +125,7 @@ final class Exchange {
               ? RpcMessage.response(asked, Map.of())
               : RpcMessage.error(asked, RpcException.noMethod(String.valueOf(method))));
     } else if (question.progress() != null && "notifications/progress".equals(method)) {
-      question.progress().accept(RpcMessage.dict(message.get("params")));
+      question.progress().accept(Untyped.dict(message.get("params")));
     }
   }
 

@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.agents.rpc.RpcException;
 import io.starling.agents.rpc.RpcMessage;
 import io.starling.agents.rpc.Versions;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
@@ -125,8 +126,8 @@ final class McpClient {
   }
 
   private static boolean tellsOfTools(Map<String, ?> answer) {
-    Object tools = RpcMessage.dict(answer.get("capabilities")).get("tools");
-    return Boolean.TRUE.equals(RpcMessage.dict(tools).get("listChanged"));
+    Object tools = Untyped.dict(answer.get("capabilities")).get("tools");
+    return Boolean.TRUE.equals(Untyped.dict(tools).get("listChanged"));
   }
 
   // -------------------------------------------------------------------------------- requests
@@ -170,7 +171,7 @@ final class McpClient {
         && (wanted == null || wanted.equals(Map.of()))) {
       return false;
     }
-    Map<String, @Nullable Object> requests = RpcMessage.dict(wanted);
+    Map<String, @Nullable Object> requests = Untyped.dict(wanted);
     throw new ServerFailure(
         WampUris.RUNTIME_ERROR,
         requests.isEmpty()

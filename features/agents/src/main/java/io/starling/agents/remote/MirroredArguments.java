@@ -1,7 +1,7 @@
 package io.starling.agents.remote;
 
-import io.starling.agents.rpc.RpcMessage;
 import io.starling.kit.schema.Subschemas;
+import io.starling.wamp.message.Untyped;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -47,10 +47,10 @@ record MirroredArguments(Map<String, List<String>> paths) {
 
   private static void collect(
       Map<String, ?> schema, List<String> above, Map<String, List<String>> paths) {
-    RpcMessage.dict(schema.get("properties"))
+    Untyped.dict(schema.get("properties"))
         .forEach(
             (name, each) -> {
-              Map<String, @Nullable Object> property = RpcMessage.dict(each);
+              Map<String, @Nullable Object> property = Untyped.dict(each);
               List<String> path = new ArrayList<>(above);
               path.add(name);
               if (property.get(KEY) instanceof String header

@@ -1,7 +1,7 @@
 package io.starling.agents.remote;
 
-import io.starling.agents.rpc.RpcMessage;
 import io.starling.router.port.CallOutcome;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ record RemoteTool(
     if (!(told.get("name") instanceof String name) || name.isEmpty()) {
       throw new IllegalArgumentException("has no name");
     }
-    Map<String, @Nullable Object> schema = RpcMessage.dict(told.get("inputSchema"));
+    Map<String, @Nullable Object> schema = Untyped.dict(told.get("inputSchema"));
     List<String> positional = new ArrayList<>();
     if (schema.get("required") instanceof List<?> required) {
       required.forEach(each -> positional.add(String.valueOf(each)));
@@ -62,7 +62,7 @@ record RemoteTool(
 
   private static Map<String, Object> describe(
       Map<String, ?> told, Map<String, ?> schema, List<String> positional, String server) {
-    Map<String, @Nullable Object> annotations = RpcMessage.dict(told.get("annotations"));
+    Map<String, @Nullable Object> annotations = Untyped.dict(told.get("annotations"));
     Map<String, Object> description = new LinkedHashMap<>();
     Object title = told.get("title") == null ? annotations.get("title") : told.get("title");
     if (title != null) {
@@ -128,13 +128,13 @@ record RemoteTool(
     boolean isError = Boolean.TRUE.equals(result.get("isError"));
     Object structured = result.get("structuredContent");
     if (structured instanceof Map<?, ?>) {
-      kwargs.putAll(RpcMessage.dict(structured));
+      kwargs.putAll(Untyped.dict(structured));
     } else if (structured != null) {
       args.add(structured);
     }
     if (result.get("content") instanceof List<?> contents) {
       for (Object each : contents) {
-        Map<String, @Nullable Object> content = RpcMessage.dict(each);
+        Map<String, @Nullable Object> content = Untyped.dict(each);
         // The text repeats what is structured, for models.
         if (isError || structured == null || !"text".equals(content.get("type"))) {
           args.add(value(content));
@@ -147,7 +147,7 @@ record RemoteTool(
   }
 
   private static @Nullable Object value(Map<String, @Nullable Object> content) {
-    Map<String, @Nullable Object> resource = RpcMessage.dict(content.get("resource"));
+    Map<String, @Nullable Object> resource = Untyped.dict(content.get("resource"));
     return switch (String.valueOf(content.get("type"))) {
       case "text" -> content.get("text");
       case "image", "audio" -> octets(content.get("data"));

@@ -1,6 +1,7 @@
 package io.starling.agents.remote;
 
 import io.starling.agents.rpc.RpcMessage;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ final class ToolList {
       if (!(page.get("tools") instanceof List<?> list)) {
         throw ServerFailure.away("the server's response has no list of tools");
       }
-      list.forEach(each -> add(found, RpcMessage.dict(each)));
+      list.forEach(each -> add(found, Untyped.dict(each)));
       cursor = page.get("nextCursor");
       if (found.size() > settings.tools()) {
         throw ServerFailure.away(
@@ -59,7 +60,7 @@ final class ToolList {
   }
 
   private void add(Map<Uri, RemoteTool> found, Map<String, @Nullable Object> told) {
-    if (RpcMessage.dict(told.get("_meta")).containsKey(RpcMessage.ORIGIN)) {
+    if (Untyped.dict(told.get("_meta")).containsKey(RpcMessage.ORIGIN)) {
       return; // Two nodes that have each other's tools would otherwise have ever more.
     }
     String prefix = settings.prefix() == null ? "mcp." + server + "." : settings.prefix();

@@ -3,6 +3,7 @@ package io.starling.agents.rpc;
 import io.starling.documents.json.Json;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Told;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.message.WampUris;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class OriginalResult {
     if (!(outcome.kwargs().get(Told.MCP_RESULT) instanceof Map<?, ?> original)) {
       return null;
     }
-    Map<String, @Nullable Object> result = RpcMessage.dict(original);
+    Map<String, @Nullable Object> result = Untyped.dict(original);
     result.keySet().retainAll(FIELDS);
     result.putIfAbsent("content", List.of());
     if (!takesAnyValue && !(result.get("structuredContent") instanceof Map)) {
@@ -53,7 +54,7 @@ public final class OriginalResult {
             "content", List.of(), List.of(Map.of("type", "text", "text", Json.write(value))));
       }
     }
-    Map<String, @Nullable Object> meta = RpcMessage.dict(original.get("_meta"));
+    Map<String, @Nullable Object> meta = Untyped.dict(original.get("_meta"));
     meta.keySet().removeIf(key -> key.startsWith("io.modelcontextprotocol/"));
     if (!meta.isEmpty()) {
       result.put("_meta", meta);

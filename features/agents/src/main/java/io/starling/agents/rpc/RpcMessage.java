@@ -2,6 +2,7 @@ package io.starling.agents.rpc;
 
 import io.starling.documents.json.Json;
 import io.starling.router.port.ValueMemory;
+import io.starling.wamp.message.Untyped;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -59,11 +60,11 @@ public record RpcMessage(
     Object params = message.get("params");
     if (message.get("method") instanceof String method
         && (params == null || params instanceof Map)) {
-      return new RpcMessage(id, method, dict(params), null);
+      return new RpcMessage(id, method, Untyped.dict(params), null);
     }
     if (id != null && (message.containsKey("result") || message.containsKey("error"))) {
       Object result = message.get("result");
-      return new RpcMessage(id, null, Map.of(), result == null ? null : dict(result));
+      return new RpcMessage(id, null, Map.of(), result == null ? null : Untyped.dict(result));
     }
     throw invalid("expected a method, and params that are an object");
   }
@@ -90,15 +91,6 @@ public record RpcMessage(
           "progressToken: expected a number, or a string of at most " + TOKEN_MAX + " characters");
     }
     return token;
-  }
-
-  /** Returns a value of JSON as an object; empty when it is something else. */
-  public static Map<String, @Nullable Object> dict(@Nullable Object value) {
-    Map<String, @Nullable Object> dict = new LinkedHashMap<>();
-    if (value instanceof Map<?, ?> map) {
-      map.forEach((key, each) -> dict.put(String.valueOf(key), each));
-    }
-    return dict;
   }
 
   /** Returns a parameter that is a text. */

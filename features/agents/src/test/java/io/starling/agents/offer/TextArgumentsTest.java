@@ -3,12 +3,12 @@ package io.starling.agents.offer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.CheckBudget;
 import io.starling.router.port.ValueLimits;
 import io.starling.router.port.ValueMemory;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ class TextArgumentsTest {
   @Test
   void anEmptyTextIsNoNumber() {
     assertThat(read("{\"type\": \"integer\"}", "")).isEmpty();
-    assertThat(read("{\"type\": \"string\"}", "")).isEqualTo(RpcMessage.dict(Map.of("it", "")));
+    assertThat(read("{\"type\": \"string\"}", "")).isEqualTo(Untyped.dict(Map.of("it", "")));
   }
 
   @Test

@@ -2,9 +2,9 @@ package io.starling.agents.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
 import io.starling.router.port.CallOutcome;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.UriRule;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RemoteToolTest {
 
   private static CallOutcome outcome(String result) {
-    return RemoteTool.outcome(RpcMessage.dict(Json.read(result)));
+    return RemoteTool.outcome(Untyped.dict(Json.read(result)));
   }
 
   @ParameterizedTest

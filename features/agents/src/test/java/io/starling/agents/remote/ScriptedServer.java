@@ -8,9 +8,9 @@ import com.sun.net.httpserver.HttpServer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.wamp.message.Untyped;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -87,13 +87,13 @@ final class ScriptedServer implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-    Map<String, ?> message = RpcMessage.dict(body.isEmpty() ? null : Json.read(body));
+    Map<String, ?> message = Untyped.dict(body.isEmpty() ? null : Json.read(body));
     Asked request =
         new Asked(
             String.valueOf(message.isEmpty() ? "GET" : message.get("method")),
             exchange.getRequestURI().getPath(),
             exchange.getRequestHeaders(),
-            RpcMessage.dict(message.get("params")));
+            Untyped.dict(message.get("params")));
     asked.add(request);
     Answer answer = script.apply(request);
     if (!message.isEmpty()) {

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.starling.agents.remote.ScriptedServer.Answer;
 import io.starling.agents.remote.ScriptedServer.Asked;
 import io.starling.agents.rpc.RpcException;
-import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
 import io.starling.router.port.ValueLimits;
 import io.starling.router.port.ValueMemory;
 import io.starling.testing.FullTier;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +95,7 @@ class StatelessServerTest {
         "{\"resultType\": \"input_required\", \"requestState\": \"s\", \"inputRequests\": [1]}"
       })
   void aCallThatIsPutOffWithoutSenseHasFailed(String result) {
-    calls = _ -> Answer.result(RpcMessage.dict(Json.read(result)));
+    calls = _ -> Answer.result(Untyped.dict(Json.read(result)));
 
     assertThatThrownBy(() -> server.client().ask(CALL))
         .isInstanceOf(ServerFailure.class)

@@ -1,13 +1,14 @@
 package io.starling.connectors.openapi;
 
-import static io.starling.connectors.openapi.References.list;
-import static io.starling.connectors.openapi.References.object;
+import static io.starling.wamp.message.Untyped.list;
+import static io.starling.wamp.message.Untyped.object;
 
 import io.starling.connectors.document.ConnectorKind;
 import io.starling.connectors.openapi.OperationImport.Operation;
 import io.starling.documents.DocumentText;
 import io.starling.kit.document.Reading;
 import io.starling.settings.Suggestion;
+import io.starling.wamp.message.Untyped;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -117,10 +118,7 @@ public final class OpenApiImport {
   private String firstServer() {
     Map<?, ?> server =
         object(
-            list(root.get("servers")).stream()
-                .map(References::object)
-                .findFirst()
-                .orElse(Map.of()));
+            list(root.get("servers")).stream().map(Untyped::object).findFirst().orElse(Map.of()));
     String url = swagger == null ? String.valueOf(server.get("url")) : swagger.server();
     for (Map.Entry<?, ?> variable : object(server.get("variables")).entrySet()) {
       url =

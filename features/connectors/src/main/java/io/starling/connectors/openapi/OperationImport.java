@@ -1,7 +1,7 @@
 package io.starling.connectors.openapi;
 
-import static io.starling.connectors.openapi.References.list;
-import static io.starling.connectors.openapi.References.object;
+import static io.starling.wamp.message.Untyped.list;
+import static io.starling.wamp.message.Untyped.object;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.connectors.document.HeaderNames;

@@ -1,7 +1,7 @@
 package io.starling.connectors.openapi;
 
 import io.starling.kit.schema.JsonPointers;
-import java.util.List;
+import io.starling.wamp.message.Untyped;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,26 +12,18 @@ record References(Map<?, ?> root, LocalFiles files) {
 
   private static final int CHAIN_MAX = 32;
 
-  static Map<?, ?> object(@Nullable Object value) {
-    return value instanceof Map<?, ?> map ? map : Map.of();
-  }
-
-  static List<?> list(@Nullable Object value) {
-    return value instanceof List<?> list ? list : List.of();
-  }
-
   /**
    * Follows references until it reaches an object without one.
    *
    * @throws Inexpressible if a reference is remote, dangling or circular
    */
   Map<?, ?> follow(@Nullable Object value) {
-    Map<?, ?> object = object(value);
+    Map<?, ?> object = Untyped.object(value);
     for (int steps = 0; object.get("$ref") instanceof String reference; steps++) {
       if (steps == CHAIN_MAX) {
         throw new Inexpressible("the reference " + reference + " is circular");
       }
-      object = object(target(reference));
+      object = Untyped.object(target(reference));
     }
     return object;
   }

@@ -8,10 +8,10 @@ import io.starling.kit.endpoint.Body;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.HttpExchange;
+import io.starling.wamp.message.Untyped;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -103,9 +103,7 @@ record Request(
   Map<String, @Nullable Object> document(ValueMemory.Share memory) {
     try {
       if (Json.read(jsonBody(), memory) instanceof Map<?, ?> map) {
-        Map<String, @Nullable Object> document = new LinkedHashMap<>();
-        map.forEach((key, value) -> document.put(String.valueOf(key), value));
-        return document;
+        return Untyped.dict(map);
       }
     } catch (ValueMemory.Refusal full) {
       throw full;
