@@ -40,10 +40,7 @@ final class Repetitions extends Timer {
 
   /** Remembers a publication that is safe on another node. */
   void recall(Name name, long publication) {
-    Named first = first(name, publication);
-    if (first.id() == publication) {
-      first.elsewhere().complete(null);
-    }
+    first(name, publication).recalled(publication);
   }
 
   /** Returns the first publication of a name, which may be this one. */
