@@ -15,7 +15,9 @@ interface Method {
    * otherwise. It must not depend on who the user is or what they have: see {@link
    * RealmAuthenticator}.
    */
-  boolean fits(Claim claim);
+  default boolean fits(Claim claim) {
+    return true;
+  }
 
   /**
    * Examines a claim.

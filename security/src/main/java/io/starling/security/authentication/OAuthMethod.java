@@ -33,11 +33,6 @@ final class OAuthMethod implements Method {
   }
 
   @Override
-  public boolean fits(Claim claim) {
-    return true;
-  }
-
-  @Override
   public void begin(Claim claim, Consumer<Step> next) {
     next.accept(
         new Challenge(

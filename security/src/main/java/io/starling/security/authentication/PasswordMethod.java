@@ -22,11 +22,6 @@ final class PasswordMethod implements Method {
   }
 
   @Override
-  public boolean fits(Claim claim) {
-    return true;
-  }
-
-  @Override
   public void begin(Claim claim, Consumer<Step> next) {
     next.accept(
         new Challenge(

@@ -41,11 +41,6 @@ final class TicketMethod implements Method {
   }
 
   @Override
-  public boolean fits(Claim claim) {
-    return true;
-  }
-
-  @Override
   public void begin(Claim claim, Consumer<Step> next) {
     next.accept(
         new Challenge(

@@ -39,11 +39,6 @@ final class TlsMethod implements Method {
   }
 
   @Override
-  public boolean fits(Claim claim) {
-    return true;
-  }
-
-  @Override
   public void begin(Claim claim, Consumer<Step> next) {
     String name = nameIn(claim.attempt());
     Identity identity = claim.identity();

@@ -35,11 +35,6 @@ final class WampCraMethod implements Method {
   }
 
   @Override
-  public boolean fits(Claim claim) {
-    return true;
-  }
-
-  @Override
   public void begin(Claim claim, Consumer<Step> next) {
     PasswordRecord.Cra password = claim.password(PasswordRecord.Cra.class);
     String text = text(claim);
