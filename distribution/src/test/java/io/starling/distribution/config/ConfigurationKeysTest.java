@@ -9,6 +9,7 @@ import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.KeySpec;
 import io.starling.settings.binding.Layers;
+import io.starling.settings.binding.TextKeys;
 import io.starling.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,8 @@ class ConfigurationKeysTest {
   @FullTier
   void everyBoundIsCheckedUnderTheNameOfItsKey(KeyListing.Row row, String value) {
     KeySpec spec = row.spec();
-    Layers layers = new Layers(false).document("test.yaml", spec.name() + ": " + value);
+    Layers layers =
+        new Layers(false, TextKeys.NONE).document("test.yaml", spec.name() + ": " + value);
 
     assertThat(
             catchThrowableOfType(ConfigException.class, () -> layers.bind(row.section()))

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -67,7 +68,9 @@ class UnrulyIssuerTest {
             null,
             Map.of(),
             Set.of(),
-            Map.of());
+            Map.of(),
+            OAuthIssuer.AUDIENCE,
+            List.of());
     return issuers.find(issuer, id, "EdDSA") != null;
   }
 

@@ -136,7 +136,9 @@ final class ProviderBuilder {
         claim,
         keys.roleMapping(),
         algorithms,
-        keys.requiredClaims());
+        keys.requiredClaims(),
+        OAuthIssuer.AUDIENCE,
+        List.of());
   }
 
   private List<URI> returnUrls(URI redirect) {

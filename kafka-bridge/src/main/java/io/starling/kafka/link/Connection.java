@@ -2,9 +2,7 @@ package io.starling.kafka.link;
 
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.secret.SecretMask;
-import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryBudget;
-import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Tracer;
 import io.starling.settings.Secret;
 import java.time.Duration;
@@ -58,20 +56,6 @@ public final class Connection implements AutoCloseable {
    *
    * @param node the name of this node, by which Kafka's operators know its clients
    * @param properties of Kafka's client library
-   */
-  public Connection(String name, String node, Map<String, String> properties) {
-    this(
-        name,
-        node,
-        properties,
-        Tracer.NONE,
-        OutboundPolicy.DEFAULT,
-        MemoryAccount.unlimited(MemoryHolder.BRIDGES).budget());
-  }
-
-  /**
-   * Makes a connection; nothing is opened yet.
-   *
    * @param tracer records what goes over it
    */
   public Connection(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.DocumentText;
 import io.starling.documents.Findings;
-import io.starling.kafka.link.Connection;
+import io.starling.kafka.link.TestConnections;
 import io.starling.kafka.rule.RuleDocument;
 import io.starling.kafka.rule.RuleReader;
 import io.starling.router.port.Reservation;
@@ -32,7 +32,7 @@ class EventMakerTest {
   private Receivers receivers(String options, String value) {
     EventMaker maker =
         new EventMaker(
-            read(options).incoming().getFirst(), "n", new Connection("default", "n", Map.of()));
+            read(options).incoming().getFirst(), "n", TestConnections.of("default", "n", Map.of()));
     try (Reservation memory = maker.memory()) {
       return maker
           .event(new ConsumerRecord<>("a", 0, 0, null, value.getBytes(UTF_8)), memory)

@@ -74,7 +74,7 @@ class ConnectionTest {
     Map<String, String> properties =
         Map.of("bootstrap.servers", address(), "partitioner.class", Unusable.class.getName());
 
-    try (Connection connection = new Connection("main", "n1", properties)) {
+    try (Connection connection = TestConnections.of("main", "n1", properties)) {
       assertThatThrownBy(connection::producer)
           .isInstanceOf(KafkaException.class)
           .hasMessageContaining("NumberFormatException");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.kafka.link.Connection;
+import io.starling.kafka.link.TestConnections;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
@@ -38,7 +39,7 @@ class BacklogTest {
   void open() throws IOException {
     spool = Spool.open(directory, 1 << 20, JournalKeys.NONE);
     Pending pending = new Pending();
-    Connection connection = new Connection("default", "node1", Map.of());
+    Connection connection = TestConnections.of("default", "node1", Map.of());
     handover = new Handover(connection, () -> producer, () -> 0, this::trafficOf, spool, pending);
     backlog = new Backlog(spool, pending, this::trafficOf, true);
   }

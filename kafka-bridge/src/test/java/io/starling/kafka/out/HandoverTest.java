@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.kafka.link.Connection;
+import io.starling.kafka.link.TestConnections;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
@@ -39,7 +40,7 @@ class HandoverTest {
   @BeforeEach
   void open() throws IOException {
     spool = Spool.open(directory.resolve("spool"), 1 << 20, JournalKeys.NONE);
-    Connection connection = new Connection("default", "node1", Map.of());
+    Connection connection = TestConnections.of("default", "node1", Map.of());
     handover =
         new Handover(connection, () -> producer, () -> now, _ -> traffic, spool, new Pending());
   }

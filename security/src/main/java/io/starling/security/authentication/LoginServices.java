@@ -31,7 +31,7 @@ public record LoginServices(
   /** All in memory, gone with the process. */
   public static LoginServices inMemory(SecurityDirectory directory, Clock clock) {
     return new LoginServices(
-        RecordUpgrade.in(directory),
+        directory::restatePasswords,
         Tickets.inMemory(directory, clock),
         new Issuers(OAuthSettings.DEFAULT));
   }

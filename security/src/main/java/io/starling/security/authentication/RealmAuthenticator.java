@@ -91,24 +91,6 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
    *
    * @param clock tells the time in challenges
    * @param secret what users who do not exist are made from
-   */
-  public RealmAuthenticator(
-      SecurityDirectory directory,
-      AuthenticationSettings settings,
-      Clock clock,
-      LoginSecret secret) {
-    this(
-        directory,
-        settings,
-        clock,
-        secret,
-        LoginServices.inMemory(directory, clock),
-        System::nanoTime);
-  }
-
-  /**
-   * Makes an authenticator, which is to be closed.
-   *
    * @param loginServices what else logins work with
    * @param nanoTime tells the time for locks, of any origin
    */

@@ -1,6 +1,5 @@
 package io.starling.security.authentication;
 
-import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.PasswordRecord;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -25,9 +24,4 @@ public interface RecordUpgrade {
    */
   boolean replace(
       Uri realm, String username, List<PasswordRecord> expected, List<PasswordRecord> improved);
-
-  /** Writes to a directory, which nobody keeps. */
-  static RecordUpgrade in(SecurityDirectory directory) {
-    return directory::restatePasswords;
-  }
 }

@@ -85,17 +85,4 @@ public final class DirectoryAuthorizer implements Authorizer {
       known.outdate();
     }
   }
-
-  /**
-   * Tells why somebody may do something or not.
-   *
-   * @param subject whose rights, as sessions have them
-   * @return null when there is no such realm
-   */
-  public @Nullable Explanation explain(Uri realm, Principal.Rights subject, Question question) {
-    Realm found = directory.realm(realm);
-    return found == null
-        ? null
-        : Subjects.explain(found, Subjects.policy(found), subject, question);
-  }
 }

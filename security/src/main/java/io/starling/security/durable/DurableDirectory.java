@@ -124,12 +124,10 @@ public final class DurableDirectory implements Changes {
     clockLeadMillis = leadMillis;
   }
 
-  /** Refuses later changes that exceed the limits with {@link QuotaExceeded}. Call it once. */
-  public StoreQuota limit(StoreLimits limits) {
-    return limit(limits, new NodeMemory(Runtime.getRuntime().maxMemory()));
-  }
-
-  /** Like {@link #limit(StoreLimits)}, and makes the store one of a node's memory pools. */
+  /**
+   * Refuses later changes that exceed the limits with {@link QuotaExceeded}, and makes the store
+   * one of a node's memory pools. Call it once.
+   */
   public StoreQuota limit(StoreLimits limits, NodeMemory node) {
     StoreQuota enforced = new StoreQuota(store, limits, node);
     quota = enforced;

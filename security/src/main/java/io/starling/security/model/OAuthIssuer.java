@@ -61,29 +61,6 @@ public record OAuthIssuer(
     agentScopes = List.copyOf(agentScopes);
   }
 
-  /** Creates an issuer with the standard audience claim, and without scopes. */
-  public OAuthIssuer(
-      String name,
-      Keys keys,
-      Set<String> audiences,
-      String authidClaim,
-      @Nullable String groupsClaim,
-      Map<String, String> groups,
-      Set<String> algorithms,
-      Map<String, Object> requiredClaims) {
-    this(
-        name,
-        keys,
-        audiences,
-        authidClaim,
-        groupsClaim,
-        groups,
-        algorithms,
-        requiredClaims,
-        AUDIENCE,
-        List.of());
-  }
-
   /** Returns an issuer with the same rules. */
   public OAuthIssuer withName(String other) {
     return new OAuthIssuer(

@@ -591,7 +591,7 @@ class DynamicLoginsTest {
               Scram.clientProof(
                   clientKey,
                   new Scram.Exchange(
-                      "ann", nonce, whole, (String) challenge.extra().get("salt"), 3));
+                      "ann", nonce, whole, (String) challenge.extra().get("salt"), 3, null));
 
           Principal principal =
               accepted(

@@ -125,7 +125,7 @@ final class Logins implements AutoCloseable {
             new AuthenticationSettings(true, true, CHEAP, 1, 100, 100, room, upgrades, 9, lockout),
             CLOCK,
             LoginSecret.of(secret),
-            new LoginServices(RecordUpgrade.in(directory), tickets, issuers),
+            new LoginServices(directory::restatePasswords, tickets, issuers),
             () -> nanos);
     directory.merge(RealmContent.empty(RealmDefinition.of(REALM).withAuthmethods(methods)));
     admitEverywhere(methods);

@@ -114,7 +114,9 @@ class OAuthMethodTest {
                             "roles",
                             Map.of("employee", "staff", "boss", "chiefs", "ghost", "nowhere"),
                             algorithms,
-                            required)),
+                            required,
+                            OAuthIssuer.AUDIENCE,
+                            List.of())),
                     closeOnExpiry)));
   }
 

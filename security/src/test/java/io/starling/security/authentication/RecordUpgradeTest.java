@@ -160,7 +160,7 @@ class RecordUpgradeTest {
   void aPasswordThatWasChangedMeanwhileIsNotOverwritten() {
     List<PasswordRecord> before = weak(PASSWORD);
     List<PasswordRecord> changed = weak("another");
-    RecordUpgrade upgrade = RecordUpgrade.in(logins.directory);
+    RecordUpgrade upgrade = logins.directory::restatePasswords;
     logins.directory.putUser(REALM, User.of("ann").withPasswords(changed));
 
     assertThat(upgrade.replace(REALM, "ann", before, weak(PASSWORD))).isFalse();

@@ -7,6 +7,7 @@ import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.RealmRights;
 import io.starling.security.authorization.Explanation.Outcome;
+import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Grant.Effect;
@@ -65,7 +66,6 @@ class DirectoryAuthorizerTest {
   void realmThatIsNotThereAllowsNothing() {
     assertThat(rights.allowEverything()).isFalse();
     assertThat(may(Rights.ANONYMOUS)).isFalse();
-    assertThat(authorizer.explain(REALM, BOB, question())).isNull();
   }
 
   @Test
@@ -175,8 +175,7 @@ class DirectoryAuthorizerTest {
     assertThat(may(BOB)).isTrue();
     directory.putUser(REALM, User.of("bob").withEnabled(false));
     assertThat(may(BOB)).isFalse();
-    assertThat(authorizer.explain(REALM, BOB, question()).outcome())
-        .isEqualTo(Outcome.NO_SUCH_USER);
+    assertThat(explain(BOB).outcome()).isEqualTo(Outcome.NO_SUCH_USER);
     directory.putUser(REALM, User.of("bob"));
     assertThat(may(BOB)).isTrue();
     directory.removeUser(REALM, "bob");
@@ -198,8 +197,7 @@ class DirectoryAuthorizerTest {
     directory.define(RealmDefinition.of(REALM).withSecurityEnabled(false));
     assertThat(rights.allowEverything()).isTrue();
     assertThat(may(Rights.ANONYMOUS)).isTrue();
-    assertThat(authorizer.explain(REALM, BOB, question()).outcome())
-        .isEqualTo(Outcome.SECURITY_OFF);
+    assertThat(explain(BOB).outcome()).isEqualTo(Outcome.SECURITY_OFF);
     directory.define(RealmDefinition.of(REALM).withSecurityEnabled(true));
     assertThat(rights.allowEverything()).isFalse();
     assertThat(may(Rights.ANONYMOUS)).isFalse();
@@ -245,7 +243,7 @@ class DirectoryAuthorizerTest {
     defineRealm();
     directory.addGrants(REALM, List.of(allowPeople()));
     directory.putUser(REALM, bobIn("staff"));
-    Explanation found = authorizer.explain(REALM, BOB, question());
+    Explanation found = explain(BOB);
     assertThat(found.isAllowed()).isTrue();
     assertThat(found.rule().orElseThrow().via())
         .containsExactly(new Role.OfGroup("staff"), new Role.OfGroup("people"));
@@ -253,5 +251,10 @@ class DirectoryAuthorizerTest {
 
   private static Question question() {
     return new Question(Permission.CALL, X, MatchPolicy.EXACT);
+  }
+
+  private Explanation explain(Rights subject) {
+    Realm realm = directory.realm(REALM);
+    return Subjects.explain(realm, Subjects.policy(realm), subject, question());
   }
 }

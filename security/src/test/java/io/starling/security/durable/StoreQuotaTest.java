@@ -3,6 +3,7 @@ package io.starling.security.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.SecurityDirectory;
@@ -52,7 +53,10 @@ class StoreQuotaTest {
       Document document = new Document(Map.of("uri", realm.text()), RealmSettings.lenient(realm));
       durable.declare(RealmDocuments.read(List.of(document), (_, _) -> List.of()).realms());
     }
-    quota = durable.limit(new StoreLimits(PER_REALM, 150_000, new HistoryLimits(10, 10)));
+    quota =
+        durable.limit(
+            new StoreLimits(PER_REALM, 150_000, new HistoryLimits(10, 10)),
+            new NodeMemory(Runtime.getRuntime().maxMemory()));
   }
 
   @AfterEach

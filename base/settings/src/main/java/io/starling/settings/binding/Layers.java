@@ -38,11 +38,6 @@ public final class Layers {
   /** False when a file could not be read, so that what it may hold must not be called missing. */
   private boolean complete = true;
 
-  /** Starts without a layer; {@code strict} makes errors of what is otherwise a warning. */
-  public Layers(boolean strict) {
-    this(strict, TextKeys.NONE);
-  }
-
   /** Starts without a layer, and with the string keys of the parts that are bound later. */
   public Layers(boolean strict, TextKeys textKeys) {
     this.problems = new Problems(strict);

@@ -140,7 +140,7 @@ class BinderTest {
     Path file = Files.writeString(folder.resolve("secret"), " from file \r\n");
 
     Bound<Everything> bound =
-        new Layers(false)
+        new Layers(false, TextKeys.NONE)
             .document("test.yaml", "{text: t, secret: {file: '" + file + "'}}")
             .bind(Everything.class);
 
@@ -153,7 +153,9 @@ class BinderTest {
   @Test
   void secretThatIsWrittenIsNeverShown() {
     Bound<Everything> bound =
-        new Layers(false).document("a", "{text: t, secret: hush}").bind(Everything.class);
+        new Layers(false, TextKeys.NONE)
+            .document("a", "{text: t, secret: hush}")
+            .bind(Everything.class);
 
     assertThat(bound.value().toString() + bound.render()).doesNotContain("hush");
     assertThat(bound.render()).contains("secret: \"(hidden)\" # a:1:19\n");
@@ -230,7 +232,7 @@ class BinderTest {
     try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
       sparse.setLength(100_000_000);
     }
-    assertThatThrownBy(() -> new Layers(false).file(file).bind(Everything.class))
+    assertThatThrownBy(() -> new Layers(false, TextKeys.NONE).file(file).bind(Everything.class))
         .isInstanceOf(ConfigException.class)
         .hasMessage(file + ": cannot be read: is longer than 64 MiB");
   }
@@ -245,13 +247,16 @@ class BinderTest {
   }
 
   private static Everything bind(String yaml) {
-    return new Layers(false).document("a", yaml).bind(Everything.class).value();
+    return new Layers(false, TextKeys.NONE).document("a", yaml).bind(Everything.class).value();
   }
 
   @Test
   void wrongIndentationBelowAQuotedValueIsOneError() {
     assertThatThrownBy(
-            () -> new Layers(false).document("a", "text: 't'\nb: {}\n- c\n").bind(Everything.class))
+            () ->
+                new Layers(false, TextKeys.NONE)
+                    .document("a", "text: 't'\nb: {}\n- c\n")
+                    .bind(Everything.class))
         .hasMessage("a:3:1: cannot be read: unexpected text; check the indentation and the quotes");
   }
 }

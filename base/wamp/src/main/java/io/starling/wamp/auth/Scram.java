@@ -36,11 +36,6 @@ public final class Scram {
       int iterations,
       @Nullable ChannelBinding binding) {
 
-    /** What is signed without channel binding. */
-    public Exchange(String authid, String clientNonce, String nonce, String salt, int iterations) {
-      this(authid, clientNonce, nonce, salt, iterations, null);
-    }
-
     /** Returns the text that is signed. */
     public String authMessage() {
       return "n="

@@ -8,6 +8,7 @@ import io.starling.router.port.Origin;
 import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.authentication.LockoutSettings;
 import io.starling.security.authentication.LoginSecret;
+import io.starling.security.authentication.LoginServices;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.AuthMethod;
@@ -55,7 +56,9 @@ public final class LoginTimes {
             directory,
             AuthenticationSettings.DEFAULT.withLockout(LockoutSettings.OFF),
             Clock.systemUTC(),
-            LoginSecret.of(new byte[32]))) {
+            LoginSecret.of(new byte[32]),
+            LoginServices.inMemory(directory, Clock.systemUTC()),
+            System::nanoTime)) {
       Report.line("| method | attempts | exists us | does not us | ratio |");
       Report.line("|---|--:|--:|--:|--:|");
       for (String method : List.of("password", "wampcra", "wamp-scram", "cryptosign")) {

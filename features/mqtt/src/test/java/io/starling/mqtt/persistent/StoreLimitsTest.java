@@ -27,7 +27,7 @@ class StoreLimitsTest {
       new Packet.SubscriptionOptions(1, false, false, Packet.RetainHandling.NEVER, 0);
 
   private final Host host = new SimulatedHost(new SimulatedDisk(new Random(1)), () -> 0);
-  private final SessionTable table = new SessionTable();
+  private final SessionTable table = new SessionTable(_ -> {});
   private final Quotas quotas =
       new Quotas(SessionSettings.DEFAULT, host, table, () -> Placement.alone("node"));
   private long sequence;

@@ -34,6 +34,7 @@ import io.starling.kit.secret.SecretSettings;
 import io.starling.kit.session.Door;
 import io.starling.kit.session.DoorSettings;
 import io.starling.router.Router;
+import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Descriptions;
@@ -434,7 +435,10 @@ public final class SmallNode
 
   /** Sets the store quota of each realm, in bytes. */
   public void limitStore(long bytes) {
-    var _ = durable.limit(new StoreLimits(bytes, 0, new HistoryLimits(10, 10)));
+    var _ =
+        durable.limit(
+            new StoreLimits(bytes, 0, new HistoryLimits(10, 10)),
+            new NodeMemory(Runtime.getRuntime().maxMemory()));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
 import io.starling.settings.binding.Layers;
+import io.starling.settings.binding.TextKeys;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,11 +28,11 @@ class WordForWordTest {
       @Key(fallback = "1", doc = "A number.") int number) {}
 
   private static Settings file(String yaml) {
-    return new Layers(false).document("a", yaml).bind(Settings.class).value();
+    return new Layers(false, TextKeys.NONE).document("a", yaml).bind(Settings.class).value();
   }
 
   private static Settings variable(String key, String value) {
-    return new Layers(false)
+    return new Layers(false, TextKeys.NONE)
         .environment("S__", Map.of("S__" + key, value))
         .bind(Settings.class)
         .value();
@@ -87,7 +88,10 @@ class WordForWordTest {
       strings = {"[abc]", "{a", "'a", "a: b", "&a", "!a", "- a", "a #b", "#a", "null", "7"})
   void whatIsShownCanBeLoadedAgain(String text) {
     String shown =
-        new Layers(false).settings(List.of("name=\"" + text + "\"")).bind(Settings.class).render();
+        new Layers(false, TextKeys.NONE)
+            .settings(List.of("name=\"" + text + "\""))
+            .bind(Settings.class)
+            .render();
 
     assertThat(file(shown).name()).isEqualTo(text);
   }

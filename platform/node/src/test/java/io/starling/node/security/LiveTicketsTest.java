@@ -18,7 +18,6 @@ import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.authentication.LoginServices;
 import io.starling.security.authentication.RealmAuthenticator;
-import io.starling.security.authentication.RecordUpgrade;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.authorization.Enforcement;
 import io.starling.security.directory.Changes;
@@ -69,7 +68,7 @@ class LiveTicketsTest {
           Clock.systemUTC(),
           LoginSecret.of(new byte[LoginSecret.BYTES]),
           new LoginServices(
-              RecordUpgrade.in(directory), tickets, new Issuers(OAuthSettings.DEFAULT)),
+              directory::restatePasswords, tickets, new Issuers(OAuthSettings.DEFAULT)),
           System::nanoTime);
   private final EmbeddedRouter router =
       EmbeddedRouter.start(

@@ -11,6 +11,7 @@ import io.starling.router.port.RealmSettings;
 import io.starling.router.port.Services;
 import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.authentication.LoginSecret;
+import io.starling.security.authentication.LoginServices;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.authorization.Enforcement;
@@ -52,7 +53,9 @@ class LiveTokensTest {
           directory,
           AuthenticationSettings.DEFAULT,
           Clock.systemUTC(),
-          LoginSecret.of(new byte[LoginSecret.BYTES]));
+          LoginSecret.of(new byte[LoginSecret.BYTES]),
+          LoginServices.inMemory(directory, Clock.systemUTC()),
+          System::nanoTime);
   private final EmbeddedRouter router =
       EmbeddedRouter.start(
           new Ports(directory, authenticator, new DirectoryAuthorizer(directory), Services.NONE));

@@ -51,11 +51,6 @@ public final class SessionTable {
   private VersionVector highestFloor = VersionVector.EMPTY;
   private Listener listener = Listener.NONE;
 
-  /** Creates an empty table. */
-  public SessionTable() {
-    this(_ -> {});
-  }
-
   /** Creates an empty table that reports each change of its memory, in bytes. */
   public SessionTable(LongConsumer charge) {
     this.total = new Usage(null, charge);

@@ -29,7 +29,7 @@ final class FloorTest {
   }
 
   private SessionTable anyTable() {
-    SessionTable table = new SessionTable();
+    SessionTable table = new SessionTable(_ -> {});
     table.apply(new Batch(List.of(), VersionVector.EMPTY, anyVector()));
     return table;
   }

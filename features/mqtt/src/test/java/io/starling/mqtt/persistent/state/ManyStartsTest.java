@@ -19,7 +19,7 @@ final class ManyStartsTest {
 
   /** Returns a table whose queues each have one message of the latest start. */
   private static SessionTable tableAfter(int starts) {
-    SessionTable table = new SessionTable();
+    SessionTable table = new SessionTable(_ -> {});
     for (int origin = 1; origin < starts; origin++) {
       table.apply(new Change.Advance(1, VersionVector.EMPTY, Progress.NONE), origin, 1);
     }
@@ -42,7 +42,7 @@ final class ManyStartsTest {
   private static long allocatedToCatchUpWithTwoNodes(int starts) {
     List<Batch> first = sessionPagesOf(tableAfter(starts));
     List<Batch> second = sessionPagesOf(tableAfter(starts));
-    SessionTable empty = new SessionTable();
+    SessionTable empty = new SessionTable(_ -> {});
     return Allocation.bytesOf(
         () -> Stream.concat(first.stream(), second.stream()).forEach(empty::apply));
   }
@@ -56,7 +56,7 @@ final class ManyStartsTest {
 
   @Test
   void aNodeThatIsCatchingUpDoesNotRepeatTheVectorForEachQueue() {
-    SessionTable joining = new SessionTable();
+    SessionTable joining = new SessionTable(_ -> {});
     joining.apply(new Change.Advance(1, VersionVector.EMPTY, Progress.NONE), STARTS + 1, 1);
     sessionPagesOf(tableAfter(STARTS)).forEach(joining::apply);
 
