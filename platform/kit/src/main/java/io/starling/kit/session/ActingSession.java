@@ -255,7 +255,7 @@ public final class ActingSession {
   }
 
   private void interrupt(OpenCall call) {
-    execute(() -> session.cancel(call, CancelMode.KILLNOWAIT));
+    local.execute(() -> session.cancel(call, CancelMode.KILLNOWAIT));
   }
 
   /**
@@ -281,25 +281,15 @@ public final class ActingSession {
             begun.complete(null);
           }
         };
-    if (!execute(adding)) {
+    if (!local.execute(adding)) {
       begun.complete(null);
     }
-    return new Watched(begun, () -> execute(() -> watches.remove(session, topic, action)));
+    return new Watched(begun, () -> local.execute(() -> watches.remove(session, topic, action)));
   }
 
   /** Counts as a call: a session that nobody needs leaves after a while. */
   public void keep() {
-    execute(() -> used = System.nanoTime());
-  }
-
-  /** Does something on the loop of the session; false when the router has stopped. */
-  private boolean execute(Runnable work) {
-    try {
-      local.client().execute(work);
-      return true;
-    } catch (RejectedExecutionException stopped) {
-      return false;
-    }
+    local.execute(() -> used = System.nanoTime());
   }
 
   /** Returns whether it makes calls, as far as is known. */
@@ -445,7 +435,7 @@ public final class ActingSession {
    * watches topics has had time to do so in another session.
    */
   void retire() {
-    if (!execute(this::retireHere)) {
+    if (!local.execute(this::retireHere)) {
       owner.forget();
     }
   }

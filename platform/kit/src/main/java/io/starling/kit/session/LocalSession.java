@@ -11,6 +11,7 @@ import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,16 @@ final class LocalSession implements LocalClient.Receiver {
       throw new IllegalStateException("not connected yet");
     }
     return client;
+  }
+
+  /** Runs work on the session's loop, from any thread. Returns false if the router has stopped. */
+  boolean execute(Runnable work) {
+    try {
+      client().execute(work);
+      return true;
+    } catch (RejectedExecutionException stopped) {
+      return false;
+    }
   }
 
   @Override

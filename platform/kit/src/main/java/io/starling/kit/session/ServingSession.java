@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
@@ -90,11 +89,8 @@ public final class ServingSession {
 
   /** Does something on the loop of the session, if there still is one. */
   void execute(Runnable work) {
-    try {
-      local.client().execute(work);
-    } catch (RejectedExecutionException stopped) {
-      // The router has ended the session, and whoever waits for it is told so.
-    }
+    // A stopped router has ended the session, and whoever waits for it is told so.
+    local.execute(work);
   }
 
   /**

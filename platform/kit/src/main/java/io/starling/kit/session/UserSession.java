@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -131,7 +130,7 @@ public final class UserSession implements AutoCloseable {
    * Makes the next publications wait for slow subscribers; see {@link SessionHandle#beginBatch}.
    */
   public void beginBatch(Duration patience) {
-    execute(() -> handle().ifPresent(it -> it.beginBatch(patience)));
+    local.execute(() -> handle().ifPresent(it -> it.beginBatch(patience)));
   }
 
   /** Ends a batch whose publications are answered, and completes when its subscribers have room. */
@@ -151,7 +150,7 @@ public final class UserSession implements AutoCloseable {
   private CompletableFuture<@Nullable Void> withHandle(BiConsumer<SessionHandle, Runnable> work) {
     CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     Runnable end = () -> ended.complete(null);
-    if (!execute(() -> handle().ifPresentOrElse(it -> work.accept(it, end), end))) {
+    if (!local.execute(() -> handle().ifPresentOrElse(it -> work.accept(it, end), end))) {
       end.run();
     }
     return ended;
@@ -175,7 +174,7 @@ public final class UserSession implements AutoCloseable {
         resultMemory,
         pending -> {
           OpenCall call = session.call(options, procedure, payload, pending, System.nanoTime());
-          running.begun(() -> execute(() -> session.cancel(call, CancelMode.KILLNOWAIT)));
+          running.begun(() -> local.execute(() -> session.cancel(call, CancelMode.KILLNOWAIT)));
         });
     return running;
   }
@@ -219,7 +218,7 @@ public final class UserSession implements AutoCloseable {
         new PendingOutcome(
             outcome, () -> {}, _ -> {}, resultMemory, (work, _) -> Thread.startVirtualThread(work));
     boolean isAccepted =
-        execute(
+        local.execute(
             () -> {
               try {
                 sending.accept(pending);
@@ -234,19 +233,10 @@ public final class UserSession implements AutoCloseable {
     }
   }
 
-  private boolean execute(Runnable work) {
-    try {
-      local.client().execute(work);
-      return true;
-    } catch (RejectedExecutionException stopped) {
-      return false;
-    }
-  }
-
   /** Leaves the realm, which cancels an open call. */
   @Override
   public void close() {
-    execute(() -> session.leave(WampUris.CLOSE_REALM));
+    local.execute(() -> session.leave(WampUris.CLOSE_REALM));
   }
 
   private record Subscribing(PendingOutcome pending) implements RequestListener<Subscribed> {
