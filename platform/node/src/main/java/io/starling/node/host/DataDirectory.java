@@ -5,7 +5,6 @@ import io.starling.store.disk.OwnerOnly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -78,7 +77,7 @@ public final class DataDirectory implements AutoCloseable {
             StandardOpenOption.WRITE,
             LinkOption.NOFOLLOW_LINKS);
     try {
-      if (isFree(channel)) {
+      if (tryLock(channel)) {
         byte[] pid = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
         // Not emptied before: on a full disk it may have no other room than what it has.
         channel.write(ByteBuffer.wrap(pid), 0);
@@ -90,15 +89,6 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw e;
-    }
-  }
-
-  private static boolean isFree(FileChannel channel) throws IOException {
-    try {
-      FileLock lock = channel.tryLock();
-      return lock != null;
-    } catch (OverlappingFileLockException _) {
-      return false;
     }
   }
 
@@ -121,6 +111,15 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw new NodeException(
           "data directory " + path + " cannot be closed: " + FileTrouble.reason(e), e);
+    }
+  }
+
+  /** Locks a file until its channel closes. Returns false if it is locked already. */
+  static boolean tryLock(FileChannel channel) throws IOException {
+    try {
+      return channel.tryLock() != null;
+    } catch (OverlappingFileLockException _) {
+      return false;
     }
   }
 }

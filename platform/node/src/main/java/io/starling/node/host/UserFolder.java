@@ -7,7 +7,6 @@ import io.starling.store.disk.SmallFile;
 import io.starling.wamp.auth.RandomBytes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -77,21 +76,13 @@ public final class UserFolder {
               StandardOpenOption.CREATE,
               StandardOpenOption.WRITE,
               LinkOption.NOFOLLOW_LINKS);
-      if (isFree(channel)) {
+      if (DataDirectory.tryLock(channel)) {
         return channel;
       }
       channel.close();
       return null;
     } catch (IOException e) {
       throw unusable(e);
-    }
-  }
-
-  private static boolean isFree(FileChannel channel) throws IOException {
-    try {
-      return channel.tryLock() != null;
-    } catch (OverlappingFileLockException _) {
-      return false;
     }
   }
 
