@@ -100,11 +100,6 @@ record UnreadEvents(long count, boolean isExact, @Nullable Place end) {
     }
 
     @Override
-    public void begins(Place place) {
-      // Only the events matter.
-    }
-
-    @Override
     public void missed(long events) {
       // They expired before the deletion.
     }

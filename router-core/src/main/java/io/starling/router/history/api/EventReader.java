@@ -18,7 +18,7 @@ public interface EventReader {
   }
 
   /** Is told where it begins, before any event: to go on from there after a restart. */
-  void begins(Place place);
+  default void begins(Place place) {}
 
   /**
    * Takes the next events: those of one node in their order.

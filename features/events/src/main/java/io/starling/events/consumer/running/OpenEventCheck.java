@@ -114,11 +114,6 @@ final class OpenEventCheck {
     }
 
     @Override
-    public void begins(Place place) {
-      // The position is known.
-    }
-
-    @Override
     public void missed(long events) {
       // The feed's own read counts them.
     }

@@ -194,11 +194,6 @@ final class Reload {
     }
 
     @Override
-    public void begins(Place place) {
-      // The position is known.
-    }
-
-    @Override
     public void missed(long events, Place end) {
       ifCurrent(
           () -> {

@@ -184,9 +184,4 @@ public final class Scan implements EventReader {
     obstacle = reason;
     end.complete(false);
   }
-
-  @Override
-  public void begins(Place place) {
-    // The position is known.
-  }
 }
