@@ -6,6 +6,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentProblem;
 import io.starling.settings.Durations;
 import io.starling.settings.Instants;
+import io.starling.wamp.message.Untyped;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -207,15 +208,9 @@ public final class AdminCall {
   /** Returns an argument that has to be a dict. */
   public Map<String, @Nullable Object> dict(int index) {
     if (has(index) && args.get(index) instanceof Map<?, ?> map) {
-      return dict(map);
+      return Untyped.dict(map);
     }
     throw wrong(index, "a dict");
-  }
-
-  private static Map<String, @Nullable Object> dict(Map<?, ?> map) {
-    Map<String, @Nullable Object> dict = new LinkedHashMap<>();
-    map.forEach((key, value) -> dict.put(String.valueOf(key), value));
-    return dict;
   }
 
   /** Returns a list of dicts; empty without the keyword. */
@@ -223,7 +218,7 @@ public final class AdminCall {
     return switch (call.kwargs().get(name)) {
       case null -> List.of();
       case List<?> list when list.stream().allMatch(Map.class::isInstance) ->
-          list.stream().map(item -> dict((Map<?, ?>) item)).toList();
+          list.stream().map(item -> Untyped.dict((Map<?, ?>) item)).toList();
       default -> throw AdminException.invalid(name + ": expected a list of dicts");
     };
   }

@@ -7,6 +7,7 @@ import static io.starling.administration.Argument.text;
 
 import io.starling.router.port.CallOutcome;
 import io.starling.security.model.User;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -252,20 +253,13 @@ final class MetaApiProcedures {
 
   /** Returns a modifiable copy of a result, or null if nothing was found. */
   private static @Nullable Map<String, @Nullable Object> asObject(@Nullable Object result) {
-    if (!(result instanceof Map<?, ?> object)) {
-      return null;
-    }
-    Map<String, @Nullable Object> found = new LinkedHashMap<>();
-    object.forEach((key, value) -> found.put(String.valueOf(key), value));
-    return found;
+    return result instanceof Map ? Untyped.dict(result) : null;
   }
 
   /** Returns the caller's session, with the groups and notes of the user, as Bondy tells them. */
   private Object self(AdminCall call) {
-    Map<String, @Nullable Object> self = new LinkedHashMap<>();
-    if (ask(call, SESSION + "get", call.call().session()) instanceof Map<?, ?> session) {
-      session.forEach((key, value) -> self.put(String.valueOf(key), value));
-    }
+    Map<String, @Nullable Object> self =
+        Untyped.dict(ask(call, SESSION + "get", call.call().session()));
     User user = context.userOf(call.call());
     self.put("x_authroles", call.call().principal().authroles());
     self.put("x_meta", user == null ? Map.of() : user.meta());
