@@ -33,6 +33,7 @@ import io.starling.router.port.Reservation;
 import io.starling.router.port.ValueMemory;
 import io.starling.router.session.SessionHandle;
 import io.starling.testing.FullTier;
+import io.starling.wamp.auth.RandomBytes;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -506,7 +507,8 @@ class ArchitectureTest {
                 resideInAnyPackage("io.netty..", "java.net..", "java.nio..", "java.security..")
                     .or(threads())
                     .or(assignableTo(java.time.Clock.class))
-                    .or(assignableTo(java.util.Random.class)))
+                    .or(assignableTo(java.util.Random.class))
+                    .or(assignableTo(RandomBytes.class)))
             .orShould()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()
@@ -537,7 +539,8 @@ class ArchitectureTest {
                     .or(assignableTo(Thread.class))
                     .or(assignableTo(java.util.concurrent.Executors.class))
                     .or(assignableTo(java.time.InstantSource.class))
-                    .or(assignableTo(java.util.Random.class)))
+                    .or(assignableTo(java.util.Random.class))
+                    .or(assignableTo(RandomBytes.class)))
             .orShould()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()
