@@ -70,9 +70,7 @@ class ArchitectureTest {
               entry("documents", Set.of("settings")),
               entry("router", Set.of("settings", "wamp")),
               entry("security", Set.of("settings", "wamp", "router", "store")),
-              entry(
-                  "administration",
-                  Set.of("settings", "wamp", "router", "store", "security", "transport")),
+              entry("administration", Set.of("settings", "wamp", "router", "store", "security")),
               entry("transport", Set.of("settings", "wamp", "router")),
               entry("cluster", Set.of("settings", "wamp", "router", "store", "transport")),
               entry(
