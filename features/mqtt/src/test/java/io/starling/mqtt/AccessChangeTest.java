@@ -47,6 +47,18 @@ class AccessChangeTest {
   }
 
   @Test
+  void userWhoJoinsAnExcludedGroupGetsNoQueuedEvent() {
+    broker.assignRole("staff");
+    login().request("news", 1).drop();
+    broker.wamp().send("[16,1,{'exclude_authrole':['billing']},'news',['not for billing']]");
+
+    broker.assignRole("billing,staff");
+
+    assertThat(login().received()).containsExactly("CONNACK 0x100");
+    assertThat(broker.store().losses()).isEqualTo(Map.of(Loss.NOT_AUTHORIZED, 1L));
+  }
+
+  @Test
   void demotedUserGetsNoQueuedRetainedMessageForTheOldRole() {
     broker.assignRole("admin");
     String retain = "[16,%d,{'retain':true,%s},'news.%1$d',['%s']]";

@@ -1,5 +1,6 @@
 package io.starling.wamp.message;
 
+import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,12 +40,22 @@ public record Receivers(
             && isEligible(eligibleAuthrole, authrole)
             && !isExcluded(exclude, session)
             && !isExcluded(excludeAuthid, authid)
-            && !isExcluded(excludeAuthrole, authrole));
+            && !hasExcludedRole(authrole));
   }
 
   /** Returns whether the lists depend on session ids, which mean nothing to a later reader. */
   public boolean namesSessions() {
     return (exclude != null && !exclude.isEmpty()) || eligible != null;
+  }
+
+  /** The authrole of a user in several groups lists them all, separated by commas. */
+  private boolean hasExcludedRole(String authrole) {
+    if (excludeAuthrole == null) {
+      return false;
+    }
+    return excludeAuthrole.contains(authrole)
+        || (authrole.contains(",")
+            && Arrays.stream(authrole.split(",")).anyMatch(excludeAuthrole::contains));
   }
 
   private static <T> boolean isEligible(@Nullable Set<T> list, T item) {

@@ -1,0 +1,30 @@
+package io.starling.wamp.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReceiversTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # excluded    | authrole       | receives
+          billing       | billing        | false
+          billing       | billing,staff  | false
+          staff         | billing,staff  | false
+          billing,staff | billing,staff  | false
+          billing       | billing2,staff | true
+          billing,staff | staff          | true
+          """)
+  void anExcludedRoleExcludesItsMembersWhateverTheirOtherRoles(
+      String excluded, String authrole, boolean receives) {
+    Receivers receivers = new Receivers(null, null, Set.of(excluded), null, null, null);
+
+    assertThat(receivers.include(1, "ann", authrole)).isEqualTo(receives);
+  }
+}
