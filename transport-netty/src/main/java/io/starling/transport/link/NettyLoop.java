@@ -109,7 +109,7 @@ public final class NettyLoop {
     this(eventLoop, core, settings, System::nanoTime);
   }
 
-  /** Like the other constructor, with the clock that {@link #readClock} reads. */
+  /** Like the other constructor, with the clock for {@link #readClock} and for the mailbox. */
   public NettyLoop(
       EventLoop eventLoop, RouterLoop core, LinkSettings settings, LongSupplier clock) {
     this.clock = clock;
@@ -225,7 +225,7 @@ public final class NettyLoop {
     if (isPausedForIo()) {
       return;
     }
-    long start = System.nanoTime();
+    long start = clock.getAsLong();
     long bytesMax = counters.get(TransportCounter.BYTES_OUT) + BYTES_PER_DRAIN;
     isDraining = true;
     isMailLeft = false;
@@ -233,7 +233,7 @@ public final class NettyLoop {
       core.drain(start, () -> counters.get(TransportCounter.BYTES_OUT) >= bytesMax);
     } finally {
       isDraining = false;
-      drainNanos += System.nanoTime() - start;
+      drainNanos += clock.getAsLong() - start;
       if (isPausedForIo()) {
         runBehindIo(drainAfterIo);
       } else if (isMailLeft) {

@@ -50,7 +50,11 @@ class NettyLoopTest {
     Router router = router(2);
     first = start(publisher.eventLoop(), router.loop(0));
     join(first, publisher);
-    join(start(counting(subscriber.eventLoop()), router.loop(1)), subscriber);
+    long now = System.nanoTime(); // With a real clock, a slow drain would add a pause for I/O.
+    NettyLoop second =
+        new NettyLoop(counting(subscriber.eventLoop()), router.loop(1), settings(), () -> now);
+    second.start();
+    join(second, subscriber);
   }
 
   private static Router router(int loops) {
