@@ -135,7 +135,7 @@ public final class AdminOptions {
   /** Calls procedures of one session. */
   public Session session() {
     try {
-      return new Session(connection.saysWho() ? connect() : connectWithToken());
+      return new Session(connection.saysWho() ? connect() : connectToLocalNode());
     } catch (CompletionException e) {
       throw failure(e, text -> text);
     }
@@ -149,6 +149,25 @@ public final class AdminOptions {
       builder.serializers(SerializerFormat.CBOR, SerializerFormat.MSGPACK, SerializerFormat.JSON);
     }
     return connection.connecting(builder).join();
+  }
+
+  /**
+   * The URL in the data directory can be stale, so it is tried only after the default address has
+   * failed. It gets no other login than the token from the same directory.
+   */
+  private WampClient connectToLocalNode() {
+    try {
+      return connectWithToken();
+    } catch (CompletionException e) {
+      if (connection.saysWhere() || !connection.isDefault()) {
+        throw e;
+      }
+      connection.connectTo(
+          NodeUrl.findLocal(folder())
+              .filter(url -> !connection.urls().contains(url))
+              .orElseThrow(() -> e));
+      return connectWithToken();
+    }
   }
 
   /** A token is valid for one login, so a concurrent command can use it first. */
