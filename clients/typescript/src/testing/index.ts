@@ -21,6 +21,8 @@ export interface TestNodeOptions<Time extends Duration = number> {
   durable?: string[] | undefined
   /** A data directory that outlives the node. By default, the node has a temporary one. */
   dataDir?: string | undefined
+  /** The port of the console. By default, each start takes a free port. */
+  consolePort?: number | undefined
   /** Milliseconds for starting the node. 120,000 by default. */
   startTimeout?: Time | undefined
 }
@@ -30,7 +32,7 @@ export interface TestNode {
   readonly url: string
   /** The first realm of the configuration. */
   readonly realm: string
-  /** The address of the node's console. It changes at a restart. */
+  /** The address of the node's console. Without `consolePort`, it changes at a restart. */
   readonly consoleUrl: string
   /** The end of the node's log. */
   readonly log: string
@@ -62,8 +64,9 @@ export async function startNode(options: TestNodeOptions<Duration> = {}): Promis
   await writeFile(join(directory, 'starling.yaml'), JSON.stringify(config))
   const dataDir = resolve(options.dataDir ?? join(directory, 'data'))
   const args = ['--config', 'starling.yaml', '--data-dir', dataDir]
-  for (const listener of ['http', 'admin-http', 'raw-tcp']) {
-    args.push('--set', `listeners.${listener}.bind=127.0.0.1:0`)
+  const ports = { http: 0, 'admin-http': options.consolePort ?? 0, 'raw-tcp': 0 }
+  for (const [listener, port] of Object.entries(ports)) {
+    args.push('--set', `listeners.${listener}.bind=127.0.0.1:${port}`)
   }
   const launch = () => NodeProcess.start(command, args, directory, startTimeout)
 
