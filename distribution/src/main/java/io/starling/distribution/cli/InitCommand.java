@@ -38,7 +38,15 @@ final class InitCommand implements Callable<Integer> {
   public Integer call() {
     Path home = CodeLocation.of(InitCommand.class).resolve("../..").normalize();
     try {
-      new Starter(home, language).writeTo(folder);
+      Starter starter = new Starter(home, language);
+      starter.writeTo(folder);
+      if (starter.includesProgram()) {
+        terminal.print(
+            "The project's folder "
+                + Starter.PROGRAM
+                + " contains Starling for Linux. On another"
+                + " system, install Starling, and set STARLING_HOME in the project's file .env.");
+      }
     } catch (IOException e) {
       throw new CommandFailure("starling: cannot create the project: " + FileTrouble.withFile(e));
     }

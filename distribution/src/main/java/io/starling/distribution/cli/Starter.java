@@ -25,11 +25,17 @@ final class Starter {
     PYTHON
   }
 
+  /** The project's folder for a copy of the program. */
+  static final String PROGRAM = ".program";
+
   private final Map<Path, byte[]> files = new TreeMap<>();
+
+  /** The source of each file in {@link #PROGRAM}. */
+  private final Map<Path, Path> programFiles = new TreeMap<>();
 
   Starter(Path home, Language language) throws IOException {
     Map<String, String> placeholders = new HashMap<>();
-    placeholders.put("@HOME@", home.toString());
+    placeholders.put("@HOME@", isImage(home) ? addProgram(home) : home.toString());
     placeholders.put("@TYPESCRIPT_CLIENT@", addClient(home, ".tgz"));
     if (language == Language.PYTHON) {
       placeholders.put("@PYTHON_CLIENT@", addClient(home, ".whl"));
@@ -48,6 +54,31 @@ final class Starter {
     }
   }
 
+  /** Only the container image has this file, which replaces the launch script there. */
+  private static boolean isImage(Path home) {
+    return Files.exists(home.resolve("node.options"));
+  }
+
+  /**
+   * Adds the program, because the project runs on the host, which cannot see the image's files.
+   * Returns its path in the project. The class cache would not fit the copied jars.
+   */
+  private String addProgram(Path home) throws IOException {
+    for (String part : List.of("bin", "legal", "lib", "runtime")) {
+      for (Path file : filesIn(home.resolve(part))) {
+        if (!file.toString().endsWith(".aot")) {
+          programFiles.put(Path.of(PROGRAM).resolve(home.relativize(file)), file);
+        }
+      }
+    }
+    return PROGRAM;
+  }
+
+  /** Returns whether the project gets its own copy of the program. */
+  boolean includesProgram() {
+    return !programFiles.isEmpty();
+  }
+
   /** Adds a client's package, and returns its path in the project. */
   private String addClient(Path home, String extension) throws IOException {
     Path clients = home.resolve("clients");
@@ -62,9 +93,6 @@ final class Starter {
         "starling: a project needs the client library "
             + clients.resolve("*" + extension)
             + ", which this installation lacks.\n"
-            + "The container image cannot create projects, because a project starts its own node"
-            + " on your machine. Install Starling's archive or Debian package there, and run its"
-            + " 'starling init'.\n"
             + "If you have built Starling yourself, install Node.js and build it again.");
   }
 
@@ -77,6 +105,9 @@ final class Starter {
   /** Writes the project. If any existing file is in the way, it writes nothing. */
   void writeTo(Path folder) throws IOException {
     Set<String> conflicts = new TreeSet<>();
+    if (includesProgram() && Files.exists(folder.resolve(PROGRAM), NOFOLLOW_LINKS)) {
+      conflicts.add(folder.resolve(PROGRAM).toString());
+    }
     for (Path name : files.keySet()) {
       Path file = folder.resolve(name);
       for (Path path = file; path != null; path = path.getParent()) {
@@ -92,9 +123,15 @@ final class Starter {
               + String.join("\n  ", conflicts));
     }
     for (var file : files.entrySet()) {
-      Path path = folder.resolve(file.getKey()).toAbsolutePath();
-      Files.createDirectories(path.getParent());
-      Files.write(path, file.getValue(), CREATE_NEW);
+      Files.write(withParents(folder.resolve(file.getKey())), file.getValue(), CREATE_NEW);
     }
+    for (var file : programFiles.entrySet()) {
+      Files.copy(file.getValue(), withParents(folder.resolve(file.getKey())));
+    }
+  }
+
+  private static Path withParents(Path file) throws IOException {
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    return file;
   }
 }

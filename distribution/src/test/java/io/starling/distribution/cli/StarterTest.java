@@ -7,6 +7,7 @@ import io.starling.distribution.cli.Starter.Language;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,9 +51,18 @@ class StarterTest {
   }
 
   @Test
-  void theImageSaysWhatToInstall(@TempDir Path image) {
-    assertThatThrownBy(() -> new Starter(image, Language.TYPESCRIPT))
-        .hasMessageContainingAll("container image", "archive or Debian package");
+  void theImageCopiesItsProgramIntoTheProject() throws IOException {
+    for (String name :
+        List.of("node.options", "bin/starling", "legal/a", "lib/a.jar", "lib/a.aot", "runtime/a")) {
+      Files.createDirectories(home.resolve(name).getParent());
+      assertThat(Files.createFile(home.resolve(name)).toFile().setExecutable(true)).isTrue();
+    }
+
+    new Starter(home, Language.TYPESCRIPT).writeTo(project);
+
+    assertThat(project.resolve(".env")).content().contains("STARLING_HOME=\".program\"");
+    assertThat(project.resolve(".program/bin/starling")).isExecutable();
+    assertThat(project.resolve(".program/lib").toFile().list()).containsExactly("a.jar");
   }
 
   @Test
