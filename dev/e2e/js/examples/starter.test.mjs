@@ -23,7 +23,7 @@ async function init(t, language) {
   await terminal.run(`starling init . --language ${language}`)
   assert.match(terminal.output, /npm start/)
   await terminal.run('PATH=${PATH#*:}; unset STARLING_HOME PYTHONPATH NODE_TEST_CONTEXT; export npm_config_offline=true PIP_NO_INDEX=1')
-  return { folder, terminal }
+  return { folder, terminal, openTerminal }
 }
 
 test('a TypeScript project passes its test and its type check', async t => {
@@ -34,8 +34,8 @@ test('a TypeScript project passes its test and its type check', async t => {
   assert.equal(read(TEMPLATES, 'common/api.ts'), read(folder, 'api.ts'), "run 'starling generate' again")
 })
 
-expensiveTest('a TypeScript project serves its page, and follows an edit of its service', async t => {
-  const { folder, terminal } = await init(t, 'typescript')
+expensiveTest('a TypeScript project serves its page, and follows edits of its service and contract', async t => {
+  const { folder, terminal, openTerminal } = await init(t, 'typescript')
   terminal.start('exec npm start')
   await terminal.expect('Ctrl-C stops everything.\nThe service is ready.')
   const [, url] = terminal.output.match(/Open (\S+)/)
@@ -43,6 +43,19 @@ expensiveTest('a TypeScript project serves its page, and follows an edit of its 
 
   writeFileSync(join(folder, 'service/main.ts'), read(folder, 'service/main.ts').replace('is ready', 'has changed'))
   await terminal.expect('The service has changed.')
+
+  const contract = read(folder, 'contract.yaml')
+  writeFileSync(join(folder, 'contract.yaml'), contract.replace('topics:', 'topcs:'))
+  await terminal.expect('Fix contract.yaml, and save it again.')
+  assert.match(terminal.output, /topcs/)
+  rmSync(join(folder, 'contract.yaml'))
+  writeFileSync(join(folder, 'contract.yaml'), `${contract}  app.alerts:\n    payload: {type: string}\n`)
+  await terminal.expect('Loaded contract.yaml, and generated its types.')
+  assert.match(read(folder, 'api.ts'), /app\.alerts/)
+
+  const commands = openTerminal()
+  await commands.run('starling status && starling contract export app')
+  assert.match(commands.output, /app\.alerts/)
 
   const browser = await launch()
   t.after(() => browser.close())
@@ -57,6 +70,7 @@ expensiveTest('a TypeScript project serves its page, and follows an edit of its 
   assert.deepEqual(ada.errors, [])
 
   const [, console] = terminal.output.match(/console is at (\S+)\./)
+  assert.equal(console, 'http://127.0.0.1:5273/console')
   await terminal.stop('SIGINT')
   await eventually(() => fetch(console).then(() => false, () => true), () => 'the node has outlived Ctrl-C')
 })

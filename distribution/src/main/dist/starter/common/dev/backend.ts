@@ -11,18 +11,22 @@ if (existsSync('.env')) process.loadEnvFile()
 export const port = Number(process.env.PORT ?? 5173)
 
 /** Without a data directory, the node starts empty and leaves nothing behind. */
-export async function startBackend(dataDir?: string) {
+export async function startBackend(dataDir?: string, consolePort?: number) {
   const config = {
     realms: [],
     listeners: { http: { origins: [`http://localhost:${port}`, `http://127.0.0.1:${port}`] } },
   }
-  const node = await startNode({ config, dataDir })
+  const node = await startNode({ config, dataDir, consolePort })
+  async function loadContract() {
+    const { stderr } = await node.run('contract', 'load', 'app', 'contract.yaml', '--force')
+    process.stderr.write(stderr)
+    await generate()
+  }
   try {
     await node.run('apply', 'dev/passwords.yaml')
-    const contract = await node.run('contract', 'load', 'app', 'contract.yaml', '--force')
+    await loadContract()
     const realm = await node.run('apply', 'realm.yaml', '--prune')
-    process.stderr.write(contract.stderr + realm.stderr)
-    generate('typescript', 'api.ts')
+    process.stderr.write(realm.stderr)
 
     const [command, ...args] = prepareService()
     const env = { ...process.env, APP_URL: node.url, APP_PASSWORD: 'open sesame' }
@@ -31,6 +35,7 @@ export async function startBackend(dataDir?: string) {
     process.on('exit', () => service.kill('SIGKILL'))
     return {
       node,
+      loadContract,
       restartService() {
         service.kill()
         service = startService()

@@ -1,9 +1,13 @@
-import { execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { typedModules } from './service'
 
-/** Writes the contract's typed module. */
-export function generate(language: string, output: string) {
+/** Writes the contract's typed modules. */
+export async function generate() {
   const home = process.env.STARLING_HOME
   const starling = home ? join(home, 'bin/starling') : 'starling'
-  execFileSync(starling, ['generate', language, 'contract.yaml', '--output', output], { stdio: 'inherit' })
+  for (const [language, output] of Object.entries(typedModules)) {
+    await promisify(execFile)(starling, ['generate', language, 'contract.yaml', '--output', output])
+  }
 }

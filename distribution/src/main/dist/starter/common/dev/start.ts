@@ -1,12 +1,21 @@
 // `npm start`: runs the node, the service and the page until Ctrl-C.
+import { watchFile, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { createServer } from 'vite'
 import { port, startBackend } from './backend'
 
-const { node, restartService, stop } = await startBackend('data').catch((error) => {
-  console.error(error.message)
-  process.exit(1)
-})
+const consolePort = port + 100
+const portAdvice = `To use other ports, run: PORT=${port + 1} npm start`
+
+const { node, loadContract, restartService, stop } = await startBackend('data', consolePort).catch(
+  (error) => {
+    console.error(error.message)
+    if (/in use/i.test(error.message)) console.error(portAdvice)
+    process.exit(1)
+  },
+)
+writeFileSync('data/url', `ws://127.0.0.1:${consolePort}/ws\n`) // Commands such as `starling status` read it.
+
 const web = await createServer({
   root: 'web',
   clearScreen: false,
@@ -17,11 +26,23 @@ const web = await createServer({
     fs: { allow: ['.', '../api.ts', '../node_modules'] }, // The folder data contains secrets.
   },
 })
-web.watcher.add(resolve('service')).on('change', (file) => {
-  if (file.startsWith(resolve('service')) && /\.(ts|py)$/.test(file)) restartService()
+web.watcher.add([resolve('service'), resolve('api.ts')]).on('change', (file) => {
+  const isServiceCode = file.startsWith(resolve('service')) && /\.(ts|py)$/.test(file)
+  if (isServiceCode || file === resolve('api.ts')) restartService()
 })
+
+// Loads run one after another, so the last save wins. Polling also notices a file that is replaced.
+let loading = Promise.resolve()
+watchFile('contract.yaml', { interval: 250 }, () => {
+  loading = loading.then(loadContract).then(
+    () => console.log('Loaded contract.yaml, and generated its types.'),
+    (error) =>
+      console.error(`${(error.stderr || error.message).trim()}\nFix contract.yaml, and save it again.`),
+  )
+})
+
 await web.listen().catch(async (error) => {
-  console.error(`${error.message}. To use another port, run: PORT=${port + 1} npm start`)
+  console.error(`${error.message}. ${portAdvice}`)
   await stop()
   process.exit(1)
 })
