@@ -15,6 +15,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,22 +34,29 @@ record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part
   static FileAnswer of(Path file, OpenFile opened, HttpExchange exchange) {
     HttpHeaders asked = exchange.headers();
     long size = opened.attributes().size();
+    HttpHeaders headers =
+        new DefaultHttpHeaders()
+            .set(HttpHeaderNames.CONTENT_TYPE, MediaTypes.of(String.valueOf(file.getFileName())))
+            .set(HttpHeaderNames.CACHE_CONTROL, "no-cache")
+            .set("X-Content-Type-Options", "nosniff");
+    boolean compresses = Compression.negotiate(asked, headers, size);
     String tag =
         "\""
             + Long.toHexString(opened.attributes().lastModifiedTime().toMillis())
             + "-"
             + Long.toHexString(size)
+            + (compresses ? "-gzip" : "")
             + "\"";
-    HttpHeaders headers =
-        new DefaultHttpHeaders()
-            .set(HttpHeaderNames.CONTENT_TYPE, MediaTypes.of(String.valueOf(file.getFileName())))
-            .set(HttpHeaderNames.ETAG, tag)
-            .set(HttpHeaderNames.CACHE_CONTROL, "no-cache")
-            .set(HttpHeaderNames.ACCEPT_RANGES, "bytes")
-            .set("X-Content-Type-Options", "nosniff");
+    // Weak, because another node's zlib can produce other bytes.
+    headers.set(HttpHeaderNames.ETAG, compresses ? "W/" + tag : tag);
     if (isKnown(asked.get(HttpHeaderNames.IF_NONE_MATCH), tag)) {
       return new FileAnswer(HttpResponseStatus.NOT_MODIFIED, headers, NOTHING);
     }
+    if (compresses) {
+      headers.set(HttpHeaderNames.CONTENT_ENCODING, "gzip");
+      return new FileAnswer(HttpResponseStatus.OK, headers, new FileRange(0, size));
+    }
+    headers.set(HttpHeaderNames.ACCEPT_RANGES, "bytes");
     String same = asked.get(HttpHeaderNames.IF_RANGE);
     boolean mayBePart =
         exchange.method().equals(HttpMethod.GET) && (same == null || same.equals(tag));
@@ -76,20 +84,25 @@ record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part
    * @throws IOException when the file cannot be read, and nothing was sent
    */
   void send(OpenFile opened, HttpExchange exchange) throws IOException {
+    boolean compresses = headers.contains(HttpHeaderNames.CONTENT_ENCODING);
+    UnaryOperator<byte[]> encoder =
+        compresses ? new GzipEncoder(part.length())::next : UnaryOperator.identity();
     if (part.length() <= PIECE) {
       exchange.respond(
           new DefaultFullHttpResponse(
               HttpVersion.HTTP_1_1,
               status,
-              Unpooled.wrappedBuffer(read(opened, part)),
+              Unpooled.wrappedBuffer(encoder.apply(read(opened, part))),
               headers,
               EmptyHttpHeaders.INSTANCE));
       return;
     }
-    headers.set(HttpHeaderNames.CONTENT_LENGTH, part.length());
+    if (!compresses) {
+      headers.set(HttpHeaderNames.CONTENT_LENGTH, part.length());
+    }
     exchange.begin(new DefaultHttpResponse(HttpVersion.HTTP_1_1, status, headers));
     try {
-      if (exchange.method().equals(HttpMethod.HEAD) || sendPieces(opened, exchange)) {
+      if (exchange.method().equals(HttpMethod.HEAD) || sendPieces(opened, encoder, exchange)) {
         exchange.end();
       }
     } catch (IOException unreadable) {
@@ -97,23 +110,24 @@ record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part
     }
   }
 
-  private boolean sendPieces(OpenFile opened, HttpExchange exchange) throws IOException {
+  private boolean sendPieces(OpenFile opened, UnaryOperator<byte[]> encoder, HttpExchange exchange)
+      throws IOException {
     long end = part.from() + part.length();
     boolean isThere = true;
     for (long at = part.from(); at < end && isThere; at += PIECE) {
-      ByteBuffer piece = read(opened, new FileRange(at, Math.min(PIECE, end - at)));
+      byte[] piece = encoder.apply(read(opened, new FileRange(at, Math.min(PIECE, end - at))));
       isThere = exchange.write(Unpooled.wrappedBuffer(piece)).join();
     }
     return isThere;
   }
 
-  private static ByteBuffer read(OpenFile opened, FileRange piece) throws IOException {
+  private static byte[] read(OpenFile opened, FileRange piece) throws IOException {
     ByteBuffer octets = ByteBuffer.allocate((int) piece.length());
     while (octets.hasRemaining()) {
       if (opened.channel().read(octets, piece.from() + octets.position()) < 0) {
         throw new EOFException("the file was truncated while it was being read");
       }
     }
-    return octets.flip();
+    return octets.array();
   }
 }

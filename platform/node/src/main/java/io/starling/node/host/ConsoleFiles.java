@@ -4,10 +4,13 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.files.Compression;
+import io.starling.kit.files.GzipEncoder;
 import io.starling.kit.files.MediaTypes;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
@@ -65,7 +68,9 @@ public final class ConsoleFiles {
   private static void answer(HttpExchange exchange, String name) {
     try (InputStream file = NAME.matcher(name).matches() ? open(name) : null) {
       exchange.respond(
-          file == null ? missing(name).answer().response() : found(name, file.readAllBytes()));
+          file == null
+              ? missing(name).answer().response()
+              : found(name, file.readAllBytes(), exchange.headers()));
     } catch (IOException unreadable) {
       exchange.respond(missing(name).answer().response());
     }
@@ -92,7 +97,7 @@ public final class ConsoleFiles {
     return response;
   }
 
-  private static FullHttpResponse found(String name, byte[] content) {
+  private static FullHttpResponse found(String name, byte[] content, HttpHeaders request) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.OK, Unpooled.wrappedBuffer(content));
@@ -106,6 +111,10 @@ public final class ConsoleFiles {
         .set("Cross-Origin-Opener-Policy", "same-origin")
         .set("Referrer-Policy", "no-referrer")
         .set("X-Content-Type-Options", "nosniff");
+    if (Compression.negotiate(request, response.headers(), content.length)) {
+      response.headers().set(HttpHeaderNames.CONTENT_ENCODING, "gzip");
+      return response.replace(Unpooled.wrappedBuffer(GzipEncoder.encode(content)));
+    }
     return response;
   }
 }

@@ -6,8 +6,10 @@ import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
+import java.net.URLConnection;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,19 @@ class ConsoleTest {
         .doesNotContain("unsafe", "http");
     assertThat(get("/console/assets/test-1.css").headers().firstValue("Cache-Control"))
         .contains("max-age=31536000, immutable");
+  }
+
+  @Test
+  void assetsAreCompressedOnRequest() throws IOException {
+    HttpResponse<String> plain = get("/console/assets/test-2.css");
+    URLConnection request = plain.uri().toURL().openConnection();
+    request.setRequestProperty("Accept-Encoding", "gzip");
+
+    assertThat(request.getContentEncoding()).isEqualTo("gzip");
+    assertThat(request.getHeaderField("Vary")).isEqualTo("accept-encoding");
+    try (var body = new GZIPInputStream(request.getInputStream())) {
+      assertThat(body).hasContent(plain.body());
+    }
   }
 
   @Test
