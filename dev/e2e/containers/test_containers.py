@@ -1,10 +1,12 @@
 """The image, as people start it who have never heard of Starling."""
 
 import json
+import os
 import re
+import subprocess
 
 import pytest
-from e2e.containers.podman import IMAGE, QUICK_START, ROOT, Container, podman
+from e2e.containers.podman import DEADLINE, IMAGE, QUICK_START, ROOT, Container, podman
 
 pytestmark = pytest.mark.usefixtures('image')
 
@@ -23,6 +25,13 @@ def test_the_image_is_small_and_has_no_shell_and_no_root():
     assert files.returncode == 0
     for shell in ('/bin/sh', '/bin/bash', '/usr/bin/sh', '/bin/busybox'):
         assert podman('run', '--rm', f'--entrypoint={shell}', IMAGE, '-c', 'true', check=False).returncode == 127
+
+
+def test_init_creates_a_project_whose_program_runs_on_the_host(tmp_path):
+    podman('run', '--rm', '--network=none', f'--user={os.getuid()}', f'--volume={tmp_path}:/work', '--workdir=/work', IMAGE, 'init', 'app', '--language=python')
+
+    generate = ['.program/bin/starling', 'generate', 'typescript', 'contract.yaml']
+    assert subprocess.check_output(generate, cwd=tmp_path / 'app', timeout=DEADLINE) == (tmp_path / 'app/api.ts').read_bytes()
 
 
 def test_without_any_configuration_one_user_gets_in_and_nobody_else():
