@@ -1,15 +1,13 @@
 import asyncio
 import contextlib
-import os
 
 import api
-from starling_wamp import connect, logins
+from connection import app, hide_errors
 from starling_wamp.typed import Call
-
-app = connect(os.environ['APP_URL'], realm='app', login=logins.password('service', os.environ['APP_PASSWORD']))
 
 
 @api.post.handler(app, invoke='roundrobin', disclose_caller=True)
+@hide_errors()
 async def post(request: api.PostArguments, call: Call[object]) -> api.Message:
     # The node names the caller, so users cannot post in each other's names.
     author = call.invocation.caller
