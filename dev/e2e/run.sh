@@ -303,12 +303,18 @@ run_examples() {
   run_with_example examples
 }
 
+has_postgres() {
+  compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || command -v initdb >/dev/null
+}
+
 run_workspace() {
-  compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || command -v initdb >/dev/null || { missing workspace "no PostgreSQL"; return; }
+  has_postgres || { missing workspace "no PostgreSQL"; return; }
   run_with_example workspace
 }
 
 run_starter() {
+  has_postgres || { missing starter "no PostgreSQL"; return; }
+  [[ -x $here/target/python-starter/bin/python ]] || { missing starter "no environment with asyncpg"; return; }
   STARLING_E2E_STARTER=all run_with_example starter
 }
 

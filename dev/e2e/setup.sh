@@ -96,6 +96,7 @@ from_conda_forge python-client "the Python client and the client scenarios canno
   autobahn=25.12 cbor2 cryptography fastapi httpx msgpack-python opentelemetry-sdk pydantic=2 pytest=9 pytest-asyncio=1 pytest-timeout pyyaml types-pyyaml uvloop
 ! $for_all_suites || from_conda_forge python-frameworks "the Python client is not tried in frameworks" python=3.11 pip websockets=16 \
   celery=5.6 django=5.2 eventlet fastapi gevent gunicorn=25.3 tornado uvicorn=0.48 uvloop
+! $for_all_suites || from_conda_forge python-starter "the starter projects cannot be tested" python=3.11 pip websockets=16 asyncpg
 
 if [[ ${1:-} == engines || ${1:-} == long ]]; then
   from_conda_forge docker-compose "docker/compose.yaml is not tried with Docker" docker-compose

@@ -21,6 +21,7 @@ STARTED_BY = {
     'dev/release/hello/src/test/java/HelloTest.java': ('dev/release/test_installed.py', "HERE / 'hello'"),
     'dev/release/test_installed.py': ('dev/scripts/release', 'test_installed.py'),
     'distribution/src/main/dist/starter/common/test/post.test.ts': ('dev/e2e/js/examples/starter.test.mjs', 'passes its test'),
+    'distribution/src/main/dist/starter/postgres/common/test/post.test.ts': ('dev/e2e/js/examples/starter.test.mjs', '--postgres'),
     'docker/monitoring/rules/starling.test.yml': ('dev/e2e/containers/test_monitoring.py', 'starling.test.yml'),
 }
 

@@ -1,6 +1,6 @@
 // Creates projects with `starling init`, and runs their commands.
 import assert from 'node:assert/strict'
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { launch } from '../lib/browser.mjs'
@@ -14,13 +14,13 @@ const expensiveTest = (name, body) => process.env.STARLING_E2E_STARTER && test(n
 const read = (...path) => readFileSync(join(...path), 'utf8')
 
 /** The project gets the npm packages of examples/workspace, so both must ask for the same versions. */
-async function init(t, language) {
-  const { folder, openTerminal } = workspace(t, `starter in ${language}`, WORKSPACE)
+async function init(t, language, options = '') {
+  const { folder, openTerminal } = workspace(t, `starter in ${language}${options}`, WORKSPACE)
   for (const stale of ['.package-lock.json', '@starling-wamp']) {
     rmSync(join(folder, 'node_modules', stale), { recursive: true })
   }
   const terminal = openTerminal()
-  await terminal.run(`starling init . --language ${language}`)
+  await terminal.run(`starling init . --language ${language} ${options}`)
   assert.match(terminal.output, /npm start/)
   await terminal.run('PATH=${PATH#*:}; unset STARLING_HOME PYTHONPATH NODE_TEST_CONTEXT; export npm_config_offline=true PIP_NO_INDEX=1')
   return { folder, terminal, openTerminal }
@@ -81,3 +81,22 @@ expensiveTest('a Python project passes its test, and builds its page', async t =
   assert.match(terminal.output, /pass 1\n[^]*built in/)
   assert.equal(read(TEMPLATES, 'python/service/api.py'), read(folder, 'service/api.py'), "run 'starling generate' again")
 })
+
+for (const [language, types] of [['typescript', 'common/api.ts'], ['python', 'python/service/api.py']]) {
+  expensiveTest(`a PostgreSQL project in ${language} passes its test in a temporary database`, async t => {
+    const { folder, terminal, openTerminal } = await init(t, language, '--postgres')
+    await terminal.run(`. '${WORKSPACE}/database.sh'; PATH='${ROOT}/dev/e2e/target/python-starter/bin':$PATH`)
+    const server = openTerminal()
+    server.start(`. '${WORKSPACE}/database.sh'; serve_database`)
+    await server.expect('ready to accept connections')
+    t.after(() => rmSync(realpathSync(join(folder, 'data/postgres')), { recursive: true }))
+
+    await terminal.run('npm test && npm run build')
+    assert.match(terminal.output, /fails_once[^]*pass 1\n[^]*built in/)
+    assert.doesNotMatch(terminal.output, /starling: warning/)
+    assert.equal(read(TEMPLATES, 'postgres', types), read(folder, types.replace(/^\w+/, '.')), "run 'starling generate' again")
+
+    await terminal.run(`psql -Atc "SELECT 'left', count(*), to_regclass('revisions') FROM pg_database WHERE datname LIKE 'test%'"`)
+    assert.match(terminal.output, /^left\|0\|$/m)
+  })
+}

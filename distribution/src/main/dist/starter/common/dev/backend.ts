@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { startNode } from '@starling-wamp/client/testing'
+import { openDatabase } from './database' // @POSTGRES@
 import { generate } from './generate'
 import { prepareService } from './service'
 
@@ -12,8 +13,10 @@ export const port = Number(process.env.PORT ?? 5173)
 
 /** Without a data directory, the node starts empty and leaves nothing behind. */
 export async function startBackend(dataDir?: string, consolePort?: number) {
+  const database = await openDatabase({ temporary: !dataDir }) // @POSTGRES@
   const config = {
     realms: [],
+    postgres: { connections: { default: { url: database.url } } }, // @POSTGRES@
     listeners: { http: { origins: [`http://localhost:${port}`, `http://127.0.0.1:${port}`] } },
   }
   const node = await startNode({ config, dataDir, consolePort })
@@ -27,14 +30,21 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
     await loadContract()
     const realm = await node.run('apply', 'realm.yaml', '--prune')
     process.stderr.write(realm.stderr)
+    await node.run('postgres', 'load', 'outbox.yaml') // @POSTGRES@
 
     const [command, ...args] = prepareService()
-    const env = { ...process.env, APP_URL: node.url, APP_PASSWORD: 'open sesame' }
+    const env = {
+      ...process.env,
+      APP_URL: node.url,
+      APP_PASSWORD: 'open sesame',
+      DATABASE_URL: database.url, // @POSTGRES@
+    }
     const startService = () => spawn(command, args, { env, stdio: 'inherit' })
     let service = startService()
     process.on('exit', () => service.kill('SIGKILL'))
     return {
       node,
+      database, // @POSTGRES@
       loadContract,
       restartService() {
         service.kill()
@@ -43,10 +53,12 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
       async stop() {
         service.kill('SIGKILL')
         await node.stop()
+        await database.close() // @POSTGRES@
       },
     }
   } catch (error) {
     await node.stop()
+    await database.close() // @POSTGRES@
     throw error
   }
 }

@@ -30,6 +30,11 @@ final class InitCommand implements Callable<Integer> {
       description = "The service's language: typescript or python. Default: typescript.")
   private Starter.Language language = Starter.Language.TYPESCRIPT;
 
+  @Option(
+      names = "--postgres",
+      description = "Adds a PostgreSQL table with an outbox, a live list and a retried task.")
+  private boolean postgres;
+
   InitCommand(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -38,7 +43,7 @@ final class InitCommand implements Callable<Integer> {
   public Integer call() {
     Path home = CodeLocation.of(InitCommand.class).resolve("../..").normalize();
     try {
-      Starter starter = new Starter(home, language);
+      Starter starter = new Starter(home, language, postgres);
       starter.writeTo(folder);
       if (starter.includesProgram()) {
         terminal.print(
@@ -52,7 +57,10 @@ final class InitCommand implements Callable<Integer> {
     }
     String path = folder.toString();
     String quoted = path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
-    terminal.print("Created the project. To install and start it, run:");
+    terminal.print(
+        postgres
+            ? "Created the project. Add DATABASE_URL=postgresql://... to its file .env, and run:"
+            : "Created the project. To install and start it, run:");
     terminal.print("  cd " + quoted + " && npm start");
     return ExitCode.DONE;
   }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A new project: the templates in an installation's folder {@code starter}, and its clients. */
@@ -28,22 +29,26 @@ final class Starter {
   /** The project's folder for a copy of the program. */
   static final String PROGRAM = ".program";
 
+  /** A template line that only a project with PostgreSQL gets, without the marking comment. */
+  private static final Pattern POSTGRES_LINE = Pattern.compile("(?m)^(.*) (?:#|//) @POSTGRES@\\R");
+
   private final Map<Path, byte[]> files = new TreeMap<>();
 
   /** The source of each file in {@link #PROGRAM}. */
   private final Map<Path, Path> programFiles = new TreeMap<>();
 
-  Starter(Path home, Language language) throws IOException {
+  Starter(Path home, Language language, boolean postgres) throws IOException {
     Map<String, String> placeholders = new HashMap<>();
     placeholders.put("@HOME@", isImage(home) ? addProgram(home) : home.toString());
     placeholders.put("@TYPESCRIPT_CLIENT@", addClient(home, ".tgz"));
     if (language == Language.PYTHON) {
       placeholders.put("@PYTHON_CLIENT@", addClient(home, ".whl"));
     }
-    for (String part : List.of("common", language.name().toLowerCase(Locale.ROOT))) {
+    for (String part : templateFolders(language, postgres)) {
       Path templates = home.resolve("starter").resolve(part);
       for (Path template : filesIn(templates)) {
-        String text = Files.readString(template);
+        String text =
+            POSTGRES_LINE.matcher(Files.readString(template)).replaceAll(postgres ? "$1\n" : "");
         for (var placeholder : placeholders.entrySet()) {
           text = text.replace(placeholder.getKey(), placeholder.getValue());
         }
@@ -77,6 +82,14 @@ final class Starter {
   /** Returns whether the project gets its own copy of the program. */
   boolean includesProgram() {
     return !programFiles.isEmpty();
+  }
+
+  /** A later folder's file replaces an earlier one of the same name. */
+  private static List<String> templateFolders(Language language, boolean postgres) {
+    String service = language.name().toLowerCase(Locale.ROOT);
+    return postgres
+        ? List.of("common", service, "postgres/common", "postgres/" + service)
+        : List.of("common", service);
   }
 
   /** Adds a client's package, and returns its path in the project. */

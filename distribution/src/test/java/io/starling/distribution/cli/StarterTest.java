@@ -29,7 +29,7 @@ class StarterTest {
     Path own =
         Files.writeString(Files.createDirectory(project.resolve("web")).resolve("a"), "mine");
 
-    new Starter(home, Language.TYPESCRIPT).writeTo(project);
+    new Starter(home, Language.TYPESCRIPT, false).writeTo(project);
 
     assertThat(own).hasContent("mine");
     assertThat(project.resolve(".gitignore")).exists();
@@ -38,11 +38,22 @@ class StarterTest {
   }
 
   @Test
+  void onlyAPostgresProjectGetsTheMarkedLines(@TempDir Path plain) throws IOException {
+    new Starter(home, Language.TYPESCRIPT, true).writeTo(project);
+    new Starter(home, Language.TYPESCRIPT, false).writeTo(plain);
+
+    assertThat(project.resolve("package.json")).content().contains("\"pg\"").doesNotContain("//");
+    assertThat(project.resolve("service/main.ts")).content().contains("INSERT INTO");
+    assertThat(plain.resolve("dev/backend.ts")).content().doesNotContainIgnoringCase("postgres");
+    assertThat(plain.resolve("schema.sql")).doesNotExist();
+  }
+
+  @Test
   void aConflictWritesNothing() throws IOException {
     Path own = Files.writeString(project.resolve("package.json"), "mine");
     Files.createFile(project.resolve("web"));
     Files.createSymbolicLink(project.resolve("realm.yaml"), project.resolve("missing"));
-    Starter starter = new Starter(home, Language.TYPESCRIPT);
+    Starter starter = new Starter(home, Language.TYPESCRIPT, false);
 
     assertThatThrownBy(() -> starter.writeTo(project))
         .hasMessageContainingAll("package.json", "/web", "realm.yaml");
@@ -58,7 +69,7 @@ class StarterTest {
       assertThat(Files.createFile(home.resolve(name)).toFile().setExecutable(true)).isTrue();
     }
 
-    new Starter(home, Language.TYPESCRIPT).writeTo(project);
+    new Starter(home, Language.TYPESCRIPT, false).writeTo(project);
 
     assertThat(project.resolve(".env")).content().contains("STARLING_HOME=\".program\"");
     assertThat(project.resolve(".program/bin/starling")).isExecutable();
@@ -67,7 +78,7 @@ class StarterTest {
 
   @Test
   void aMissingClientIsNamed() {
-    assertThatThrownBy(() -> new Starter(home, Language.PYTHON))
+    assertThatThrownBy(() -> new Starter(home, Language.PYTHON, false))
         .hasMessageContaining("clients/*.whl");
   }
 }

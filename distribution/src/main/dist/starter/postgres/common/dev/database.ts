@@ -1,0 +1,40 @@
+import { randomBytes } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { Client } from 'pg'
+import { starling } from './generate'
+
+async function execute(url: string, sql: string) {
+  const client = new Client(url)
+  await client.connect().catch((error) => {
+    throw new Error(`Cannot connect to DATABASE_URL: ${error.message || error.code}`)
+  })
+  await client.query(sql).finally(() => client.end())
+}
+
+/** Applies the schema to the database in DATABASE_URL, or to a temporary one on the same server. */
+export async function openDatabase({ temporary }: { temporary: boolean }) {
+  const server = process.env.DATABASE_URL
+  if (!server) throw new Error('Add DATABASE_URL=postgresql://USER:PASSWORD@localhost/DATABASE to .env')
+  const url = new URL(server)
+  const name = `test_${randomBytes(8).toString('hex')}`
+  if (temporary) {
+    await execute(server, `CREATE DATABASE ${name}`)
+    url.pathname = name
+    url.searchParams.delete('dbname')
+  }
+  const database = {
+    url: url.href,
+    execute: (sql: string) => execute(url.href, sql),
+    async close() {
+      if (temporary) await execute(server, `DROP DATABASE ${name} WITH (FORCE)`)
+    },
+  }
+  try {
+    await database.execute((await starling('postgres', 'schema')).stdout)
+    await database.execute(readFileSync('schema.sql', 'utf8'))
+    return database
+  } catch (error) {
+    await database.close()
+    throw error
+  }
+}

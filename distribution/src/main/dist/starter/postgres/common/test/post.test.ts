@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { password, watchMap } from '@starling-wamp/client'
+import { type Message, post, sendMail } from '../api'
+import { startBackend } from '../dev/backend'
+
+test('a message is stored once, listed and mailed', { timeout: 300_000 }, async (t) => {
+  const { node, database, stop } = await startBackend()
+  t.after(stop)
+  const ada = await node.connect({ realm: 'app', login: password('ada', 'open sesame') })
+  const list = await watchMap<Message>(ada, { uri: 'app.messages.', match: 'prefix' })
+  const until = (holds: () => unknown) => new Promise((done) => list.onChange(() => holds() && done(true)))
+
+  // The task's first attempt fails, so only a retry can mark the message as mailed.
+  await database.execute(`CREATE SEQUENCE attempts;
+    ALTER TABLE messages ADD CONSTRAINT fails_once CHECK (NOT mailed OR nextval('attempts') > 1)`)
+  await post.call(ada, { id: '1', text: 'Hello' })
+  await post.call(ada, { id: '1', text: 'Hello' })
+  await until(() => list.get('app.messages.1')?.mailed)
+  assert.deepEqual([...list.values.values()], [{ id: 1, author: 'ada', text: 'Hello', mailed: true }])
+  await assert.rejects(sendMail.call(ada, { id: 1 }), { uri: 'wamp.error.not_authorized' })
+
+  await database.execute('DELETE FROM messages')
+  await until(() => list.values.size === 0)
+
+  // The service logs the database's error, but the caller does not learn it.
+  await database.execute('DROP TABLE messages')
+  await assert.rejects(post.call(ada, { id: '2', text: 'Hi' }), { args: ['Something went wrong.'] })
+})
