@@ -1,0 +1,64 @@
+# Three nodes, two copies of the service and a TLS proxy, on one machine. Start them with deploy/up.sh.
+x-node: &node
+  image: ${STARLING_IMAGE:-starling}
+  read_only: true
+  tmpfs: [/tmp]
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  environment:
+    STARLING__CLUSTER__SECRET: ${CLUSTER_SECRET:?}
+    STARLING__STORE__KEYS: ${STORE_KEYS:?}
+    STARLING__NODE__BOOTSTRAP: ${BOOTSTRAP:-true}
+    STARLING__LISTENERS__HTTP__ORIGINS: https://${DOMAIN:?}
+    STARLING__POSTGRES__CONNECTIONS__DEFAULT__URL: ${PRODUCTION_DATABASE_URL:?} # @POSTGRES@
+    STARLING_AUTHID: # The login of commands, from .env.
+    STARLING_SECRET_FILE:
+  secrets: [admin]
+  configs: [{source: node, target: /etc/starling/starling.yaml}]
+  labels: {checksum: "${NODE_CHECKSUM:-}"}
+  restart: unless-stopped
+  stop_grace_period: 30s
+
+services:
+  node1:
+    <<: *node
+    hostname: node1
+    volumes: ["node1:/data", "backups:/var/backups/starling"]
+    ports: ["127.0.0.1:18081:18081"] # The console, only for this machine.
+  node2:
+    <<: *node
+    hostname: node2
+    volumes: ["node2:/data", "backups:/var/backups/starling"]
+  node3:
+    <<: *node
+    hostname: node3
+    volumes: ["node3:/data", "backups:/var/backups/starling"]
+
+  service:
+    build: {context: .., dockerfile: deploy/service.Dockerfile}
+    scale: 2
+    environment:
+      APP_URL: ws://node1:18080/ws,ws://node2:18080/ws,ws://node3:18080/ws
+      APP_PASSWORD: ${SERVICE_PASSWORD:?}
+      DATABASE_URL: ${PRODUCTION_DATABASE_URL:?} # @POSTGRES@
+    restart: unless-stopped
+
+  proxy:
+    build: {context: .., dockerfile: deploy/proxy.Dockerfile}
+    environment: {DOMAIN: "${DOMAIN:?}"}
+    ports: ["80:80", "443:443"]
+    volumes: ["certificates:/data"]
+    restart: unless-stopped
+
+configs:
+  node: {file: ./node.yaml}
+
+secrets:
+  admin: {file: ./secrets/admin}
+
+volumes:
+  node1:
+  node2:
+  node3:
+  backups:
+  certificates:

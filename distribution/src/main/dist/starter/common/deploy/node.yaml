@@ -1,0 +1,15 @@
+# The configuration of each production node. compose.yaml adds the secrets and the page's origin.
+cluster:
+  name: app
+  join: [node1, node2, node3]
+listeners:
+  http:
+    realms: [app] # Keeps the administrators' realm off the internet.
+    # Only the proxy and the service can reach this listener, on Docker's private network.
+    trusted-proxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16]
+    forwarded-header: x-forwarded-for
+  raw-tcp: {enabled: false}
+store:
+  backups: /var/backups/starling
+  backup-schedule: {every: 24h, offset: 3h, keep: 7}
+realms: [] # up.sh applies realm.yaml.

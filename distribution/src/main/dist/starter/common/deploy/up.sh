@@ -1,0 +1,47 @@
+#!/bin/sh
+# Deploys or updates the project on this machine. The first run needs the domain: sh deploy/up.sh example.com
+set -eu
+cd "$(dirname "$0")"
+starling() { docker compose exec -T node1 starling "$@"; }
+random() { head -c 32 /dev/urandom | base64; }
+
+if [ ! -f .env ]; then
+  settings="DOMAIN=${1:?name the domain, as in: sh deploy/up.sh example.com}
+COMPOSE_PROJECT_NAME=$(echo "$1" | tr '.[:upper:]' '_[:lower:]')
+PRODUCTION_DATABASE_URL='${PRODUCTION_DATABASE_URL:?set it to the URL of an empty database}' # @POSTGRES@
+CLUSTER_SECRET=$(random)
+STORE_KEYS=$(random)
+SERVICE_PASSWORD=$(random)
+ADMIN_PASSWORD=$(random)
+NODE_CHECKSUM="
+  (umask 077 && echo "$settings" >.env)
+  echo 'Save deploy/.env in your secret manager. Without it, the data and the backups cannot be read.'
+fi
+# Compose restarts the nodes when the checksum changes.
+sed -i.old "s/^NODE_CHECKSUM=.*/NODE_CHECKSUM='$(cksum <node.yaml)'/" .env && rm .env.old
+# shellcheck source=/dev/null
+. ./.env
+# The folder keeps this machine's other users out. The nodes' user must be able to read the file.
+mkdir -p secrets && chmod 700 secrets
+echo "$ADMIN_PASSWORD" >secrets/admin && chmod 644 secrets/admin
+docker compose build
+
+if [ "${BOOTSTRAP:-true}" = true ]; then
+  docker compose up --wait node1 node2 node3
+  starling apply - <../realm.yaml
+  echo "$SERVICE_PASSWORD" | starling user password app service --password-file /dev/stdin
+  starling user add starling.master admin --group administrators --password-file /run/secrets/admin
+  # From now on, commands log in as admin, and nodes with empty disks cannot form a second cluster.
+  printf '%s\n' STARLING_AUTHID=admin STARLING_SECRET_FILE=/run/secrets/admin BOOTSTRAP=false >>.env
+fi
+
+# Start any stopped nodes together. Then update one at a time, while the other two serve the clients.
+docker compose up --wait --no-recreate node1 node2 node3
+for node in node1 node2 node3; do docker compose up --wait "$node"; done
+
+starling contract load app /dev/stdin <../contract.yaml
+starling apply - <../realm.yaml
+starling postgres schema | psql -q1 -v ON_ERROR_STOP=1 -f - -f ../schema.sql "$PRODUCTION_DATABASE_URL" # @POSTGRES@
+starling postgres load /dev/stdin <../outbox.yaml # @POSTGRES@
+docker compose up --wait
+echo "The application is at https://$DOMAIN/."
