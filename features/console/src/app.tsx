@@ -5,7 +5,7 @@ import { actAs, call, type Login } from './api'
 import { integrationsOf } from './integrations'
 import { asRefusal, useLoad } from './load'
 import { BOOTSTRAP, logOut, storedLogin } from './login'
-import { Menu } from './menu'
+import { Menu, Tabs } from './menu'
 import { FirstPage } from './pages/first'
 import { LoginPage } from './pages/login'
 import { Failure } from './parts/page'
@@ -60,7 +60,7 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
   }
   const all = realms.value ?? []
   const realm = located.realm || last || all.find((uri) => uri !== 'starling.master') || all[0] || ''
-  // A visit to an integration's page can add or remove a menu entry.
+  // A visit to an integration's page can add or remove a tab.
   const integrations = useLoad(
     async () => (realm ? integrationsOf(login, realm) : []),
     [login, realm, located.entry?.group === 'Integrations' && visit],
@@ -76,6 +76,7 @@ function Console({ login, leave }: { login: Login; leave: () => void }) {
           <Menu located={located} visit={visit} leave={leave} />
           <div>
             <TopBar located={located} />
+            <Tabs located={located} />
             <main id="content" tabIndex={-1} key={`${visit}`}>
               <Guard>{pageOf(located)}</Guard>
             </main>

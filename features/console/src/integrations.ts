@@ -19,6 +19,7 @@ const TEXTS: Record<string, [title: string, about: string]> = {
   api: ['APIs', 'Specifications that map HTTP requests to calls and events.'],
   bridge: ['Bridges', 'Topics and procedures that this cluster shares with other clusters.'],
   connector: ['Connectors', 'HTTP services that clients call as procedures.'],
+  contract: ['Contract documents', 'The types of procedures and topics.'],
   graphql: ['GraphQL schemas', 'Schemas that map queries, mutations and subscriptions to calls and events.'],
   kafka: ['Kafka rules', 'Rules for writing to and reading from Kafka.'],
   mqtt: ['MQTT sessions', 'Persistent MQTT sessions, which queue messages while their client is offline.'],
@@ -27,6 +28,7 @@ const TEXTS: Record<string, [title: string, about: string]> = {
   postgres: ['PostgreSQL outboxes', 'Tables whose rows are published when their transaction commits.'],
   rabbitmq: ['RabbitMQ rules', 'Rules for sending to and receiving from RabbitMQ.'],
   tool: ['Agent tools', 'Descriptions that offer procedures and topics to AI agents.'],
+  validation: ['Validation rules', 'Which messages are checked against their contract.'],
   webhook: ['Webhooks', 'Durable events that are delivered to an HTTP endpoint, with retries.'],
 }
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import { Logo } from './parts/logo'
-import { entriesOf, GROUPS, type Group, type Located } from './places'
+import { type Group, type Located, MENU, pagesOf } from './places'
 import { useMay, useWho } from './rights'
 import { go, to } from './route'
 
@@ -10,48 +10,19 @@ interface Item {
   needs?: string | undefined
 }
 
-const EXPANDED: Group[] = ['Clients', 'Data']
-
 export function Menu({ located, visit, leave }: { located: Located; visit: number; leave: () => void }) {
-  const { login, realm, realms, integrations } = useWho()
+  const { login, realm, realms } = useWho()
   const [isOpen, setOpen] = useState(false)
-  const { entry, rest } = located
-  // A group that the user has not toggled is expanded if it is a default or has the current page.
-  const [toggled, setToggled] = useState<Partial<Record<Group, boolean>>>({})
-  useEffect(() => {
-    setOpen(false)
-    setToggled((all) => Object.fromEntries(Object.entries(all).filter(([name]) => name !== entry?.group)))
-  }, [visit])
+  const { entry } = located
+  useEffect(() => setOpen(false), [visit])
 
-  const here = entry?.name === 'documents' && rest[0] ? `${entry.href}/${rest[0]}` : entry?.href
-  const entries = entriesOf(login, realm).filter(({ isOptional }) => !isOptional)
-  const used = integrations.value?.filter(({ isUsed, href }) => isUsed || href === here) ?? []
-  const links = (items: Item[]) =>
-    items.map((item) => <Link key={item.href} {...item} isCurrent={item.href === here} />)
+  const links = (groups: readonly Group[]) =>
+    groups.map((group) => {
+      const [first] = pagesOf(group, login, realm)
+      return first && <Link key={group} {...first} title={group} isCurrent={group === entry?.group} />
+    })
   const choose = (uri: string) =>
     go(located.realm && entry?.name ? to('realms', uri, entry.name) : to('realms', uri))
-
-  const group = (name: Group) => {
-    const items = [...(name === 'Integrations' ? used : []), ...entries.filter((it) => it.group === name)]
-    const isExpanded = toggled[name] ?? (EXPANDED.includes(name) || name === entry?.group)
-    return (
-      items.length > 0 && (
-        <div key={name}>
-          <button
-            type="button"
-            class="group"
-            aria-expanded={isExpanded}
-            onClick={() => setToggled({ ...toggled, [name]: !isExpanded })}
-          >
-            {name}
-          </button>
-          <ul aria-label={name} hidden={!isExpanded}>
-            {links(items)}
-          </ul>
-        </div>
-      )
-    )
-  }
 
   return (
     <header class="menu">
@@ -69,7 +40,7 @@ export function Menu({ located, visit, leave }: { located: Located; visit: numbe
       </p>
       <div id="menu" class={isOpen ? 'open' : ''}>
         <nav aria-label="Pages">
-          {!login.realm && <ul>{links(entries.filter((it) => !it.group))}</ul>}
+          {!login.realm && <ul>{links(MENU.top)}</ul>}
           {realm && (
             <p class="field">
               <label for="realm">In the realm</label>
@@ -82,7 +53,8 @@ export function Menu({ located, visit, leave }: { located: Located; visit: numbe
               </select>
             </p>
           )}
-          {GROUPS.map(group)}
+          <ul>{links(MENU.realm)}</ul>
+          <ul>{links(MENU.operations)}</ul>
         </nav>
         <p class="who">
           <span>{login.name ?? login.user}</span>
@@ -92,6 +64,28 @@ export function Menu({ located, visit, leave }: { located: Located; visit: numbe
         </p>
       </div>
     </header>
+  )
+}
+
+/** The pages of the current menu entry. An integration has a tab only while it is in use or open. */
+export function Tabs({ located: { entry, rest } }: { located: Located }) {
+  const { login, realm, integrations } = useWho()
+  if (!entry) {
+    return null
+  }
+  const here = entry.name === 'documents' && rest[0] ? `${entry.href}/${rest[0]}` : entry.href
+  const used = integrations.value?.filter(({ isUsed, href }) => isUsed || href === here) ?? []
+  const tabs = [...pagesOf(entry.group, login, realm), ...(entry.group === 'Integrations' ? used : [])]
+  return (
+    tabs.length > 1 && (
+      <nav class="page-tabs" aria-label={entry.group}>
+        <ul>
+          {tabs.map((tab) => (
+            <Link key={tab.href} {...tab} isCurrent={tab.href === here} />
+          ))}
+        </ul>
+      </nav>
+    )
   )
 }
 

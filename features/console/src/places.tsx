@@ -38,10 +38,14 @@ import { WebhookPage, Webhooks } from './pages/webhooks'
 import { Heading } from './parts/page'
 import { to } from './route'
 
-/** In the order of the menu. */
-export const GROUPS = ['Clients', 'Data', 'Integrations', 'Access', 'Why?', 'Cluster'] as const
+/** The menu's entries, in three blocks. Each entry is a group of pages, which appear as tabs. */
+export const MENU = {
+  top: ['Overview', 'Alarms'],
+  realm: ['Clients', 'Contracts', 'Try it', 'Events', 'Consumers', 'Tasks', 'Integrations', 'Access'],
+  operations: ['Troubleshooting', 'Traffic', 'Realms', 'Nodes', 'Audit log'],
+} as const
 
-export type Group = (typeof GROUPS)[number]
+export type Group = (typeof MENU)[keyof typeof MENU][number]
 
 export interface Kind {
   /** In the address. */
@@ -49,9 +53,8 @@ export interface Kind {
   title: string
   /** The page of the manual that explains it, without `.md`. */
   help: string
-  /** Missing for the links above the groups. */
-  group?: Group
-  /** Whether the menu lists the page only while its integration is in use. */
+  group: Group
+  /** Whether the page has a tab only while its integration is in use. */
   isOptional?: boolean
   /** A procedure that observers may lack, and without which the page is useless. */
   needs?: string
@@ -60,12 +63,12 @@ export interface Kind {
   One?: ComponentType<{ realm: string; id: string; name: string; below: string | undefined }>
 }
 
-const inGroup = (group: Group, ...kinds: Kind[]) => kinds.map((kind) => ({ ...kind, group }))
+const inGroup = (group: Group, ...kinds: Omit<Kind, 'group'>[]) => kinds.map((kind) => ({ ...kind, group }))
 
 /** What all realms share, at `NAME`. */
 const OF_CLUSTER: Kind[] = [
-  { name: '', title: 'Overview', help: 'console', Page: Overview },
-  { name: 'alarms', title: 'Alarms', help: 'alarms', Page: AlarmsPage },
+  { name: '', title: 'Overview', group: 'Overview', help: 'console', Page: Overview },
+  { name: 'alarms', title: 'Alarms', group: 'Alarms', help: 'alarms', Page: AlarmsPage },
   ...inGroup(
     'Integrations',
     {
@@ -86,9 +89,9 @@ const OF_CLUSTER: Kind[] = [
       One: KindPage,
     },
   ),
+  { name: 'realms', title: 'Realms', group: 'Realms', help: 'administration', Page: Realms },
   ...inGroup(
-    'Cluster',
-    { name: 'realms', title: 'Realms', help: 'administration', Page: Realms },
+    'Nodes',
     { name: 'listeners', title: 'Listeners', help: 'protocol', Page: Listeners },
     { name: 'replicas', title: 'Replicas', help: 'cluster', needs: 'data.status', Page: Replicas },
     {
@@ -98,21 +101,33 @@ const OF_CLUSTER: Kind[] = [
       needs: 'cluster.configuration',
       Page: Configuration,
     },
-    { name: 'audit', title: 'Audit log', help: 'administration', needs: 'audit.read', Page: AuditLog },
   ),
+  {
+    name: 'audit',
+    title: 'Audit log',
+    group: 'Audit log',
+    help: 'administration',
+    needs: 'audit.read',
+    Page: AuditLog,
+  },
 ]
 
 /** At `why/NAME`. */
-const QUESTIONS = inGroup(
-  'Why?',
-  { name: 'may', title: 'Would it work?', help: 'troubleshooting', Page: MayPage },
-  { name: 'logins', title: 'Refused logins', help: 'troubleshooting', Page: RefusedLogins },
-  { name: 'losses', title: 'Lost messages', help: 'troubleshooting', Page: Losses },
-  { name: 'slow', title: 'What is slow?', help: 'troubleshooting', Page: Slow },
-  { name: 'floods', title: 'Who floods?', help: 'troubleshooting', Page: Floods },
-  { name: 'callers', title: 'Who calls what?', help: 'troubleshooting', Page: Callers },
-  { name: 'trace', title: 'Live trace', help: 'troubleshooting', Page: TracePage },
-)
+const QUESTIONS = [
+  ...inGroup(
+    'Troubleshooting',
+    { name: 'may', title: 'Would it work?', help: 'troubleshooting', Page: MayPage },
+    { name: 'logins', title: 'Refused logins', help: 'troubleshooting', Page: RefusedLogins },
+    { name: 'losses', title: 'Lost messages', help: 'troubleshooting', Page: Losses },
+  ),
+  ...inGroup(
+    'Traffic',
+    { name: 'slow', title: 'What is slow?', help: 'troubleshooting', Page: Slow },
+    { name: 'floods', title: 'Who floods?', help: 'troubleshooting', Page: Floods },
+    { name: 'callers', title: 'Who calls what?', help: 'troubleshooting', Page: Callers },
+    { name: 'trace', title: 'Live trace', help: 'troubleshooting', Page: TracePage },
+  ),
+]
 
 /** At `realms/REALM/NAME`. */
 const OF_REALM: Kind[] = [
@@ -133,6 +148,9 @@ const OF_REALM: Kind[] = [
       Page: Subscriptions,
       One: SubscriptionPage,
     },
+  ),
+  ...inGroup(
+    'Contracts',
     {
       name: 'contracts',
       title: 'Procedures and topics',
@@ -141,10 +159,10 @@ const OF_REALM: Kind[] = [
       One: ContractPage,
     },
     { name: 'violations', title: 'Contract violations', help: 'contracts', Page: Violations },
-    { name: 'try', title: 'Try it', help: 'console', needs: 'try.call', Page: TryIt },
   ),
+  { name: 'try', title: 'Try it', group: 'Try it', help: 'console', needs: 'try.call', Page: TryIt },
   ...inGroup(
-    'Data',
+    'Events',
     { name: 'histories', title: 'Histories', help: 'durable-events', Page: Histories, One: HistoryPage },
     {
       name: 'retained',
@@ -153,6 +171,9 @@ const OF_REALM: Kind[] = [
       needs: 'retained.read',
       Page: RetainedEvents,
     },
+  ),
+  ...inGroup(
+    'Consumers',
     { name: 'consumers', title: 'Consumers', help: 'consumers', Page: Consumers, One: ConsumerPage },
     {
       name: 'dead-letters',
@@ -161,8 +182,8 @@ const OF_REALM: Kind[] = [
       needs: 'consumer.dead_letter.replay',
       Page: DeadLetters,
     },
-    { name: 'tasks', title: 'Tasks', help: 'tasks', Page: Tasks, One: TaskPage },
   ),
+  { name: 'tasks', title: 'Tasks', group: 'Tasks', help: 'tasks', Page: Tasks, One: TaskPage },
   ...inGroup(
     'Integrations',
     { name: 'apis', title: 'APIs', help: 'gateway', isOptional: true, Page: Apis, One: ApiPage },
@@ -186,12 +207,12 @@ const OF_REALM: Kind[] = [
   ),
   ...inGroup(
     'Access',
-    { name: '', title: 'Realm settings', help: 'security', Page: RealmPage },
     { name: 'users', title: 'Users', help: 'logins', Page: Users, One: UserPage },
     { name: 'groups', title: 'Groups', help: 'rights', Page: Groups, One: GroupPage },
     { name: 'grants', title: 'Grants', help: 'rights', Page: Grants },
     { name: 'sources', title: 'Sources', help: 'logins', Page: Sources },
     { name: 'tickets', title: 'Tickets', help: 'tickets', Page: Tickets },
+    { name: '', title: 'Realm settings', help: 'security', Page: RealmPage },
   ),
 ]
 
@@ -200,14 +221,14 @@ export type Entry = Kind & { href: string }
 const below = (kinds: Kind[], ...above: string[]): Entry[] =>
   kinds.map((kind) => ({ ...kind, href: to(...above, ...(kind.name ? [kind.name] : [])) }))
 
-/** Returns the pages for a user. Only the master realm can see the cluster and a realm's settings. */
-export function entriesOf(login: Login, realm: string): Entry[] {
+/** Returns a group's fixed pages. Only the master realm can see the cluster and a realm's settings. */
+export function pagesOf(group: Group, login: Login, realm: string): Entry[] {
   const ofRealm = OF_REALM.filter(({ name }) => realm && (name || !login.realm))
   return [
     ...below(login.realm ? [] : OF_CLUSTER),
     ...below(ofRealm, 'realms', realm),
     ...below(QUESTIONS, 'why'),
-  ]
+  ].filter((entry) => entry.group === group && !entry.isOptional)
 }
 
 export interface Located {

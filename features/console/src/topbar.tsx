@@ -35,7 +35,7 @@ export function TopBar({ located: { realm, entry, rest } }: { located: Located }
             <a href={parent.href}>{parent.title}</a>
           </li>
         ) : (
-          entry?.group && entry.group !== 'Cluster' && <li>{entry.group}</li>
+          entry && <li>{entry.group}</li>
         )}
       </ol>
       <HelpLink page={entry?.help ?? 'console'} />

@@ -300,6 +300,7 @@ step('each page fits, shows texts as texts, and passes the audit for people who 
     await night.go(place);
     await inspect(night, place.replace(`realms/${REALM}/`, '').replace(/%.*/, 'markup').replace(/\W+/g, '-') || 'overview');
   }
+  assert.equal(await night.menu.getByRole('link').count(), 15);
   await night.choose('Registrations');
   await night.follow(LONG);
   await night.sees('orders');
@@ -330,8 +331,13 @@ step('an observer sees, and is offered no change and no payload', async () => {
     await nina.sees(text);
     assert.equal(await nina.page.locator('header.heading button, [role=alert], [type=checkbox], a[href$="/apis"]').count(), 0, place);
   }
-  const offered = await nina.page.locator('nav a').allTextContents();
-  assert.deepEqual(['Try it', 'Retained events', 'Dead letters', 'Configuration', 'Audit log'].filter((page) => offered.includes(page)), []);
+  const hidden = { Histories: 'Retained events', Consumers: 'Dead letters', Listeners: 'Configuration' };
+  for (const [page, tab] of Object.entries(hidden)) {
+    await nina.choose(page);
+    await nina.rows();
+    const offered = await nina.page.locator('nav a').allTextContents();
+    assert.deepEqual([tab, 'Try it', 'Audit log'].filter((name) => offered.includes(name)), []);
+  }
   for (const place of [`realms/${REALM}/retained`, 'audit', 'configuration']) {
     await nina.go(place);
     await nina.sees('You may not do this.');

@@ -23,8 +23,8 @@ export async function inspect({ page, faults }, name) {
   }
   // The audit takes most of the time, so the full tier audits a selection of pages.
   if (process.env.STARLING_E2E_SMALL && !WITH_ALL_COLOURS.includes(name)) return;
-  // Themes differ in their colours only. The menu is the same everywhere.
-  const part = name === 'overview' ? 'html' : 'main';
+  // Themes differ in their colours only. The menu and the tabs are the same everywhere.
+  const part = ['overview', 'may'].includes(name) ? 'html' : 'main';
   const dark = WITH_ALL_COLOURS.includes(name) ? [['dark', { runOnly: 'color-contrast' }]] : [];
   for (const [colorScheme, options] of [...dark, ['light', {}]]) {
     await page.emulateMedia({ colorScheme });

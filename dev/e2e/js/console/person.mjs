@@ -5,6 +5,19 @@ import { consoleUrl, PASSWORD } from './cluster.mjs';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
+/** The tabs of each menu entry that has several pages. The entry opens the first. */
+const TABS = {
+  Clients: ['Sessions', 'Registrations', 'Subscriptions'],
+  Contracts: ['Procedures and topics', 'Contract violations'],
+  Events: ['Histories', 'Retained events'],
+  Consumers: ['Consumers', 'Dead letters'],
+  Integrations: ['All integrations'],
+  Access: ['Users', 'Groups', 'Grants', 'Sources', 'Tickets', 'Realm settings'],
+  Troubleshooting: ['Would it work?', 'Refused logins', 'Lost messages'],
+  Traffic: ['What is slow?', 'Who floods?', 'Who calls what?', 'Live trace'],
+  Nodes: ['Listeners', 'Replicas', 'Configuration'],
+};
+
 export class Person {
   /** What no page may do: fail, break its policy, show an alert, or ask another host. */
   faults = [];
@@ -43,14 +56,23 @@ export class Person {
     return this.page.getByRole('dialog');
   }
 
-  /** Chooses from the menu, opening the link's group if necessary, and waits until the page before is gone. */
-  async choose(name) {
-    const link = this.page.getByRole('navigation').getByRole('link', { name, exact: true, includeHidden: true });
-    await link.evaluate((element) => element.closest('ul[hidden]')?.previousElementSibling.click());
-    await this.#leaving(() => link.click());
+  get menu() {
+    return this.page.getByRole('navigation', { name: 'Pages', includeHidden: true });
   }
 
-  /** Opens an integration that the menu hides, because it is not in use. */
+  /** Opens a page by its menu entry and its tab, and waits until the previous page is gone. */
+  async choose(name) {
+    const [entry, [first]] = Object.entries(TABS).find(([, tabs]) => tabs.includes(name)) ?? [name, [name]];
+    const tabs = this.page.getByRole('navigation', { name: entry });
+    if (name === first || !await tabs.count()) {
+      await this.#leaving(() => this.menu.getByRole('link', { name: entry, exact: true }).click());
+    }
+    if (name !== first) {
+      await this.#leaving(() => tabs.getByRole('link', { name, exact: true }).click());
+    }
+  }
+
+  /** Opens an integration that has no tab, because it is not in use. */
   async chooseUnused(name) {
     await this.choose('All integrations');
     assert.equal(await this.page.getByRole('navigation').getByRole('link', { name, exact: true }).count(), 0);
@@ -67,7 +89,7 @@ export class Person {
 
   /** The place has to be another one than the present. */
   async #leaving(act) {
-    await this.page.getByRole('navigation', { includeHidden: true }).waitFor({ state: 'attached' });
+    await this.menu.waitFor({ state: 'attached' });
     const before = await this.page.$('main');
     await act();
     await this.page.waitForFunction((main) => !main.isConnected, before);

@@ -2,11 +2,11 @@ import type { Integration } from '../integrations'
 import { Heading, Of, Tag } from '../parts/page'
 import { useMay, useWho } from '../rights'
 
-/** All integrations, including those that the menu hides because they are not in use. */
+/** All integrations, including those that have no tab because they are not in use. */
 export function Integrations() {
   return (
     <>
-      <Heading text="All integrations" about="An integration appears in the menu once it is in use." />
+      <Heading text="All integrations" about="An integration gets a tab once it is in use." />
       <Of loaded={useWho().integrations}>
         {(all) => (
           <ul class="cards">
