@@ -1,6 +1,7 @@
 import { useLayoutEffect } from 'preact/hooks'
 import { useAlarms } from './alarms'
 import { HelpLink } from './help'
+import { moodOf } from './moods'
 import { Uri } from './parts/uri'
 import type { Located } from './places'
 import { useWho } from './rights'
@@ -52,20 +53,20 @@ function DrillBadge() {
 
 function AlarmBadge() {
   const { value, failure } = useAlarms()
-  const badge = (mood: string, text: string) => (
-    <a class={`tag badge ${mood}`} href={to('alarms')}>
+  const badge = (state: string, text: string) => (
+    <a class={`tag badge ${moodOf(state)}`} href={to('alarms')}>
       {text}
     </a>
   )
   if (failure) {
-    return failure.status === 403 ? null : badge('bad', 'Alarms unknown')
+    return failure.status === 403 ? null : badge('down', 'Alarms unknown')
   }
   if (!value) {
     return null
   }
   const isCritical = value.value.some(({ severity }) => severity === 'critical')
   if (value.value.length) {
-    return badge(isCritical ? 'bad' : 'warning', counted(value.value.length, 'alarm'))
+    return badge(isCritical ? 'critical' : 'warning', counted(value.value.length, 'alarm'))
   }
-  return value.warnings.length ? badge('warning', 'Alarms incomplete') : badge('good', 'No alarms')
+  return value.warnings.length ? badge('warning', 'Alarms incomplete') : badge('healthy', 'No alarms')
 }

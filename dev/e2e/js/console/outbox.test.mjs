@@ -30,5 +30,5 @@ step('failed rows are found from their alarm, and retried', async () => {
 
   await night.change('Retry all');
   await night.main.getByRole('heading', { name: 'Failed rows' }).waitFor({ state: 'detached' });
-  await night.main.locator('dt:text-is("Published") + dd:text-is("3")').waitFor();
+  await night.main.locator('dt:text-is("Published") + dd > :text-is("3")').waitFor();
 });

@@ -4,14 +4,13 @@ import { affects, type RootAlarm, useAlarms } from '../alarms'
 import { ask, call } from '../api'
 import { FRESH, useLoad } from '../load'
 import type { Alarm, PastAlarm } from '../model'
+import { moodOf } from '../moods'
 import { Advice } from '../parts/advice'
 import { useNodeFilter } from '../parts/nodes'
-import { Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
+import { Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { to } from '../route'
 import { counted, duration, sentence, when } from '../text'
-
-const mood = (severity: string): Mood => (severity === 'critical' ? 'bad' : 'warning')
 
 /** The pages about an alarm's subject, by the first word of its name. */
 const PAGES = new Map([
@@ -113,7 +112,7 @@ export function AlarmList({ alarms, isBrief = false }: { alarms: RootAlarm[]; is
     alarms.length > 0 && (
       <ul class="alarms" aria-label="Alarms">
         {alarms.map((alarm) => (
-          <li key={keyOf(alarm)} class={`note ${mood(alarm.severity)}`}>
+          <li key={keyOf(alarm)} class={`note ${moodOf(alarm.severity)}`}>
             <p>
               <strong>
                 <Advice text={sentence(alarm.text)} />
@@ -141,7 +140,7 @@ const PAST: Column<PastAlarm>[] = [
     cell: ({ raised_at, cleared_at }) => duration(cleared_at - raised_at + 1),
   },
   { title: 'Node', isTight: true, cell: ({ node }) => node },
-  { title: 'Severity', isTight: true, cell: ({ severity }) => <Tag mood={mood(severity)}>{severity}</Tag> },
+  { title: 'Severity', isTight: true, cell: ({ severity }) => <Tag state={severity} /> },
   {
     title: 'Alarm',
     isWide: true,

@@ -78,8 +78,7 @@ export function Apis({ realm }: { realm: string }) {
         { title: 'Versions', isMinor: true, cell: (api) => plain(Object.keys(api.versions ?? {})) },
         {
           title: 'State',
-          cell: (api) =>
-            api.refused ? <Tag mood="warning">partly served</Tag> : <Tag mood="good">served</Tag>,
+          cell: (api) => (api.refused ? <Tag state="partly served" /> : <Tag state="served" />),
         },
         { title: 'Paths', isNumber: true, cell: (api) => count(pathsOf(api).length) },
       ]}

@@ -42,7 +42,7 @@ const COLUMNS: Column<AuditEntry>[] = [
     cell: ({ procedure = 'old files removed', number, error }) => (
       <>
         <Uri of={procedure.replace(/^starling\./, '')} /> {number && `× ${number}`}{' '}
-        {error && <Tag mood="bad">{error}</Tag>}
+        {error && <Tag state="error">{error}</Tag>}
       </>
     ),
   },

@@ -6,13 +6,11 @@ import type { BridgeStatus, BridgeTraffic, BridgeView } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
 import { ListPage, type Part } from '../parts/list'
-import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
+import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { Uri } from '../parts/uri'
 import { useWho } from '../rights'
 import { go, to } from '../route'
 import { count, instant, plain, rate } from '../text'
-
-const MOODS: Record<string, Mood> = { open: 'good', down: 'bad', blocked: 'bad', paused: 'warning' }
 
 const example = (realm: string) => ({
   name: 'centre',
@@ -23,8 +21,6 @@ const example = (realm: string) => ({
 const findBridge = (name: string) => find<BridgeView>('bridge.list', [], 'name', name)
 
 const allSpans = () => call('bridge.status')
-
-const State = ({ state }: { state: string }) => <Tag mood={MOODS[state] ?? 'plain'}>{state}</Tag>
 
 function Edit({ bridge, onDone }: { bridge?: BridgeView; onDone: () => void }) {
   const { realm } = useWho()
@@ -79,10 +75,10 @@ export function Bridges() {
           isMinor: true,
           cell: ({ urls }) => <Uri of={plain(urls)} />,
         },
-        { title: 'State', cell: (bridge) => <State state={worst(bridge)?.state ?? 'new'} /> },
+        { title: 'State', cell: (bridge) => <Tag state={worst(bridge)?.state ?? 'new'} /> },
         { title: 'Backlog', isNumber: true, cell: (bridge) => count(sum(bridge, 'pending')) },
         { title: 'Per second', isNumber: true, cell: (bridge) => rate(sum(bridge, 'rate')) },
-        { title: 'Lost', isNumber: true, cell: (bridge) => count(sum(bridge, 'lost')) },
+        { title: 'Lost', isNumber: true, cell: (bridge) => <Count of={sum(bridge, 'lost')} state="lost" /> },
         { title: 'Node', isMinor: true, cell: (bridge) => plain(worst(bridge)?.node) },
       ]}
       load={load}
@@ -158,7 +154,7 @@ function Crossing({ span }: { span: BridgeStatus }) {
       <Facts
         of={[
           ['Realm', span.realm],
-          ['State', <State state={span.state} />],
+          ['State', <Tag state={span.state} />],
           ['Since', span.since && instant(span.since)],
           ['Node', span.node ?? undefined],
           ['Out', crossed(span.out)],
@@ -166,7 +162,7 @@ function Crossing({ span }: { span: BridgeStatus }) {
           ['Backlog', span.pending === null ? undefined : count(span.pending)],
           ['In flight', span.in_flight === undefined ? undefined : count(span.in_flight)],
           ['Events per second', span.rate === undefined ? undefined : rate(span.rate)],
-          ['Lost', span.lost === undefined ? undefined : count(span.lost)],
+          ['Lost', span.lost === undefined ? undefined : <Count of={span.lost} state="lost" />],
           ['Events wait', waits.join(', ') || undefined],
         ]}
       />

@@ -62,7 +62,7 @@ export function Configuration() {
       title: 'Value',
       cell: (setting) => (
         <>
-          <code class="words">{setting.value}</code> {differs(setting) && <Tag mood="plain">differs</Tag>}
+          <code class="words">{setting.value}</code> {differs(setting) && <Tag state="differs" />}
         </>
       ),
     },

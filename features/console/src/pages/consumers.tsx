@@ -6,7 +6,7 @@ import type { ConsumerView } from '../model'
 import { Act, Change, Opener, Pause } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
-import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
+import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import type { Column } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
@@ -61,15 +61,15 @@ export function ConsumerState({
   of: ConsumerView
 }) {
   if (paused || waits) {
-    return <Tag mood="warning">{paused ? 'paused' : 'waits'}</Tag>
+    return <Tag state={paused ? 'paused' : 'waits'} />
   }
   if (dead_letters || retrying) {
-    return <Tag mood="warning">{dead_letters ? 'dead letters' : 'retrying'}</Tag>
+    return <Tag state={dead_letters ? 'dead letters' : 'retrying'} />
   }
   if (pending) {
-    return <Tag mood="good">{pending > delayed ? 'processing' : 'delayed'}</Tag>
+    return <Tag state={pending > delayed ? 'processing' : 'delayed'} />
   }
-  return <Tag mood="good">caught up</Tag>
+  return <Tag state="caught up" />
 }
 
 const behind = ({ behind_since }: ConsumerView) => (behind_since ? when(Date.parse(behind_since)) : '–')
@@ -107,11 +107,8 @@ export const backlogColumns = (realm: string): Column<ConsumerView>[] => [
 
 export function DeadLetterCount({ realm, of: { name, dead_letters } }: { realm: string; of: ConsumerView }) {
   const mayRead = useMay('consumer.dead_letter.replay')
-  return dead_letters && mayRead ? (
-    <a href={showing(to('realms', realm, 'dead-letters'), { consumer: name })}>{count(dead_letters)}</a>
-  ) : (
-    count(dead_letters)
-  )
+  const href = showing(to('realms', realm, 'dead-letters'), { consumer: name })
+  return <Count of={dead_letters} state="failed" href={mayRead ? href : undefined} />
 }
 
 export function Consumers({ realm }: { realm: string }) {
@@ -182,7 +179,7 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
                 ['Dead letters', <DeadLetterCount realm={realm} of={value} />],
                 ['Events per second', rate(value.rate)],
                 ['Behind since', behind(value)],
-                ['Missed events', count(value.missed)],
+                ['Missed events', <Count of={value.missed} state="lost" />],
                 ['Node', plain(value.node)],
                 ['Created by', value.created_by],
               ]}

@@ -6,7 +6,7 @@ import type { ConsumerView, DeadLetter } from '../model'
 import { Change, Opener } from '../parts/change'
 import { contains } from '../parts/events'
 import { Choice, Text, Time } from '../parts/fields'
-import { Facts, Heading, Of, Remarks } from '../parts/page'
+import { Count, Facts, Heading, Of, Remarks } from '../parts/page'
 import { PayloadViewer, Preview } from '../parts/payload'
 import { Table } from '../parts/table'
 import { Uri } from '../parts/uri'
@@ -91,7 +91,7 @@ function Letters({ realm, consumer, onChange }: Source & { onChange: () => void 
         of={[
           ['Consumer', <a href={to('realms', realm, 'consumers', consumer.name)}>{consumer.name}</a>],
           ['State', <ConsumerState of={consumer} />],
-          ['Dead letters', count(consumer.dead_letters)],
+          ['Dead letters', <Count of={consumer.dead_letters} state="failed" />],
           ['Backlog', count(consumer.pending)],
           ['Events per second', rate(consumer.rate)],
         ]}

@@ -10,7 +10,7 @@ import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
 import { FailedRows } from '../parts/failed-rows'
 import { type Labels, LabelTable } from '../parts/labels'
-import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
+import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { go, to } from '../route'
@@ -26,15 +26,6 @@ interface Place {
   args: string[]
   /** The segments of the address of the kind's page. */
   path: string[]
-}
-
-const MOODS: Record<string, Mood> = {
-  flowing: 'good',
-  idle: 'good',
-  active: 'good',
-  blocked: 'bad',
-  paused: 'warning',
-  deleted: 'warning',
 }
 
 /** The table has room for this many of a status's fields. The document's page shows all. */
@@ -54,21 +45,23 @@ const failedRows = (kind: DocumentKind, { failed }: Fields) =>
 function State({ kind, of: status }: { kind: DocumentKind; of: Fields }) {
   const { state, paused, problem } = status
   const text = String(state ?? (paused ? 'paused' : problem ? 'blocked' : 'active'))
-  const mood = MOODS[text] ?? 'plain'
   const failed = failedRows(kind, status)
   return failed ? (
     <>
-      <Tag mood={mood === 'good' ? 'plain' : mood}>{text}</Tag>{' '}
-      <Tag mood="warning">{counted(failed, 'failed row')}</Tag>
+      <Tag state={text} /> <Tag state="failed">{counted(failed, 'failed row')}</Tag>
     </>
   ) : (
-    <Tag mood={mood}>{text}</Tag>
+    <Tag state={text} />
   )
 }
 
-function shown(value: unknown): ComponentChildren {
+function shown(status: Fields, key: string): ComponentChildren {
+  const value = status[key]
+  if (typeof value === 'number' && Number.isInteger(value)) {
+    return <Count of={value} state={key} />
+  }
   if (isObject(value)) {
-    return plain(Object.entries(value).map(([key, each]) => `${key}: ${plain(each)}`))
+    return plain(Object.entries(value).map(([name, each]) => `${name}: ${plain(each)}`))
   }
   if (typeof value === 'boolean') {
     return value ? 'yes' : 'no'
@@ -155,7 +148,7 @@ function columns(rows: Fields[], { kind, path }: Place): Column<Fields>[] {
     ...keys.map((key) => ({
       title: labelOf(key),
       isNumber: rows.some((row) => typeof row[key] === 'number'),
-      cell: (row: Fields) => shown(row[key]),
+      cell: (row: Fields) => shown(row, key),
     })),
   ]
 }
@@ -217,7 +210,7 @@ function One({ name, ...place }: Place & { name: string }) {
                 ['State', <State kind={kind} of={row} />],
                 ...factsOf(kind, row).map((key): [string, ComponentChildren] => [
                   labelOf(key),
-                  shown(row[key]),
+                  shown(row, key),
                 ]),
               ]}
             />

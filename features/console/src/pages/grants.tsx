@@ -25,7 +25,7 @@ const columns = (realm: string, onChange: () => void): Column<Grant>[] => [
     cell: ({ roles, effect }) => (
       <>
         {plain(roles)}{' '}
-        <Tag mood={effect === 'deny' ? 'warning' : 'good'}>{effect === 'deny' ? 'may not' : 'may'}</Tag>
+        <Tag state={effect === 'deny' ? 'refused' : 'allowed'}>{effect === 'deny' ? 'may not' : 'may'}</Tag>
       </>
     ),
   },

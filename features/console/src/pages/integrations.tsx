@@ -28,7 +28,7 @@ function Card({ title, about, href, isUsed, needs }: Integration) {
           <h2>
             <a href={href}>{title}</a>
           </h2>
-          {isUsed && <Tag mood="good">in use</Tag>}
+          {isUsed && <Tag state="in use" />}
         </div>
         <p class="quiet">{about}</p>
       </li>

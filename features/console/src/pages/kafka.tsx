@@ -6,7 +6,7 @@ import type { KafkaStatus, KafkaView } from '../model'
 import { Act, Opener, Pause } from '../parts/change'
 import { Document, EditDocument } from '../parts/document'
 import { ListPage, type Part } from '../parts/list'
-import { Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
+import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { useWho } from '../rights'
@@ -24,15 +24,15 @@ const statuses = () => call('kafka.status')
 
 function State({ status }: { status: KafkaStatus | undefined }) {
   if (!status || status.paused) {
-    return status && <Tag mood="warning">paused</Tag>
+    return status && <Tag state="paused" />
   }
   if (!status.connections || !status.consumers) {
-    return <Tag mood="bad">{status.state}</Tag>
+    return <Tag state="blocked">{status.state}</Tag>
   }
   const isAway =
     Object.values(status.connections).some((each) => typeof each === 'object' && each.away) ||
     status.consumers.some(({ state }) => state === 'Kafka is away')
-  return isAway ? <Tag mood="bad">Kafka is unreachable</Tag> : <Tag mood="good">running</Tag>
+  return isAway ? <Tag state="down">Kafka is unreachable</Tag> : <Tag state="running" />
 }
 
 function Edit({ rules, onDone }: { rules?: KafkaView; onDone: () => void }) {
@@ -81,7 +81,7 @@ export function KafkaRules() {
           title: 'Not sent',
           isNumber: true,
           isMinor: true,
-          cell: (rules) => count(statusOf(rules)?.send_errors ?? 0),
+          cell: (rules) => <Count of={statusOf(rules)?.send_errors ?? 0} state="failed" />,
         },
       ]}
       load={load}
@@ -153,9 +153,9 @@ function Status({ status }: { status: KafkaStatus }) {
         of={[
           ['State', <State status={status} />],
           ['Sent', count(status.sent ?? 0)],
-          ['Not sent', count(status.send_errors ?? 0)],
+          ['Not sent', <Count of={status.send_errors ?? 0} state="failed" />],
           ['Received', count(status.received ?? 0)],
-          ['Unreadable', count(status.unreadable ?? 0)],
+          ['Unreadable', <Count of={status.unreadable ?? 0} state="failed" />],
           ...Object.entries(status.connections ?? {}).map(([name, each]): [string, string] => [
             `Spool of ${name}`,
             typeof each === 'string' ? each : bytes(each.spool_bytes),

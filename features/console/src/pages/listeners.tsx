@@ -33,7 +33,7 @@ export function Listeners() {
                 { title: 'Type', isMinor: true, cell: ({ type }) => type },
                 {
                   title: 'State',
-                  cell: ({ state }) => <Tag mood={state === 'open' ? 'good' : 'warning'}>{state}</Tag>,
+                  cell: ({ state }) => <Tag state={state === 'open' ? state : 'paused'}>{state}</Tag>,
                 },
                 {
                   title: 'Addresses',

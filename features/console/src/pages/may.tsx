@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks'
 import { call } from '../api'
 import { useLoad } from '../load'
 import type { Explanation, Grant, Verdict } from '../model'
+import { moodOf } from '../moods'
 import { Advice } from '../parts/advice'
 import { Choice, Text } from '../parts/fields'
 import { ExternalGroups, groupsKeyword } from '../parts/groups'
@@ -135,7 +136,7 @@ const inWords = (answer: boolean | null) => (answer === null ? 'unknown' : answe
 function Rules({ arrives, verdict, rules, realm }: Verdict & { realm: string }) {
   return (
     <>
-      <p class={`note ${arrives ? 'good' : 'warning'}`} role="status">
+      <p class={`note ${moodOf(arrives ? 'success' : 'failed')}`} role="status">
         <strong>{capital(inWords(arrives))}:</strong> {verdict}.
       </p>
       <Table
@@ -144,7 +145,9 @@ function Rules({ arrives, verdict, rules, realm }: Verdict & { realm: string }) 
           { title: 'Rule', cell: ({ rule }) => rule },
           {
             title: 'Holds',
-            cell: ({ holds }) => <Tag mood={holds ? 'good' : 'warning'}>{inWords(holds)}</Tag>,
+            cell: ({ holds }) => (
+              <Tag state={holds ? 'success' : holds === false ? 'failed' : 'unknown'}>{inWords(holds)}</Tag>
+            ),
           },
           {
             title: 'Cause and remedy',
@@ -203,11 +206,11 @@ export function Permission({ realm, user, version }: { realm: string; user: stri
 }
 
 function Decision({ why, asked }: { why: Explanation; asked: string[] }) {
-  const mood = why.allowed ? 'good' : 'warning'
+  const verdict = why.allowed ? 'allowed' : 'refused'
   return (
-    <div class={`note ${mood}`} role="status">
+    <div class={`note ${moodOf(verdict)}`} role="status">
       <p>
-        <Tag mood={mood}>{why.allowed ? 'allowed' : 'refused'}</Tag> <Uri of={asked.join(' ')} />
+        <Tag state={verdict} /> <Uri of={asked.join(' ')} />
       </p>
       {OUTCOMES[why.outcome] && <p>{OUTCOMES[why.outcome]}</p>}
       {why.rule && <p>The rule: {rule(why.rule.grant)}.</p>}

@@ -10,9 +10,7 @@ import { Uri } from '../parts/uri'
 import { go, to } from '../route'
 import { bytes, count, counted, duration, instant, plain, when } from '../text'
 
-const State = ({ online }: MqttSession) => (
-  <Tag mood={online ? 'good' : 'plain'}>{online ? 'online' : 'offline'}</Tag>
-)
+const State = ({ online }: MqttSession) => <Tag state={online ? 'online' : 'offline'} />
 
 const oldest = ({ queued, oldest_age_ms }: MqttQueue) => (queued ? duration(oldest_age_ms / 1000) : '–')
 

@@ -5,7 +5,7 @@ import { FRESH, useLoad } from '../load'
 import type { ClusterNode, NodeOverview, Samples } from '../model'
 import { Links } from '../parts/links'
 import { useNodeFilter } from '../parts/nodes'
-import { Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
+import { Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { Plot } from '../parts/plot'
 import { type Column, Table } from '../parts/table'
 import { showing, to } from '../route'
@@ -150,7 +150,8 @@ function rowsOf(statuses: NodeOverview[], links: ClusterNode[], isCurrent: boole
   })
 }
 
-const MOODS: Record<string, Mood> = { ready: 'good', down: 'bad', refused: 'bad' }
+/** A node in any other state is neither serving nor lost, for example while it starts. */
+const SETTLED = ['ready', 'down', 'refused']
 
 const COLUMNS: Column<Row>[] = [
   {
@@ -166,7 +167,7 @@ const COLUMNS: Column<Row>[] = [
     title: 'State',
     cell: ({ state, link }) => (
       <>
-        <Tag mood={MOODS[state] ?? 'warning'}>{state}</Tag> {link?.refused}
+        <Tag state={SETTLED.includes(state) ? state : 'at risk'}>{state}</Tag> {link?.refused}
       </>
     ),
   },

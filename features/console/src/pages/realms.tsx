@@ -14,9 +14,9 @@ import { METHODS } from './sources'
 
 const security = (realm: Realm) =>
   realm.security_status === 'enabled' ? (
-    <Tag mood="good">logins and grants</Tag>
+    <Tag state="secured">logins and grants</Tag>
   ) : (
-    <Tag mood="warning">open to all</Tag>
+    <Tag state="at risk">open to all</Tag>
   )
 
 export function Realms() {

@@ -37,8 +37,8 @@ const nodeColumns = (isCurrent: boolean): Column<DataHolder>[] => [
     title: 'State',
     isTight: true,
     cell: ({ safe_to_stop }) => {
-      if (!isCurrent) return <Tag mood="plain">unknown</Tag>
-      return safe_to_stop ? <Tag mood="good">safe to stop</Tag> : <Tag mood="warning">needed</Tag>
+      if (!isCurrent) return <Tag state="unknown" />
+      return safe_to_stop ? <Tag state="safe to stop" /> : <Tag state="at risk">needed</Tag>
     },
   },
   { title: 'At risk', isWide: true, cell: ({ risks }) => risks.map(sentence).join(' ') },
@@ -53,7 +53,7 @@ const SUBJECTS: Column<DataSubject>[] = [
 ]
 
 function stateOf({ uncertain, under_replicated }: DataSubject) {
-  if (uncertain) return <Tag mood="bad">may be incomplete</Tag>
-  if (under_replicated) return <Tag mood="warning">{count(under_replicated)} under-replicated</Tag>
-  return <Tag mood="good">complete</Tag>
+  if (uncertain) return <Tag state="lost">may be incomplete</Tag>
+  if (under_replicated) return <Tag state="at risk">{count(under_replicated)} under-replicated</Tag>
+  return <Tag state="complete" />
 }

@@ -5,7 +5,7 @@ import type { Payload, Task, TaskOutput, TaskStatus } from '../model'
 import { Act, Change, Opener } from '../parts/change'
 import { Choice, Text, Time } from '../parts/fields'
 import { usePause } from '../parts/list'
-import { Facts, Heading, type Mood, Of, Remarks, Section, Tag } from '../parts/page'
+import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { PayloadViewer, Preview } from '../parts/payload'
 import { Table } from '../parts/table'
 import { conditionsOf, type TaskFilter, TaskRepair } from '../parts/task-repair'
@@ -16,16 +16,6 @@ import { capital, count, instant, when } from '../text'
 
 const STATES = ['waiting', 'running', 'completed', 'failed', 'canceled'] as const
 const ROWS = 50
-const MOODS: Record<string, Mood> = {
-  completed: 'good',
-  flowing: 'good',
-  waiting: 'warning',
-  paused: 'warning',
-  failed: 'bad',
-  blocked: 'bad',
-}
-
-const StateTag = ({ state }: { state: string }) => <Tag mood={MOODS[state] ?? 'plain'}>{state}</Tag>
 
 export function Tasks({ realm }: { realm: string }) {
   const totals = useLoad(() => ask('realm.task.status', [realm]), [realm], LIVE)
@@ -150,7 +140,7 @@ function Procedures({ realm, totals, onChange }: RealmTotals) {
           title: 'State',
           cell: ({ state, problem }) => (
             <>
-              <StateTag state={state} />
+              <Tag state={state} />
               {problem && <div class="quiet words">{problem}</div>}
             </>
           ),
@@ -158,12 +148,13 @@ function Procedures({ realm, totals, onChange }: RealmTotals) {
         ...STATES.map((state) => ({
           title: capital(state),
           isNumber: true,
-          cell: ({ procedure, [state]: total }: TaskStatus) =>
-            total ? (
-              <a href={showing(to('realms', realm, 'tasks'), { procedure, state })}>{count(total)}</a>
-            ) : (
-              0
-            ),
+          cell: ({ procedure, [state]: total }: TaskStatus) => (
+            <Count
+              of={total}
+              state={state}
+              href={showing(to('realms', realm, 'tasks'), { procedure, state })}
+            />
+          ),
         })),
         {
           title: 'Execution',
@@ -211,7 +202,7 @@ function TaskList({ realm, filter }: { realm: string; filter: TaskFilter }) {
               },
               { title: 'Procedure', cell: (task) => <Uri of={task.procedure} /> },
               { title: 'Owner', cell: (task) => task.owner },
-              { title: 'State', cell: (task) => <StateTag state={task.state} /> },
+              { title: 'State', cell: (task) => <Tag state={task.state} /> },
               { title: 'Last error', isMinor: true, cell: (task) => <LastError of={task} /> },
               { title: 'Attempt', isNumber: true, isMinor: true, cell: (task) => task.attempt },
               { title: 'Created', isTight: true, cell: (task) => when(Date.parse(task.created)) },
@@ -292,7 +283,7 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
             {task.conflict && <Remarks of={['Both sides of a network partition ended this task']} />}
             <Facts
               of={[
-                ['State', <StateTag state={task.state} />],
+                ['State', <Tag state={task.state} />],
                 ['Error', task.error && <Uri of={task.error.uri} />],
                 [
                   'Last error',

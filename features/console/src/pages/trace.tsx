@@ -114,14 +114,13 @@ function Messages({
     lines.slice(-LINES).map((line, at, kept) => ({ ...parse<Passage>(line), nth: total - kept.length + at })),
   )
   const rows = all.slice(-ROWS)
-  const isLive = !paused && recording.state === 'running'
   return (
     <div class="list">
       {recording.failure && <Failure refusal={recording.failure} />}
       <Remarks of={recording.remarks} />
       <p>
         <span role="status">
-          <Tag mood={isLive ? 'good' : 'plain'}>{paused ? 'paused' : STATES[recording.state]}</Tag>
+          <Tag state={paused ? 'paused' : STATES[recording.state]} />
         </span>{' '}
         <span class="quiet">
           {total === 1 ? '1 line' : `${count(total)} lines`}
@@ -164,7 +163,7 @@ const columns = (hasRealm: boolean): Column<Exchange>[] => [
   {
     title: 'Outcome',
     cell: ({ first, call, answer, reply }) =>
-      call && !answer && !reply ? <Tag mood="plain">waiting</Tag> : <Outcome of={answer ?? reply ?? first} />,
+      call && !answer && !reply ? <Tag state="waiting" /> : <Outcome of={answer ?? reply ?? first} />,
   },
   {
     title: 'Duration',
@@ -177,11 +176,11 @@ function Outcome({ of: { type, outcome, text, error } }: { of: Line }) {
   if (text || error) {
     return (
       <div class="words">
-        <Tag mood={text ? 'warning' : 'bad'}>{outcome}</Tag> {text ?? <Uri of={error ?? ''} />}
+        <Tag state={text ? 'lost' : 'error'}>{outcome}</Tag> {text ?? <Uri of={error ?? ''} />}
       </div>
     )
   }
-  return type === 'RESULT' ? <Tag mood="good">result</Tag> : outcome
+  return type === 'RESULT' ? <Tag state="success">result</Tag> : outcome
 }
 
 /** Each line of a call, with the node that has seen it, and then the payloads. */

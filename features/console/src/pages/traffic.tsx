@@ -6,7 +6,7 @@ import { call } from '../api'
 import { useLoad } from '../load'
 import type { Top, TrafficRow } from '../model'
 import { CallMap } from '../parts/call-map'
-import { Heading, Of, Remarks, Section } from '../parts/page'
+import { Count, Heading, Of, Remarks, Section } from '../parts/page'
 import { useScope } from '../parts/scope'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
@@ -27,6 +27,11 @@ const measure = (title: string, key: Measure, text = count): Column<TrafficRow> 
   cell: (row) => text(row[key] ?? 0),
 })
 
+const failures = (title: string, key: Measure): Column<TrafficRow> => ({
+  ...measure(title, key),
+  cell: (row) => <Count of={row[key] ?? 0} state="failed" />,
+})
+
 const minor = (column: Column<TrafficRow>): Column<TrafficRow> => ({ ...column, isMinor: true })
 
 const TIME = measure('Time', 'time_ms', (sum) => millis(sum * 1000))
@@ -34,7 +39,7 @@ const BYTES = minor(measure('Payload', 'bytes', bytes))
 const SENT = [
   measure('Events', 'events'),
   measure('Calls', 'calls'),
-  minor(measure('Errors', 'errors')),
+  minor(failures('Errors', 'errors')),
   BYTES,
 ]
 const REALM: Column<TrafficRow> = { title: 'Realm', isMinor: true, cell: (row) => row.realm }
@@ -89,7 +94,7 @@ export const Slow = () => (
             EACH,
             minor(measure('Calls', 'calls')),
             minor(measure('Waiting', 'queue')),
-            minor(measure('Errors', 'errors')),
+            minor(failures('Errors', 'errors')),
           ]}
           empty="No call durations were recorded."
         />
@@ -104,7 +109,7 @@ export const Slow = () => (
           title="Sessions that read slowly"
           rows={top.sessions}
           by={['drops', 'queue']}
-          columns={[SESSION, REALM, measure('Missed events', 'drops'), measure('Waiting', 'queue', bytes)]}
+          columns={[SESSION, REALM, failures('Missed events', 'drops'), measure('Waiting', 'queue', bytes)]}
           empty="All sessions keep up with their messages."
         />
       </>
@@ -121,7 +126,7 @@ export const Floods = () => (
           title="Topics"
           rows={top.topics}
           by={['events']}
-          columns={[uri('Topic'), REALM, measure('Events', 'events'), measure('Missed', 'drops'), BYTES]}
+          columns={[uri('Topic'), REALM, measure('Events', 'events'), failures('Missed', 'drops'), BYTES]}
           empty="Nothing was published."
         />
         <Senders title="Users" rows={top.users} name={USER} />
@@ -148,7 +153,7 @@ export const Callers = () => (
             uri('Procedure'),
             REALM,
             measure('Calls', 'calls'),
-            measure('Errors', 'errors'),
+            failures('Errors', 'errors'),
             minor(EACH),
           ]}
           empty="No procedure was called."

@@ -192,7 +192,7 @@ function Request({
           {verb}
         </button>
         <span role="status">
-          {outcome && <Tag mood={outcome.error ? 'bad' : 'good'}>{outcome.error ? 'error' : 'success'}</Tag>}{' '}
+          {outcome && <Tag state={outcome.error ? 'error' : 'success'} />}{' '}
           <span class="quiet">{isBusy ? 'Waiting …' : outcome && `after ${count(millis)} ms`}</span>
         </span>
       </div>
@@ -245,7 +245,7 @@ function Subscribe({ realm, user, groups }: Actor) {
           <button type="submit" class={isRunning ? '' : 'main'}>
             {isRunning ? 'Unsubscribe' : 'Subscribe'}
           </button>
-          <span role="status">{state === 'running' && <Tag mood="good">live</Tag>}</span>
+          <span role="status">{state === 'running' && <Tag state="live" />}</span>
           {total > 0 && (
             <span class="quiet">
               {total > EVENTS_SHOWN ? `the latest ${EVENTS_SHOWN} events` : counted(total, 'event')}

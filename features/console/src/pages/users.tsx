@@ -13,9 +13,7 @@ import { Permission } from './may'
 import { SessionList } from './sessions'
 import { TicketList } from './tickets'
 
-const state = (user: User) => (
-  <Tag mood={user.enabled ? 'good' : 'warning'}>{user.enabled ? 'enabled' : 'disabled'}</Tag>
-)
+const state = (user: User) => <Tag state={user.enabled ? 'enabled' : 'disabled'} />
 
 export function Users({ realm }: { realm: string }) {
   const [version, setVersion] = useState(0)

@@ -30,8 +30,7 @@ const columns = (realm: string): Column<Violation>[] => [
   {
     title: 'Effect',
     isTight: true,
-    cell: ({ mode }) =>
-      mode === 'warn' ? <Tag mood="warning">delivered</Tag> : <Tag mood="bad">refused</Tag>,
+    cell: ({ mode }) => (mode === 'warn' ? <Tag state="warning">delivered</Tag> : <Tag state="refused" />),
   },
   { title: 'Times', isNumber: true, cell: (violation) => count(violation.count) },
 ]

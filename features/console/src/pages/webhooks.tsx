@@ -152,7 +152,7 @@ const ATTEMPT_COLUMNS: Column<WebhookAttempt>[] = [
   {
     title: 'Status',
     isTight: true,
-    cell: ({ status, error }) => <Tag mood={error ? 'bad' : 'good'}>{status ?? 'no response'}</Tag>,
+    cell: ({ status, error }) => <Tag state={error ? 'failed' : 'success'}>{status ?? 'no response'}</Tag>,
   },
   { title: 'Duration', isNumber: true, cell: ({ duration_ms }) => `${count(duration_ms)} ms` },
   {

@@ -23,7 +23,7 @@ const COLUMNS: Column<ShownEvent>[] = [
     title: 'Topic',
     cell: ({ topic, retained }) => (
       <>
-        <Uri of={topic} /> {retained && <Tag mood="plain">retained</Tag>}
+        <Uri of={topic} /> {retained && <Tag state="retained" />}
       </>
     ),
   },

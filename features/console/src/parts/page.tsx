@@ -2,7 +2,8 @@ import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { Refusal } from '../api'
 import type { Loaded } from '../load'
-import { sentence } from '../text'
+import { moodOf } from '../moods'
+import { count, sentence } from '../text'
 import { setTitle } from '../title'
 import { Advice } from './advice'
 
@@ -134,9 +135,19 @@ export function Facts({ of }: { of: [string, ComponentChildren][] }) {
   )
 }
 
-export type Mood = 'good' | 'warning' | 'bad' | 'plain'
+/** A state in its color. Children replace the state's name, and must be clear without the color. */
+export function Tag({ state, children }: { state: string; children?: ComponentChildren }) {
+  return <span class={`tag ${moodOf(state)}`}>{children ?? state}</span>
+}
 
-/** A short word on how something is; its colour says nothing that it does not. */
-export function Tag({ mood, children }: { mood: Mood; children: ComponentChildren }) {
-  return <span class={`tag ${mood}`}>{children}</span>
+/** The number of items in a state. Only a number that needs attention has a color. */
+export function Count({ of, state, href }: { of: number; state: string; href?: string | undefined }) {
+  const style = of && moodOf(state) === 'bad' ? 'tag bad' : undefined
+  return of && href ? (
+    <a class={style} href={href}>
+      {count(of)}
+    </a>
+  ) : (
+    <span class={style}>{count(of)}</span>
+  )
 }
