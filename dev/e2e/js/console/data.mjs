@@ -31,6 +31,10 @@ export async function repairDeadLetters(night, publisher) {
 
   await night.choose('Alarms');
   await night.follow('Dead letters');
+  await night.follow('books');
+  await night.sees('no account for', night.problem);
+  await inspect(night, 'consumer-failed');
+  await night.follow('Review and replay');
   await night.sees('no account for bob');
   await night.sees('"the end"', await night.expand('no account for bob'));
   await night.fill({ 'Filter this page': 'ADA' });

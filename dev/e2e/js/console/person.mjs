@@ -56,6 +56,10 @@ export class Person {
     return this.page.getByRole('dialog');
   }
 
+  get problem() {
+    return this.main.getByRole('region', { name: 'Problem' });
+  }
+
   get menu() {
     return this.page.getByRole('navigation', { name: 'Pages', includeHidden: true });
   }

@@ -1,5 +1,5 @@
-// The administrator finds a waiting task, cancels and retries it, holds its procedure, and deletes it.
-import { administer, awaitConverged, c, join, MARKUP, REALM, until } from './cluster.mjs';
+// The administrator finds a waiting task, cancels it, repairs its failure, holds its procedure, and deletes it.
+import { administer, awaitConverged, c, join, MARKUP, REALM, until, wampError } from './cluster.mjs';
 import { inspect } from './pages.mjs';
 
 const EXPORT = 'com.shop.export';
@@ -18,11 +18,25 @@ export async function repairTask(night, caller) {
   await night.sees('wamp.error.canceled');
 
   const { session: worker, leave } = await join(c, 'orders');
+  let isBroken = true;
   await worker.register(EXPORT, (_args, _kwargs, { progress }) => {
+    if (isBroken) {
+      throw wampError('com.shop.error.archive', 'The archive is full.');
+    }
     progress(['first page']);
     return 'orders.csv';
   });
   await night.change('Retry');
+  await night.sees('The task failed with', night.problem);
+  await night.choose('Tasks');
+  await night.main.locator('a.bad[href$="state=failed"]').waitFor();
+  await inspect(night, 'tasks-failed');
+  await night.follow(id.slice(0, 8));
+  await night.sees('The archive is full.', night.problem);
+  await inspect(night, 'task-failed');
+  isBroken = false;
+  await night.press('Retry', night.problem);
+  await night.apply('Retry');
   await night.sees('"orders.csv"');
   await night.sees('first page');
   await inspect(night, 'task');

@@ -13,12 +13,13 @@ import { to } from '../route'
 import { counted, duration, sentence, when } from '../text'
 
 /** The pages about an alarm's subject, by the first word of its name. */
-const PAGES = new Map([
-  ['bridge', to('bridges')],
-  ['certificate', to('listeners')],
-  ['config', to('configuration')],
-  ['kafka', to('kafka')],
-  ['rabbitmq', to('documents', 'rabbitmq')],
+const PAGES = new Map<string, (subject: string) => string>([
+  ['bridge', () => to('bridges')],
+  ['certificate', () => to('listeners')],
+  ['config', () => to('configuration')],
+  ['kafka', () => to('kafka')],
+  ['postgres', (outbox) => to('documents', 'postgres', outbox)],
+  ['rabbitmq', () => to('documents', 'rabbitmq')],
 ])
 
 function pageOf(name: string, subject: string): string | undefined {
@@ -26,8 +27,7 @@ function pageOf(name: string, subject: string): string | undefined {
   if (webhook && realm) {
     return to('realms', realm, 'webhooks', webhook)
   }
-  const feature = name.replace(/_.*/, '')
-  return feature === 'postgres' ? to('documents', feature, subject) : PAGES.get(feature)
+  return PAGES.get(name.replace(/_.*/, ''))?.(subject)
 }
 
 function Subject({ name, subject }: { name: string; subject: string }) {

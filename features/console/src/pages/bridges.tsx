@@ -151,6 +151,7 @@ function Crossing({ span }: { span: BridgeStatus }) {
   )
   return (
     <>
+      <Remarks of={[...(span.problem ? [span.problem] : []), ...refused]} />
       <Facts
         of={[
           ['Realm', span.realm],
@@ -166,7 +167,6 @@ function Crossing({ span }: { span: BridgeStatus }) {
           ['Events wait', waits.join(', ') || undefined],
         ]}
       />
-      <Remarks of={[...(span.problem ? [span.problem] : []), ...refused]} />
       {span.state === 'on another node' && (
         <p class="quiet">See that node's console for the bridge's traffic.</p>
       )}

@@ -6,7 +6,7 @@ import type { ConsumerView } from '../model'
 import { Act, Change, Opener, Pause } from '../parts/change'
 import { Choice, Text } from '../parts/fields'
 import { ListPage } from '../parts/list'
-import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
+import { Count, Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
 import type { Column } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
@@ -72,12 +72,15 @@ export function ConsumerState({
   return <Tag state="caught up" />
 }
 
+const deadLettersOf = (realm: string, consumer: string) =>
+  showing(to('realms', realm, 'dead-letters'), { consumer })
+
 const behind = ({ behind_since }: ConsumerView) => (behind_since ? when(Date.parse(behind_since)) : '–')
 
 export const nextAttempt = ({ next_attempt }: ConsumerView) => (next_attempt ? instant(next_attempt) : '–')
 
 /** Ends the delay of a consumer's failed events, if it has any. */
-export function RetryNow({ realm, of, onDone }: { realm: string; of: ConsumerView; onDone: () => void }) {
+function RetryNow({ realm, of, onDone }: { realm: string; of: ConsumerView; onDone: () => void }) {
   return (
     of.next_attempt && (
       <Act
@@ -90,6 +93,41 @@ export function RetryNow({ realm, of, onDone }: { realm: string; of: ConsumerVie
         onDone={onDone}
       />
     )
+  )
+}
+
+/** The last error of a consumer that has failed events, and their repair. */
+export function ConsumerProblem({
+  realm,
+  of,
+  onDone,
+}: {
+  realm: string
+  of: ConsumerView
+  onDone: () => void
+}) {
+  const { name, dead_letters, retrying, next_attempt, last_error } = of
+  const mayReplay = useMay('consumer.dead_letter.replay')
+  if (!dead_letters && !retrying && !next_attempt) {
+    return null
+  }
+  const counts = [
+    retrying && `${counted(retrying, 'event')} will be retried.`,
+    dead_letters && `${counted(dead_letters, 'dead letter')} can be replayed.`,
+  ]
+  return (
+    <Problem
+      state={dead_letters ? 'failed' : 'retrying'}
+      message={last_error ?? 'Events have failed.'}
+      about={counts.filter(Boolean).join(' ')}
+    >
+      <RetryNow realm={realm} of={of} onDone={onDone} />
+      {dead_letters > 0 && mayReplay && (
+        <a class="button" href={deadLettersOf(realm, name)}>
+          Review and replay
+        </a>
+      )}
+    </Problem>
   )
 }
 
@@ -107,8 +145,7 @@ export const backlogColumns = (realm: string): Column<ConsumerView>[] => [
 
 export function DeadLetterCount({ realm, of: { name, dead_letters } }: { realm: string; of: ConsumerView }) {
   const mayRead = useMay('consumer.dead_letter.replay')
-  const href = showing(to('realms', realm, 'dead-letters'), { consumer: name })
-  return <Count of={dead_letters} state="failed" href={mayRead ? href : undefined} />
+  return <Count of={dead_letters} state="failed" href={mayRead ? deadLettersOf(realm, name) : undefined} />
 }
 
 export function Consumers({ realm }: { realm: string }) {
@@ -161,15 +198,8 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
       <Of loaded={consumer}>
         {(value) => (
           <>
-            <Remarks
-              of={[
-                value.waits && `it waits ${value.waits}`,
-                value.dead_letters
-                  ? `it has ${counted(value.dead_letters, 'dead letter')}; see starling consumer dead-letters list ${realm} ${name}`
-                  : null,
-                value.last_error && `the last error: ${value.last_error}`,
-              ].filter((text) => text !== null)}
-            />
+            <ConsumerProblem realm={realm} of={value} onDone={consumer.reload} />
+            <Remarks of={value.waits ? [`it waits ${value.waits}`] : []} />
             <Facts
               of={[
                 ['State', <ConsumerState of={value} />],
@@ -182,6 +212,7 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
                 ['Missed events', <Count of={value.missed} state="lost" />],
                 ['Node', plain(value.node)],
                 ['Created by', value.created_by],
+                ['Last error', value.last_error ?? undefined],
               ]}
             />
             <Section title="Settings">
@@ -214,7 +245,6 @@ function Acts({ realm, consumer, reload }: { realm: string; consumer: ConsumerVi
   const { name } = consumer
   return (
     <>
-      <RetryNow realm={realm} of={consumer} onDone={reload} />
       <Opener label="Edit" does="consumer.create">
         {(close) => <Edit realm={realm} consumer={consumer} close={close} onDone={reload} />}
       </Opener>

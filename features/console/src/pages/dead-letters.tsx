@@ -134,8 +134,10 @@ function Letters({ realm, consumer, onChange }: Source & { onChange: () => void 
                   title: 'Error',
                   cell: ({ error, message }) => (
                     <>
-                      <Uri of={error} />
-                      <div class="quiet words">{message?.replace(`${error}: `, '')}</div>
+                      <div class="words">{message?.replace(`${error}: `, '')}</div>
+                      <div class="quiet">
+                        <Uri of={error} />
+                      </div>
                     </>
                   ),
                 },

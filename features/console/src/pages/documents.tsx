@@ -39,13 +39,15 @@ const LABELS: Record<string, string> = { pending: 'Backlog', rate: 'Per second' 
 
 const labelOf = (key: string) => LABELS[key] ?? capital(key.replaceAll('_', ' '))
 
-const failedRows = (kind: DocumentKind, { failed }: Fields) =>
-  kind.name === 'postgres' && typeof failed === 'number' ? failed : undefined
+/** The sections that list and repair the failures of a kind's document. */
+const REPAIRS = new Map([['postgres', FailedRows]])
 
-function State({ kind, of: status }: { kind: DocumentKind; of: Fields }) {
+const failedRows = ({ failed }: Fields) => (typeof failed === 'number' ? failed : undefined)
+
+function State({ of: status }: { of: Fields }) {
   const { state, paused, problem } = status
   const text = String(state ?? (paused ? 'paused' : problem ? 'blocked' : 'active'))
-  const failed = failedRows(kind, status)
+  const failed = failedRows(status)
   return failed ? (
     <>
       <Tag state={text} /> <Tag state="failed">{counted(failed, 'failed row')}</Tag>
@@ -140,7 +142,7 @@ function columns(rows: Fields[], { kind, path }: Place): Column<Fields>[] {
       title: 'State',
       cell: (row) => (
         <>
-          <State kind={kind} of={row} />
+          <State of={row} />
           {!!row.problem && <div class="quiet words">{plain(row.problem)}</div>}
         </>
       ),
@@ -171,6 +173,7 @@ function One({ name, ...place }: Place & { name: string }) {
     [name],
     LIVE,
   )
+  const Repair = REPAIRS.get(kind.name)
   // A deleted call policy has a status as long as calls wait under it.
   const stored = status.value?.state === 'deleted' ? undefined : status.value
   return (
@@ -205,9 +208,10 @@ function One({ name, ...place }: Place & { name: string }) {
             <Remarks
               of={PROBLEMS.filter((key) => row[key]).map((key) => `${labelOf(key)}: ${plain(row[key])}`)}
             />
+            {Repair && <Repair name={name} total={failedRows(row)} />}
             <Facts
               of={[
-                ['State', <State kind={kind} of={row} />],
+                ['State', <State of={row} />],
                 ...factsOf(kind, row).map((key): [string, ComponentChildren] => [
                   labelOf(key),
                   shown(row, key),
@@ -215,7 +219,6 @@ function One({ name, ...place }: Place & { name: string }) {
               ]}
             />
             {isObject(row.labels) && <LabelTable labels={row.labels as Labels} />}
-            {kind.name === 'postgres' && <FailedRows name={name} total={failedRows(kind, row)} />}
           </>
         )}
       </Of>

@@ -1,11 +1,11 @@
 import { useRef, useState } from 'preact/hooks'
 import { ask, call } from '../api'
-import { FRESH, LIVE, useLoad } from '../load'
-import type { Payload, Task, TaskOutput, TaskStatus } from '../model'
+import { FRESH, LIVE, type Loaded, useLoad } from '../load'
+import type { InspectedTask, Payload, Task, TaskOutput, TaskStatus } from '../model'
 import { Act, Change, Opener } from '../parts/change'
 import { Choice, Text, Time } from '../parts/fields'
 import { usePause } from '../parts/list'
-import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
+import { Count, Facts, Heading, Of, Problem, Remarks, Section, Tag } from '../parts/page'
 import { PayloadViewer, Preview } from '../parts/payload'
 import { Table } from '../parts/table'
 import { conditionsOf, type TaskFilter, TaskRepair } from '../parts/task-repair'
@@ -229,8 +229,10 @@ function TaskList({ realm, filter }: { realm: string; filter: TaskFilter }) {
 const LastError = ({ of: { last_error } }: { of: Task }) =>
   last_error && (
     <>
-      <Uri of={last_error.uri} />
-      <div class="quiet words">{last_error.message}</div>
+      <div class="words">{last_error.message}</div>
+      <div class="quiet">
+        <Uri of={last_error.uri} />
+      </div>
     </>
   )
 
@@ -238,26 +240,40 @@ const shortId = (id: string) => id.slice(0, 8)
 
 const isUnfinished = ({ state }: Task) => state === 'waiting' || state === 'running'
 
+/** Returns the error of a task that has failed or waits for a retry. */
+const failureOf = ({ state, last_error, error }: Task): Task['last_error'] =>
+  state === 'failed' || state === 'waiting' ? (last_error ?? error) : undefined
+
 export function TaskPage({ realm, id }: { realm: string; id: string }) {
   const loaded = useLoad(() => call('realm.task.get', [realm, id]), [realm, id], LIVE)
   const seesPayloads = useMay('trace.payload')
   const state = loaded.value?.state
   const action = { args: [realm, id], onDone: loaded.reload }
+  const failure = loaded.value && failureOf(loaded.value)
+  // An error's message is a payload. Each read is audited, so only a new outcome causes another.
+  const outcome = loaded.value && (failure || !isUnfinished(loaded.value) ? loaded.value.updated : 'none')
+  const payloads = useLoad(
+    async () => (seesPayloads && outcome ? call('realm.task.inspect', [realm, id]) : undefined),
+    [seesPayloads, outcome],
+  )
+  const repair = (
+    <>
+      {(state === 'failed' || state === 'canceled') && (
+        <Act {...action} label="Retry" does="realm.task.retry" title="Retry this task?">
+          <p>The task starts over with the same id and arguments. Its output and its error are discarded.</p>
+        </Act>
+      )}
+      {state === 'waiting' && loaded.value?.due && (
+        <Act {...action} label="Run now" does="realm.task.retry" title="Run this task now?">
+          <p>The task skips the rest of its delay.</p>
+        </Act>
+      )}
+    </>
+  )
   return (
     <>
       <Heading text={`Task ${shortId(id)}`}>
-        {(state === 'failed' || state === 'canceled') && (
-          <Act {...action} label="Retry" does="realm.task.retry" title="Retry this task?">
-            <p>
-              The task starts over with the same id and arguments. Its output and its error are discarded.
-            </p>
-          </Act>
-        )}
-        {state === 'waiting' && loaded.value?.due && (
-          <Act {...action} label="Run now" does="realm.task.retry" title="Run this task now?">
-            <p>The task skips the rest of its delay.</p>
-          </Act>
-        )}
+        {!failure && repair}
         {loaded.value && isUnfinished(loaded.value) && (
           <Act {...action} label="Cancel task" does="realm.task.cancel" title="Cancel this task?" isDanger>
             <p>Its worker is interrupted. Work that is already done is not undone.</p>
@@ -279,12 +295,26 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
       <Of loaded={loaded}>
         {(task) => (
           <>
+            {failure && (
+              <Problem
+                state={task.state === 'failed' ? 'failed' : 'retrying'}
+                message={payloads.value?.last_error?.message || failure.uri}
+                about={
+                  <>
+                    {task.state === 'failed' ? 'The task' : 'The last attempt'} failed with{' '}
+                    <Uri of={(task.error ?? failure).uri} />.
+                  </>
+                }
+              >
+                {repair}
+              </Problem>
+            )}
             {task.waiting && <Remarks of={[task.waiting.message]} />}
             {task.conflict && <Remarks of={['Both sides of a network partition ended this task']} />}
             <Facts
               of={[
                 ['State', <Tag state={task.state} />],
-                ['Error', task.error && <Uri of={task.error.uri} />],
+                ['Error', failure ? undefined : task.error && <Uri of={task.error.uri} />],
                 [
                   'Last error',
                   task.last_error && task.last_error.uri !== task.error?.uri ? (
@@ -301,7 +331,7 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
                 ['Id', <code>{id}</code>],
               ]}
             />
-            {seesPayloads && <Payloads realm={realm} task={task} />}
+            {seesPayloads && <Payloads loaded={payloads} realm={realm} task={task} />}
           </>
         )}
       </Of>
@@ -309,11 +339,15 @@ export function TaskPage({ realm, id }: { realm: string; id: string }) {
   )
 }
 
-function Payloads({ realm, task }: { realm: string; task: Task }) {
-  const loaded = useLoad(
-    () => call('realm.task.inspect', [realm, task.id]),
-    [task.id, isUnfinished(task) || task.updated],
-  )
+function Payloads({
+  loaded,
+  realm,
+  task,
+}: {
+  loaded: Loaded<InspectedTask | undefined>
+  realm: string
+  task: Task
+}) {
   return (
     <Of loaded={loaded}>
       {({ input, result, error }) => (

@@ -12,7 +12,14 @@ import { Uri } from '../parts/uri'
 import { useMay } from '../rights'
 import { go, to } from '../route'
 import { count, moment } from '../text'
-import { backlogColumns, ConsumerState, DeadLetterCount, Force, nextAttempt, RetryNow } from './consumers'
+import {
+  backlogColumns,
+  ConsumerProblem,
+  ConsumerState,
+  DeadLetterCount,
+  Force,
+  nextAttempt,
+} from './consumers'
 import { MATCHES, resource } from './grants'
 
 /** A webhook is a consumer and a connector with the same `name`. Its own name is `webhook`. */
@@ -119,6 +126,7 @@ export function WebhookPage({ realm, name }: { realm: string; name: string }) {
       <Of loaded={webhook}>
         {(value) => (
           <>
+            <ConsumerProblem realm={realm} of={value} onDone={webhook.reload} />
             <Remarks of={value.waits && !value.paused ? [value.waits] : []} />
             <Facts
               of={[
@@ -188,7 +196,6 @@ function Acts(action: Action) {
   const { realm, of, onDone } = action
   return (
     <>
-      <RetryNow {...action} />
       <Act
         label="Send a test event"
         does="webhook.test"

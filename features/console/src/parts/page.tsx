@@ -87,6 +87,27 @@ export function Failure({ refusal, retry }: { refusal: Refusal; retry?: () => vo
   )
 }
 
+/** Opens the page of something that has failed: the error's own words, then the buttons that repair it. */
+export function Problem({
+  state,
+  message,
+  about,
+  children,
+}: {
+  state: string
+  message: string
+  about: ComponentChildren
+  children: ComponentChildren
+}) {
+  return (
+    <section class={`problem ${moodOf(state)}`} aria-label="Problem">
+      <p class="message">{message}</p>
+      <p>{about}</p>
+      <div class="actions">{children}</div>
+    </section>
+  )
+}
+
 /** What the node remarks on an answer, such as that others do not answer. */
 export const Remarks = ({ of }: { of: string[] }) => (
   <>
@@ -103,7 +124,7 @@ export function Of<T>({
   loaded,
   children,
 }: {
-  loaded: Loaded<T>
+  loaded: Loaded<T | undefined>
   children: (value: T) => ComponentChildren
 }) {
   return (
