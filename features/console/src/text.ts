@@ -19,6 +19,30 @@ export const counted = (number: number, noun: string) => `${count(number)} ${nou
 
 export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
+const LABELS = new Map(
+  Object.entries({
+    authextra: 'Login details',
+    authid: 'User',
+    authmethod: 'Login method',
+    authmethods: 'Login methods',
+    authrole: 'Role',
+    cidr: 'Network',
+    meta: 'Metadata',
+    pending: 'Backlog',
+    rate: 'Per second',
+  }),
+)
+
+/** Returns the words for a key of the node's answers, such as "Realm URI" for `realm_uri`. */
+export const labelOf = (key: string) =>
+  LABELS.get(key) ??
+  capital(
+    key
+      .replace(/^(x|is)_/, '')
+      .replace(/[_-]/g, ' ')
+      .replace(/\b(api|http|mqtt|sso|tls|uri|url)(?=s?\b)/g, (word) => word.toUpperCase()),
+  )
+
 export const time = (seconds: number) => at.format(seconds * 1000)
 
 export const timeOfDay = (millis: number) => clock.format(millis)

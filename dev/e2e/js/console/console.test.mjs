@@ -149,7 +149,7 @@ step('a new user is refused without a grant, and admitted with it', async () => 
   await night.sees(/Yes: .* on node c/);
   await night.fill({ 'From the address': '192.0.2.7' });
   await night.press('Ask');
-  await night.sees('zoe cannot log in from 192.0.2.7');
+  await night.sees('“zoe” cannot log in from 192.0.2.7');
   await inspect(night, 'may');
 });
 
@@ -182,6 +182,7 @@ step('a consumer is made, paused, resumed, sent back and edited', async () => {
   await night.dialog.getByText('Order, time and failures').click();
   await night.fill({ 'Call timeout': '5s' }, night.dialog);
   assert.deepEqual(await night.dialog.locator('del, ins').allTextContents(), ['30s', '5s']);
+  assert.deepEqual(await night.dialog.locator('h2, dt').allTextContents(), ['Edit “billing”', 'Timeout']);
   await inspect(night, 'consumer-edit');
   await night.apply('Save');
   assert.equal((await administer('consumer.get', [REALM, 'billing'])).timeout, '5s');

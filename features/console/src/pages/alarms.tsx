@@ -53,7 +53,7 @@ export function AlarmsPage() {
               <Remarks of={answer?.warnings ?? []} />
               <AlarmList alarms={alarms} />
               {isClear && (
-                <p class="note good">{node ? `Node ${node} has no alarm.` : 'No node has an alarm.'}</p>
+                <p class="note good">{node ? `Node “${node}” has no alarm.` : 'No node has an alarm.'}</p>
               )}
             </>
           )

@@ -47,7 +47,7 @@ function Edit({ realm, api, onDone }: { realm: string; api?: ApiView; onDone: ()
     <Opener label={api ? 'Edit' : 'Load an API'} does="api.load">
       {(close) => (
         <EditDocument
-          title={api ? `Edit ${api.id}` : 'Load an API'}
+          title={api ? `Edit “${api.id}”` : 'Load an API'}
           does="api.load"
           args={[realm]}
           nameKey="id"
@@ -90,7 +90,7 @@ export function Apis({ realm }: { realm: string }) {
 }
 
 export function ApiPage({ realm, id }: { realm: string; id: string }) {
-  const api = useLoad(async () => present(await findApi(realm, id), `API ${id}`), [realm, id], FRESH)
+  const api = useLoad(async () => present(await findApi(realm, id), `API “${id}”`), [realm, id], FRESH)
   return (
     <>
       <Heading text={id}>
@@ -101,7 +101,7 @@ export function ApiPage({ realm, id }: { realm: string; id: string }) {
               label="Delete"
               does="api.delete"
               args={[realm, id]}
-              title={`Delete the API ${id}?`}
+              title={`Delete the API “${id}”?`}
               isDanger
               before={{ id, paths: pathsOf(api.value).map(({ path }) => path) }}
               onDone={() => go(to('realms', realm, 'apis'))}

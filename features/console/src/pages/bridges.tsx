@@ -28,7 +28,7 @@ function Edit({ bridge, onDone }: { bridge?: BridgeView; onDone: () => void }) {
     <Opener label={bridge ? 'Edit' : 'Load a bridge'} does="bridge.load">
       {(close) => (
         <EditDocument
-          title={bridge ? `Edit ${bridge.name}` : 'Load a bridge'}
+          title={bridge ? `Edit “${bridge.name}”` : 'Load a bridge'}
           does="bridge.load"
           nameKey="name"
           {...(bridge ? { present: bridge } : { example: example(realm) })}
@@ -91,7 +91,7 @@ export function Bridges() {
 export function BridgePage({ name }: { name: string }) {
   const loaded = useLoad(
     async () => ({
-      bridge: present(await findBridge(name), `bridge ${name}`),
+      bridge: present(await findBridge(name), `bridge “${name}”`),
       spans: (await allSpans()).filter(({ bridge }) => bridge === name),
     }),
     [name],
@@ -115,7 +115,7 @@ export function BridgePage({ name }: { name: string }) {
               label="Delete"
               does="bridge.delete"
               args={[name]}
-              title={`Delete the bridge ${name}?`}
+              title={`Delete the bridge “${name}”?`}
               isDanger
               before={{ name, urls: loaded.value.bridge.urls }}
               onDone={() => go(to('bridges'))}

@@ -186,7 +186,8 @@ export function Consumers({ realm }: { realm: string }) {
 
 export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
   const consumer = useLoad(
-    async () => present(await find<ConsumerView>('consumer.list', [realm], 'name', name), `consumer ${name}`),
+    async () =>
+      present(await find<ConsumerView>('consumer.list', [realm], 'name', name), `consumer “${name}”`),
     [realm, name],
     LIVE,
   )
@@ -279,7 +280,7 @@ function Seek({ realm, consumer, close, onDone }: Dialog & { consumer: ConsumerV
   const [force, setForce] = useState(false)
   return (
     <Change
-      title={`Seek ${consumer.name}`}
+      title={`Seek “${consumer.name}”`}
       verb="Seek"
       before={start ? { 'next event': consumer.behind_since ?? 'the next published event' } : {}}
       after={{ 'next event': start }}
@@ -302,7 +303,7 @@ function Delete({ realm, consumer, close, onDone }: Dialog & { consumer: Consume
   const [force, setForce] = useState(false)
   return (
     <Change
-      title={`Delete the consumer ${name}?`}
+      title={`Delete the consumer “${name}”?`}
       verb="Delete"
       isDanger
       before={{ name, topic, procedure }}
@@ -354,14 +355,14 @@ function Edit({ realm, consumer, close, onDone }: Dialog & { consumer?: Consumer
   })
   const apply = async () => {
     if (!consumer && (await find<ConsumerView>('consumer.list', [realm], 'name', String(after.name)))) {
-      throw new Refusal(409, 'already_exists', `the consumer ${after.name} already exists`)
+      throw new Refusal(409, 'already_exists', `the consumer “${after.name}” already exists`)
     }
     const changed = Object.entries(after).filter(([key, value]) => key === 'name' || value !== before[key])
     return ask('consumer.create', [realm, Object.fromEntries(changed)])
   }
   return (
     <Change
-      title={consumer ? `Edit ${consumer.name}` : 'Add a consumer'}
+      title={consumer ? `Edit “${consumer.name}”` : 'Add a consumer'}
       verb={consumer ? 'Save' : 'Add'}
       before={before}
       after={after}

@@ -51,7 +51,7 @@ export function DeadLetters({ realm }: { realm: string }) {
             <Letters key={consumer.name} realm={realm} consumer={consumer} onChange={consumers.reload} />
           ) : (
             <p class="empty">
-              No consumer {chosen && `named ${chosen} `}has a dead-letter topic. Set one under{' '}
+              No consumer {chosen && `named “${chosen}” `}has a dead-letter topic. Set one under{' '}
               <a href={to('realms', realm, 'consumers')}>Consumers</a>.
             </p>
           )
@@ -106,7 +106,7 @@ function Letters({ realm, consumer, onChange }: Source & { onChange: () => void 
             realm={realm}
             consumer={consumer}
             suffix={isRange ? ' these' : ' all'}
-            what={isRange ? 'all dead letters of this period' : `all dead letters of ${consumer.name}`}
+            what={isRange ? 'all dead letters of this period' : `all dead letters of “${consumer.name}”`}
             selection={isRange ? { since, until } : { all: true }}
             onDone={onDone}
           />
@@ -126,7 +126,7 @@ function Letters({ realm, consumer, onChange }: Source & { onChange: () => void 
             <Table
               rows={value.filter(matches)}
               keyOf={(letter) => letter.dead_letter_publication}
-              empty={text || isRange ? 'No dead letters match.' : `${consumer.name} has no dead letters.`}
+              empty={text || isRange ? 'No dead letters match.' : `“${consumer.name}” has no dead letters.`}
               detail={(letter) => <Detail realm={realm} consumer={consumer} letter={letter} />}
               columns={[
                 { title: 'Failed', isTight: true, cell: ({ failed_at }) => when(Date.parse(failed_at)) },

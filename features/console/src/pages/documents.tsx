@@ -14,7 +14,7 @@ import { Count, Facts, Heading, Of, Remarks, Section, Tag } from '../parts/page'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { go, to } from '../route'
-import { capital, counted, plain, rate } from '../text'
+import { capital, counted, labelOf, plain, rate } from '../text'
 import { EditSchema } from './graphql'
 
 /** An item of `KIND.status`, or a document. */
@@ -35,9 +35,6 @@ const PROBLEMS = ['problem', 'last_error']
 /** These repeat `pending` and `lost`. */
 const SYNONYMS = ['waiting', 'dropped']
 const PREFERRED = ['pending', 'rate']
-const LABELS: Record<string, string> = { pending: 'Backlog', rate: 'Per second' }
-
-const labelOf = (key: string) => LABELS[key] ?? capital(key.replaceAll('_', ' '))
 
 /** The sections that list and repair the failures of a kind's document. */
 const REPAIRS = new Map([['postgres', FailedRows]])
@@ -63,7 +60,7 @@ function shown(status: Fields, key: string): ComponentChildren {
     return <Count of={value} state={key} />
   }
   if (isObject(value)) {
-    return plain(Object.entries(value).map(([name, each]) => `${name}: ${plain(each)}`))
+    return plain(Object.entries(value).map(([name, each]) => `${labelOf(name)}: ${plain(each)}`))
   }
   if (typeof value === 'boolean') {
     return value ? 'yes' : 'no'
@@ -82,7 +79,7 @@ export function KindPage({ realm, name, below }: { realm: string; name: string; 
     async () =>
       present(
         (await call('document.kinds')).find((each) => each.name === name),
-        `integration ${name}`,
+        `integration “${name}”`,
       ),
     [name],
   )
@@ -168,7 +165,7 @@ function One({ name, ...place }: Place & { name: string }) {
     async () =>
       present(
         (await call<Fields[]>(`${kind.name}.status`, args)).find((row) => row[kind.key] === name),
-        `${kind.noun} ${name}`,
+        `${kind.noun} “${name}”`,
       ),
     [name],
     LIVE,
@@ -195,7 +192,7 @@ function One({ name, ...place }: Place & { name: string }) {
             label="Delete"
             does={`${kind.name}.delete`}
             args={[...args, name]}
-            title={`Delete the ${kind.noun} ${name}?`}
+            title={`Delete the ${kind.noun} “${name}”?`}
             isDanger
             before={{ [kind.key]: name }}
             onDone={() => go(to(...path))}
@@ -241,7 +238,7 @@ function One({ name, ...place }: Place & { name: string }) {
 
 function Edit({ name, onDone, ...place }: Place & { name?: string; present?: Fields; onDone: () => void }) {
   const { kind, args } = place
-  const title = name ? `Edit ${name}` : `Add ${/^[aeiou]/i.test(kind.noun) ? 'an' : 'a'} ${kind.noun}`
+  const title = name ? `Edit “${name}”` : `Add ${/^[aeiou]/i.test(kind.noun) ? 'an' : 'a'} ${kind.noun}`
   return (
     <Opener label={name ? 'Edit' : title} does={`${kind.name}.load`}>
       {(close) => {

@@ -53,7 +53,7 @@ function EditGroup({
   const groups = chosen.toSorted()
   return (
     <Change
-      title={group ? `Edit ${group.name}` : 'Add a group'}
+      title={group ? `Edit “${group.name}”` : 'Add a group'}
       verb={group ? 'Save' : 'Add'}
       {...(group && { before: { name: group.name, groups: group.groups } })}
       after={{ name, groups }}
@@ -95,7 +95,7 @@ export function GroupPage({ realm, name }: { realm: string; name: string }) {
               label="Delete"
               does="group.delete"
               args={[realm, name]}
-              title={`Delete the group ${name}?`}
+              title={`Delete the group “${name}”?`}
               isDanger
               before={{ name, groups: group.value.groups }}
               onDone={() => go(to('realms', realm, 'groups'))}

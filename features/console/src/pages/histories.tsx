@@ -78,7 +78,7 @@ export function HistoryPage({ realm, name: uri }: { realm: string; name: string 
   const [match] = useNoted('match', 'exact')
   const mayRead = useMay('history.read')
   const history = useLoad(
-    async () => present(await findHistory(realm, uri, match), `history ${uri}`),
+    async () => present(await findHistory(realm, uri, match), `history “${uri}”`),
     [realm, uri],
     FRESH,
   )
@@ -134,7 +134,7 @@ function Acts({ realm, history, reload }: { realm: string; history: History; rel
         label="Clear"
         does="history.clear"
         args={[realm, uri, match]}
-        title={`Delete the events of ${uri}?`}
+        title={`Delete the events of “${uri}”?`}
         isDanger
         before={{ events }}
         after={{ events: 0 }}
@@ -149,7 +149,7 @@ function Acts({ realm, history, reload }: { realm: string; history: History; rel
         label="Delete"
         does="history.delete"
         args={[realm, uri, match]}
-        title={`Delete the history ${uri}?`}
+        title={`Delete the history “${uri}”?`}
         isDanger
         before={{ uri, match, events }}
         onDone={() => go(to('realms', realm, 'histories'))}
@@ -187,13 +187,13 @@ function Edit({
   const [uri, match] = [String(after.uri ?? ''), String(after.match)]
   const apply = async () => {
     if (!history && (await findHistory(realm, uri, match))) {
-      throw new Refusal(409, 'already_exists', `the history ${uri} already exists`)
+      throw new Refusal(409, 'already_exists', `the history “${uri}” already exists`)
     }
     return ask('history.set', [realm, { ...changed(before, after), uri, match }])
   }
   return (
     <Change
-      title={history ? `Edit ${uri}` : 'Add a history'}
+      title={history ? `Edit “${uri}”` : 'Add a history'}
       verb={history ? 'Save' : 'Add'}
       before={before}
       after={after}

@@ -41,7 +41,7 @@ function Edit({ rules, onDone }: { rules?: KafkaView; onDone: () => void }) {
     <Opener label={rules ? 'Edit' : 'Load rules'} does="kafka.load">
       {(close) => (
         <EditDocument
-          title={rules ? `Edit ${rules.id}` : 'Load rules'}
+          title={rules ? `Edit “${rules.id}”` : 'Load rules'}
           does="kafka.load"
           nameKey="id"
           {...(rules ? { present: rules } : { example: example(realm) })}
@@ -94,10 +94,10 @@ export function KafkaRules() {
 export function RulesPage({ id }: { id: string }) {
   const loaded = useLoad(
     async () => ({
-      rules: present(await findRules(id), `document ${id} with rules`),
+      rules: present(await findRules(id), `document “${id}” with rules`),
       status: present(
         (await statuses()).find((each) => each.id === id),
-        `document ${id} with rules`,
+        `document “${id}” with rules`,
       ),
     }),
     [id],
@@ -121,7 +121,7 @@ export function RulesPage({ id }: { id: string }) {
               label="Delete"
               does="kafka.delete"
               args={[id]}
-              title={`Delete the rules ${id}?`}
+              title={`Delete the rules “${id}”?`}
               isDanger
               before={{ id }}
               onDone={() => go(to('kafka'))}

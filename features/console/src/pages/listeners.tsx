@@ -69,7 +69,7 @@ function Suspend({ listener: { name, node, state }, onDone }: { listener: Listen
       label={label}
       does={`listener.${label.toLowerCase()}`}
       args={[name]}
-      title={`${label} the listener ${name} on node ${node}?`}
+      title={`${label} the listener “${name}” on node “${node}”?`}
       before={{ state }}
       after={{ state: state === 'open' ? 'suspended' : 'open' }}
       onDone={() => {

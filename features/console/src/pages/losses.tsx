@@ -8,7 +8,7 @@ import { Party, sessionOf, useScope } from '../parts/scope'
 import { type Column, Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { useNoted } from '../route'
-import { count, sentence, when } from '../text'
+import { count, labelOf, sentence, when } from '../text'
 
 /** So many are shown: the latest. */
 const ROWS = 200
@@ -72,7 +72,13 @@ export function Losses() {
         {scope.choice}
         <Choice
           label="Cause"
-          of={[['', 'all causes'], ...[...causes].filter(Boolean).sort()]}
+          of={[
+            ['', 'All causes'],
+            ...[...causes]
+              .filter(Boolean)
+              .sort()
+              .map((key): [string, string] => [key, labelOf(key)]),
+          ]}
           value={cause}
           onChoose={setCause}
         />

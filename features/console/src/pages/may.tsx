@@ -113,7 +113,7 @@ async function judge(question: Question): Promise<Verdict> {
   return {
     ...way,
     arrives: source.holds && way.arrives,
-    verdict: source.holds ? way.verdict : `${user} cannot log in from ${address}`,
+    verdict: source.holds ? way.verdict : `“${user}” cannot log in from ${address}`,
     rules: [source, ...way.rules],
   }
 }
@@ -122,11 +122,11 @@ async function admission({ realm, user, address }: Question): Promise<Verdict['r
   const sources = await call('source.match', [realm, user, address])
   const ways = sources.map(({ authmethod, cidr }) => `${authmethod} from ${from(cidr)}`)
   return ways.length
-    ? { rule: 'source', holds: true, text: `sources admit ${user} by ${ways.join(', by ')}`, remedy: '' }
+    ? { rule: 'source', holds: true, text: `sources admit “${user}” by ${ways.join(', by ')}`, remedy: '' }
     : {
         rule: 'source',
         holds: false,
-        text: `no source admits ${user} from ${address}`,
+        text: `no source admits “${user}” from ${address}`,
         remedy: 'add a source for this network',
       }
 }

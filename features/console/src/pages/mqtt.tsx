@@ -92,7 +92,7 @@ export function MqttSessionPage({ realm, id }: { realm: string; id: string }) {
             label="Delete"
             does="mqtt.session.delete"
             args={[realm, id]}
-            title={`Delete the session of ${session.client_id}?`}
+            title={`Delete the session of “${session.client_id}”?`}
             isDanger
             before={{ subscriptions: session.subscriptions, 'queued messages': session.queued }}
             onDone={() => go(to('realms', realm, 'mqtt'))}

@@ -9,7 +9,7 @@ import { Facts, Heading, Of, Section, Tag } from '../parts/page'
 import { Table } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { go, to } from '../route'
-import { count, plain } from '../text'
+import { count, labelOf, plain } from '../text'
 import { METHODS } from './sources'
 
 const security = (realm: Realm) =>
@@ -97,7 +97,9 @@ export function RealmPage({ realm: uri }: { realm: string }) {
             {value.authmethods.includes('oauth2') && <Issuers realm={uri} />}
             <Section title="Limits">
               {Object.keys(value.limits).length ? (
-                <Facts of={Object.entries(value.limits).map(([name, limit]) => [name, plain(limit)])} />
+                <Facts
+                  of={Object.entries(value.limits).map(([name, limit]) => [labelOf(name), plain(limit)])}
+                />
               ) : (
                 <p class="quiet">This realm uses the node's limits.</p>
               )}
@@ -146,7 +148,7 @@ function Acts({ realm, reload }: { realm: Realm; reload: () => void }) {
         label="Delete"
         does="realm.delete"
         args={[realm.uri]}
-        title={`Delete the realm ${realm.uri}?`}
+        title={`Delete the realm “${realm.uri}”?`}
         isDanger
         before={{ uri: realm.uri, description: realm.description }}
         onDone={() => go(to('realms'))}
@@ -177,7 +179,7 @@ function EditRealm({ realm, close, onDone }: { realm: Realm; close: () => void; 
   const changes = isSame ? { ...after, authmethods: before.authmethods } : after
   return (
     <Change
-      title={`Edit ${realm.uri}`}
+      title={`Edit “${realm.uri}”`}
       verb="Save"
       before={before}
       after={changes}

@@ -9,7 +9,7 @@ import { Facts, Heading, Of, Section } from '../parts/page'
 import type { Column } from '../parts/table'
 import { Uri } from '../parts/uri'
 import { go, showing, to } from '../route'
-import { bytes, capital, count, duration, plain, time } from '../text'
+import { bytes, capital, count, duration, labelOf, plain, time } from '../text'
 import { LossesOf } from './losses'
 
 const address = (session: Session) => session.transport.peer ?? `${session.transport.type}, on this machine`
@@ -62,7 +62,7 @@ export function SessionList({ realm, user }: { realm: string; user?: string }) {
       columns={columns(realm)}
       load={(part) => call('session.list', [realm], { ...part, authid: user })}
       name={(session) => session.session}
-      empty={user === undefined ? 'This realm has no sessions.' : `${user} is not connected.`}
+      empty={user === undefined ? 'This realm has no sessions.' : `“${user}” is not connected.`}
     />
   )
 }
@@ -145,7 +145,7 @@ function Details({
           ['Groups', groups(session)],
           ['Login', `${authmethod}, by ${authprovider}`],
           ['Session', id],
-          ...Object.entries(more).map(([name, value]): [string, string] => [name, plain(value)]),
+          ...Object.entries(more).map(([name, value]): [string, string] => [labelOf(name), plain(value)]),
         ]}
       />
       <p>
@@ -204,7 +204,7 @@ function Disconnect({ realm, session, close }: { realm: string; session: Session
   const [message, setMessage] = useState('')
   return (
     <Change
-      title={`Disconnect ${session.authid}?`}
+      title={`Disconnect “${session.authid}”?`}
       verb="Disconnect"
       isDanger
       before={{ session: session.session, user: session.authid, address: address(session) }}

@@ -61,7 +61,7 @@ function Hold({
     <Opener key={verb} label={procedure ? verb : `${verb} all`} does={does}>
       {(close) => (
         <Change
-          title={`${verb} all tasks of ${procedure ?? realm}?`}
+          title={`${verb} all tasks of “${procedure ?? realm}”?`}
           verb={verb}
           difference={<p>{HOLD_EFFECTS[verb]}</p>}
           apply={() => ask(does, [realm], { procedure })}

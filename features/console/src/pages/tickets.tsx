@@ -46,7 +46,7 @@ export function TicketList({ realm, name }: { realm: string; name: string }) {
               label="Revoke"
               does="ticket.revoke"
               args={[realm, ticket.id]}
-              title={`Revoke this ticket of ${ticket.authid}?`}
+              title={`Revoke this ticket of “${ticket.authid}”?`}
               isDanger
               before={{ user: ticket.authid, issued: time(ticket.issued_at), ticket: ticket.id }}
               onDone={() => setVersion(version + 1)}

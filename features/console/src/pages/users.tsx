@@ -170,7 +170,7 @@ function Acts({ realm, user, reload }: { realm: string; user: User; reload: () =
         label={label}
         does={enabled ? 'user.disable' : 'user.enable'}
         args={[realm, username]}
-        title={`${label} ${username}?`}
+        title={`${label} “${username}”?`}
         before={{ enabled }}
         after={{ enabled: !enabled }}
         onDone={reload}
@@ -181,7 +181,7 @@ function Acts({ realm, user, reload }: { realm: string; user: User; reload: () =
         label="Delete"
         does="user.delete"
         args={[realm, username]}
-        title={`Delete ${username}?`}
+        title={`Delete “${username}”?`}
         isDanger
         before={{ username, groups: user.groups, aliases: user.aliases, meta: user.meta }}
         onDone={() => go(to('realms', realm, 'users'))}
@@ -210,7 +210,7 @@ function EditUser({
   const after = { groups: chosen.toSorted() }
   return (
     <Change
-      title={`Edit ${user.username}`}
+      title={`Edit “${user.username}”`}
       verb="Save"
       before={before}
       after={{ ...after, password: password && 'a new one' }}

@@ -113,7 +113,7 @@ export function Webhooks({ realm }: { realm: string }) {
 
 export function WebhookPage({ realm, name }: { realm: string; name: string }) {
   const webhook = useLoad(
-    async () => present(await findWebhook(realm, name), `webhook ${name}`),
+    async () => present(await findWebhook(realm, name), `webhook “${name}”`),
     [realm, name],
     LIVE,
   )
@@ -200,7 +200,7 @@ function Acts(action: Action) {
         label="Send a test event"
         does="webhook.test"
         args={[realm, of.webhook]}
-        title={`Send a test event to ${of.webhook}?`}
+        title={`Send a test event to “${of.webhook}”?`}
         after={{ type: 'starling.webhook.test' }}
         onDone={onDone}
       >
@@ -230,7 +230,7 @@ function PauseWebhook({ realm, of: { name, webhook, paused, isConnectorPaused },
     <Opener key={label} label={label} does={does}>
       {(close) => (
         <Change
-          title={`${label} ${webhook}?`}
+          title={`${label} “${webhook}”?`}
           verb={label}
           before={{ paused }}
           after={{ paused: !paused }}
@@ -257,7 +257,7 @@ function Delete({
   const [force, setForce] = useState(false)
   return (
     <Change
-      title={`Delete the webhook ${webhook}?`}
+      title={`Delete the webhook “${webhook}”?`}
       verb="Delete"
       isDanger
       before={{ topic, url }}
@@ -294,13 +294,13 @@ function Edit({
   const apply = async () => {
     const name = webhook?.webhook ?? after.name ?? ''
     if (!webhook && (await findWebhook(realm, name))) {
-      throw new Refusal(409, 'already_exists', `the webhook ${name} already exists`)
+      throw new Refusal(409, 'already_exists', `the webhook “${name}” already exists`)
     }
     return ask('webhook.add', [realm, { ...changed(before, after), name }])
   }
   return (
     <Change
-      title={webhook ? `Edit ${webhook.webhook}` : 'Add a webhook'}
+      title={webhook ? `Edit “${webhook.webhook}”` : 'Add a webhook'}
       verb={webhook ? 'Save' : 'Add'}
       before={before}
       after={after}

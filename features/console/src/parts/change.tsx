@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { type Answer, ask, type Refusal } from '../api'
 import { asRefusal } from '../load'
 import { useMay } from '../rights'
-import { plain } from '../text'
+import { labelOf, plain } from '../text'
 import { Failure } from './page'
 
 /** A button that opens a dialog, for those who may do what it is for. */
@@ -88,7 +88,7 @@ export function Pause({
       label={label}
       does={`${kind}.${label.toLowerCase()}`}
       args={args}
-      title={`${label} ${args.at(-1)}?`}
+      title={`${label} “${args.at(-1)}”?`}
       before={{ paused: isPaused }}
       after={{ paused: !isPaused }}
       onDone={onDone}
@@ -216,7 +216,7 @@ function Difference({ before, after }: { before: object; after: object }) {
         <dl class="facts">
           {changed.map((key) => (
             <div key={key}>
-              <dt>{key}</dt>
+              <dt>{labelOf(key)}</dt>
               <dd>
                 {plain(old.get(key)) !== '–' && <del>{plain(old.get(key))}</del>}{' '}
                 {plain(next.get(key)) !== '–' && <ins>{plain(next.get(key))}</ins>}

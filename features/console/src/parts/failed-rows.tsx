@@ -79,7 +79,7 @@ function Retry({ name, id, onDone }: { name: string; id?: number; onDone: () => 
     <Opener label={label} does="postgres.retry">
       {(close) => (
         <Change
-          title={id === undefined ? `Retry all failed rows of ${name}?` : `Retry row ${id}?`}
+          title={id === undefined ? `Retry all failed rows of “${name}”?` : `Retry row ${id}?`}
           verb={label}
           difference={<p>A retried row arrives after the rows that have overtaken it.</p>}
           apply={() => inTurn(() => ask('postgres.retry', [name], { id }))}
