@@ -412,5 +412,11 @@ public final class ClusterNode implements AutoCloseable {
       Mesh present = mesh;
       return present != null && present.isWhole();
     }
+
+    @Override
+    public int missingMembers() {
+      Mesh present = mesh;
+      return present == null ? Mesh.UNKNOWN_MEMBERS : present.missingMembers();
+    }
   }
 }

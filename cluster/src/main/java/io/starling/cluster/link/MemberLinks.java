@@ -60,7 +60,7 @@ final class MemberLinks implements Effects<MemberMessage> {
 
   private final long startedNanos = System.nanoTime();
   private volatile List<String> outOfReach = List.of();
-  private volatile boolean isWhole;
+  private volatile int missing = Mesh.UNKNOWN_MEMBERS;
 
   /**
    * Takes up what the last life of the node has kept; {@link #begin} follows.
@@ -134,7 +134,12 @@ final class MemberLinks implements Effects<MemberMessage> {
 
   /** Returns whether there are links to all members, except replaced and released ones. */
   boolean isWhole() {
-    return isWhole;
+    return missing == 0;
+  }
+
+  /** Returns the number of members without a link, except replaced and released ones. */
+  int missing() {
+    return missing;
   }
 
   /** Returns what this node knows of all members, for a plane that sends it along. */
@@ -233,7 +238,7 @@ final class MemberLinks implements Effects<MemberMessage> {
         table.members().stream()
             .filter(member -> !member.id().equals(self) && !isKnown(links.get(member.id())))
             .toList();
-    isWhole = unknown.stream().noneMatch(this::isAwaited);
+    missing = (int) unknown.stream().filter(this::isAwaited).count();
     outOfReach =
         unknown.stream()
             .filter(member -> membership.up().contains(member.id()))
@@ -257,7 +262,7 @@ final class MemberLinks implements Effects<MemberMessage> {
   /** Time has passed. */
   void tick(long now) {
     deaths.tick(now);
-    if (!isWhole && table.members().size() == 1 && now - startedNanos >= SEARCH.toNanos()) {
+    if (!isWhole() && table.members().size() == 1 && now - startedNanos >= SEARCH.toNanos()) {
       lookForUnknown();
     }
   }

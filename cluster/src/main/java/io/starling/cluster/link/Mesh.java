@@ -54,6 +54,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Mesh implements AutoCloseable {
 
+  /** The number of missing members until the members are known: more than any cluster has. */
+  public static final int UNKNOWN_MEMBERS = Short.MAX_VALUE;
+
   private static final Logger LOG = LoggerFactory.getLogger(Mesh.class);
 
   private static final long HOUSEKEEPING = Duration.ofMinutes(1).toNanos();
@@ -292,6 +295,11 @@ public final class Mesh implements AutoCloseable {
   /** Returns whether there are links to all members. */
   public boolean isWhole() {
     return members.isWhole();
+  }
+
+  /** Returns how many members keep the cluster from being whole. */
+  public int missingMembers() {
+    return members.missing();
   }
 
   /** Returns whether this node knows no other member, and {@code join} leads only to others. */

@@ -3,12 +3,15 @@ package io.starling.events;
 import io.starling.kit.log.LocalLog;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.EventRun;
+import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Place.Mark;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.KeyIndex.Numbered;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +96,18 @@ record DiskRun(
         .filter(run -> !run.isDamaged() || (areAll && runs.stream().noneMatch(run::yieldsTo)))
         .map(EventRun.class::cast)
         .toList();
+  }
+
+  /**
+   * Leaves out the sequences that a reader would begin in the middle of. A replica can start at any
+   * number, and only missing nodes may have the earlier events.
+   */
+  static List<EventRun> withKnownStart(List<EventRun> runs, Place position) {
+    Set<Long> known = new HashSet<>(position.numbers().keySet());
+    runs.stream()
+        .filter(run -> run.isOwn() || run.from() == 1)
+        .forEach(run -> known.add(run.sequence()));
+    return runs.stream().filter(run -> known.contains(run.sequence())).toList();
   }
 
   private boolean isDamaged() {

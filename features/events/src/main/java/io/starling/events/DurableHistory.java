@@ -201,9 +201,18 @@ final class DurableHistory implements NumberedHistory {
 
   @Override
   public EventPage next(PageRequest request, List<byte[]> others, boolean isWhole) {
+    return nextWithout(request, others, isWhole ? 0 : 1);
+  }
+
+  @Override
+  public EventPage nextWithout(PageRequest request, List<byte[]> others, int missingMembers) {
+    boolean isWhole = missingMembers == 0;
     List<DiskRun> runs = new ArrayList<>(runs(request));
     others.forEach(part -> runs.addAll(runsIn(part)));
     List<EventRun> readable = DiskRun.readable(runs, isWhole || settings().copies() == 1);
+    if (missingMembers >= settings().copies()) {
+      readable = DiskRun.withKnownStart(readable, request.place());
+    }
     EventPage page = EventPage.of(request.place(), readable, isWhole);
     // A log that was left out can have more events after its damaged ones.
     return readable.size() == runs.size()

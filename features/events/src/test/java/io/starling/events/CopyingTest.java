@@ -109,6 +109,28 @@ class CopyingTest {
   }
 
   @Test
+  void aNewReaderDoesNotStartAtALaterReplicaWhileTheEarlierOnesCanAllBeMissing() {
+    publisher.publish(1, 10);
+    assertThat(publisher.published()).isEmpty();
+    CopiedNode third = node(0);
+    other.leave();
+    publisher.publish(11, 20);
+    assertThat(publisher.published()).isEmpty();
+
+    EventPage ofLaterReplica = firstPage(third, 2);
+
+    assertThat(ofLaterReplica.events()).isEmpty();
+    assertThat(ofLaterReplica.start().numbers().values()).allMatch(number -> number == 0);
+    assertThat(firstPage(other, 2).events()).hasSize(10);
+    assertThat(firstPage(third, 1).events()).as("the earlier events must have expired").hasSize(10);
+  }
+
+  private static EventPage firstPage(CopiedNode node, int missingMembers) {
+    return ((NumberedHistory) node.history())
+        .nextWithout(new PageRequest(Place.START, 1 << 20), List.of(), missingMembers);
+  }
+
+  @Test
   void anotherNodeGoesOnForOneThatIsLost() {
     publisher.publish(1, 10);
     assertThat(publisher.published()).isEmpty();

@@ -198,7 +198,7 @@ final class PageReads {
             }
             // As if no node were missing, so that a gap shows instead of ending the page.
             HistoryPages.search(
-                loop, events, () -> answer(request, replies, true), this::confirm, otherwise);
+                loop, events, () -> answer(request, replies, 0), this::confirm, otherwise);
           });
     }
 
@@ -213,6 +213,7 @@ final class PageReads {
     }
 
     private void fromAll() {
+      int unlinked = loop.nodes().missingMembers();
       List<RemoteNode> nodes = loop.nodes().nodes();
       PageRequest request = request(nodes);
       long changes = involved.changes();
@@ -220,20 +221,22 @@ final class PageReads {
           nodes,
           request,
           replies -> {
-            boolean haveAllAnswered = replies.stream().allMatch(PageReads::hasToldAll);
-            boolean isWhole = haveAllAnswered && loop.nodes().isWhole();
+            int unanswered = (int) replies.stream().filter(reply -> !hasToldAll(reply)).count();
+            // A member that has linked since was not asked.
+            int missing = Math.max(unlinked + unanswered, loop.nodes().missingMembers());
+            boolean isWhole = missing == 0;
             boolean isSurvey = isWhole && InvolvedNodes.isWorthSurveying(nodes);
             HistoryPages.search(
                 loop,
                 events,
                 () ->
                     new Survey(
-                        answer(request, replies, isWhole),
+                        answer(request, replies, missing),
                         isSurvey ? emptyNodes(replies) : Set.of()),
                 survey -> {
                   involved.surveyed(nodes, survey.emptyNodes, changes);
                   replicas = Objects.requireNonNullElse(survey.answer.replicas, replicas);
-                  if (!haveAllAnswered) {
+                  if (missing > loop.nodes().missingMembers() || unanswered > 0) {
                     onIncomplete.run();
                   }
                   deliver(survey.answer.page, isWhole);
@@ -259,9 +262,9 @@ final class PageReads {
     }
 
     /** Runs where it may wait. A short page is probably the last one, and needs no map. */
-    private Answer answer(PageRequest request, List<Reply<HistoryPart>> replies, boolean isWhole) {
-      EventPage page = events.next(request, runsOf(replies), isWhole);
-      if (!isWhole || replies.isEmpty() || page.bytes() < request.bytes()) {
+    private Answer answer(PageRequest request, List<Reply<HistoryPart>> replies, int missing) {
+      EventPage page = events.nextWithout(request, runsOf(replies), missing);
+      if (missing > 0 || replies.isEmpty() || page.bytes() < request.bytes()) {
         return new Answer(page, null);
       }
       Map<String, List<LogExtent>> remote = new TreeMap<>();

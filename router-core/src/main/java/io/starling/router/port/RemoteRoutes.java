@@ -114,6 +114,11 @@ public interface RemoteRoutes {
     return true;
   }
 
+  /** Returns how many members keep the cluster from being {@linkplain #isWhole whole}. */
+  default int missingMembers() {
+    return isWhole() ? 0 : 1;
+  }
+
   /** Returns this node's name in the cluster, or {@code local} without a cluster. */
   default String ownName() {
     return "local";

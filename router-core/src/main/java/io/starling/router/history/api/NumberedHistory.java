@@ -35,6 +35,11 @@ public interface NumberedHistory extends EventHistory {
    */
   EventPage next(PageRequest request, List<byte[]> others, boolean isWhole);
 
+  /** Like {@link #next}, if the parts of a known number of members are missing. */
+  default EventPage nextWithout(PageRequest request, List<byte[]> others, int missingMembers) {
+    return next(request, others, missingMembers == 0);
+  }
+
   /** Returns what this node has behind a place, in the form that storages have agreed on. */
   byte[] part(PageRequest request);
 
