@@ -2,7 +2,7 @@
 # Deploys or updates the project on this machine. The first run needs the domain: sh deploy/up.sh example.com
 set -eu
 cd "$(dirname "$0")"
-starling() { docker compose exec -T node1 starling "$@"; }
+starling() { docker compose exec -T node1 starling "$@" --timeout=2m; }
 random() { head -c 32 /dev/urandom | base64; }
 
 if [ ! -f .env ]; then
@@ -41,7 +41,8 @@ for node in node1 node2 node3; do docker compose up --wait "$node"; done
 
 starling contract load app /dev/stdin <../contract.yaml
 starling apply - <../realm.yaml
-starling postgres schema | psql -q1 -v ON_ERROR_STOP=1 -f - -f ../schema.sql "$PRODUCTION_DATABASE_URL" # @POSTGRES@
+docker compose exec -T node1 starling postgres schema | # @POSTGRES@
+  psql -q1 -v ON_ERROR_STOP=1 -f - -f ../schema.sql "$PRODUCTION_DATABASE_URL" # @POSTGRES@
 starling postgres load /dev/stdin <../outbox.yaml # @POSTGRES@
 docker compose up --wait
 echo "The application is at https://$DOMAIN/."
