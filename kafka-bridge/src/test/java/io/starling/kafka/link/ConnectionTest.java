@@ -52,8 +52,10 @@ class ConnectionTest {
     try (URLClassLoader library = new URLClassLoader(path.toArray(URL[]::new), others)) {
       Class<?> type = library.loadClass(Connection.class.getName());
       Object made =
-          type.getConstructor(String.class, String.class, Map.class)
-              .newInstance("main", "n1", Map.of("bootstrap.servers", address()));
+          library
+              .loadClass(TestConnections.class.getName())
+              .getMethod("of", String.class, String.class, Map.class)
+              .invoke(null, "main", "n1", Map.of("bootstrap.servers", address()));
 
       try (var consumer = (AutoCloseable) type.getMethod("consumer").invoke(made)) {
         assertThat(consumer.getClass().getClassLoader()).isSameAs(library);
