@@ -7,9 +7,10 @@ import {
   type Duration,
   type LiveMap,
   type QueueLimits,
+  type StartTaskOptions,
+  startTask,
   type WriteOptions,
 } from '@starling-wamp/client'
-import { type StartTaskOptions, startTask } from '@starling-wamp/client/tasks'
 import { startNode, type TestNodeOptions } from '@starling-wamp/client/testing'
 import type { TypedCallOptions } from '@starling-wamp/client/typed'
 
