@@ -1,5 +1,3 @@
-import com.google.errorprone.BugCheckerInfo;
-import com.google.errorprone.scanner.BuiltInScannerSuppliers;
 import com.sun.source.util.JavacTask;
 import java.io.File;
 import java.io.IOException;
@@ -38,44 +36,6 @@ final class AnalyzeSources {
   private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
   private static final int MAX_THREADS = 4;
 
-  /** Checks for libraries and annotations that no module uses. They take a fifth of the time. */
-  private static final Pattern INAPPLICABLE =
-      Pattern.compile(
-          String.join(
-              "|",
-              "Android",
-              "ASTHelpers",
-              "AutoValue",
-              "CompileTimeConstant",
-              "Dagger",
-              "Flogger",
-              "ForOverride",
-              "FutureTransformAsync",
-              "GuardedBy",
-              "Guice",
-              "^Immutable$",
-              "Inject",
-              "Joda",
-              "JUnit3",
-              "JUnit4",
-              "Lenient",
-              "Mock",
-              "Preconditions",
-              "Proto",
-              "RestrictedApi",
-              "^Rx",
-              "TreeToString",
-              "Truth",
-              "VisitorState"));
-
-  private static final String DISABLED =
-      BuiltInScannerSuppliers.defaultChecks().getEnabledChecks().stream()
-          .filter(BugCheckerInfo::disableable)
-          .map(BugCheckerInfo::canonicalName)
-          .filter(INAPPLICABLE.asPredicate())
-          .map(name -> " -Xep:" + name + ":OFF")
-          .collect(Collectors.joining());
-
   private enum Scope {
     MAIN(
         "main",
@@ -91,7 +51,7 @@ final class AnalyzeSources {
     Scope(String sources, String classes, String checks) {
       this.sources = sources;
       this.classes = classes;
-      this.checks = checks + DISABLED;
+      this.checks = checks;
     }
   }
 
