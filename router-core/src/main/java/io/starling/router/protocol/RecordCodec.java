@@ -4,6 +4,7 @@ import io.starling.router.history.api.Place;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.ValuePayload;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.lang.annotation.Annotation;
@@ -101,7 +102,8 @@ public final class RecordCodec {
           ? of(type).readFields(args.iterator(), kwargs)
           : Objects.requireNonNull(read(type, args.getFirst()));
     } catch (RuntimeException | ReflectiveOperationException e) {
-      throw new ProtocolViolation("not a valid " + raw(type).getSimpleName() + ": " + e);
+      throw new ProtocolViolation(
+          "not a valid " + raw(type).getSimpleName() + ": " + FailureText.of(e));
     }
   }
 
