@@ -294,9 +294,13 @@ public final class Broker implements MetaEvents {
     }
   }
 
-  /** Informs this loop's subscribers that another node was cut off; from any thread. */
-  public void reportOutage() {
-    Loop.postFromOutside(loop, missed::disconnected, 0);
+  /**
+   * Informs this loop's subscribers that another node was cut off; from any thread.
+   *
+   * @param sessions the number of the realm's sessions on this node
+   */
+  public void reportOutage(long sessions) {
+    Loop.postFromOutside(loop, () -> missed.disconnected(sessions), 0);
   }
 
   MissedEvents missedEvents() {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The unsent notice that a subscriber has missed events. It is sent before the subscription's next
- * event, or as soon as the subscriber has room. One notice covers all drops until then.
+ * event, or when it is due and the subscriber has room. One notice covers all drops until then.
  *
  * <p>Threads: belongs to the subscriber's loop.
  */
@@ -52,40 +52,41 @@ final class GapNotice extends Timer {
   /** Records that a member has missed one event. */
   static void missedOne(Membership membership, Reason reason) {
     if (membership.wantsGaps) {
-      of(membership, reason).missed++;
+      of(membership, reason, NoticeSpread.NONE).missed++;
     }
   }
 
   /** Records that a group may have missed events. Those who read from a history miss none. */
-  static void missedSome(Members group, Reason reason) {
+  static void missedSome(Members group, Reason reason, NoticeSpread spread) {
     for (int i = 0; i < group.size(); i++) {
       Membership membership = group.member(i);
       if (membership.wantsGaps && membership.follower() == null) {
-        of(membership, reason).isCountKnown = false;
+        of(membership, reason, spread).isCountKnown = false;
       }
     }
-    group.separate().forEach(separate -> missedSome(separate, reason));
+    group.separate().forEach(separate -> missedSome(separate, reason, spread));
   }
 
-  private static GapNotice of(Membership membership, Reason reason) {
+  /** A pending notice keeps its time, so repeated failures cannot postpone it. */
+  private static GapNotice of(Membership membership, Reason reason, NoticeSpread spread) {
     GapNotice notice = membership.gap;
     if (notice == null) {
       notice = new GapNotice(membership, reason);
       membership.gap = notice;
-      notice.schedule();
+      notice.schedule(spread.delayNanos(membership.subscriber.peer.id()));
     }
     return notice;
   }
 
-  private void schedule() {
-    loop.timers().schedule(this, loop.now() + delay);
+  private void schedule(long extraNanos) {
+    loop.timers().schedule(this, loop.now() + delay + extraNanos);
     delay = Math.min(2 * delay, DELAY_MAX);
   }
 
   @Override
   public void expired(long nowNanos) {
     if (membership.subscriber.isAbove(loop.limits().outboundSoft())) {
-      schedule();
+      schedule(0);
     } else {
       send();
     }

@@ -25,13 +25,19 @@ record MissedEvents(Loop loop, Uri realm, LongMap<Members> members) {
   void dropped(long subscription) {
     Members group = members.get(subscription);
     if (group != null) {
-      GapNotice.missedSome(group, GapNotice.Reason.OVERFLOW);
+      GapNotice.missedSome(group, GapNotice.Reason.OVERFLOW, NoticeSpread.NONE);
     }
   }
 
-  /** Reports that any subscription may have missed the events of another node. */
-  void disconnected() {
-    members.forEach((_, group) -> GapNotice.missedSome(group, GapNotice.Reason.DISCONNECTED));
+  /**
+   * Reports that any subscription may have missed the events of another node.
+   *
+   * @param sessions the realm's sessions on this node. The other nodes are assumed to have as many
+   */
+  void disconnected(long sessions) {
+    NoticeSpread spread = NoticeSpread.over(sessions * (1 + loop.nodes().nodes().size()));
+    members.forEach(
+        (_, group) -> GapNotice.missedSome(group, GapNotice.Reason.DISCONNECTED, spread));
   }
 
   /** Returns false if no subscriber has lost the events, because all have stored queues. */

@@ -37,6 +37,11 @@ public final class SessionIds {
     return (int) ((session - 1) & LOOPS);
   }
 
+  /** Returns the random bits of an id, as a number that is not negative. */
+  public static long randomPartOf(long session) {
+    return (session - 1) >>> (LOOP_BITS + TAG_BITS);
+  }
+
   /** Returns the tag of the node that an id leads to. */
   public static int tagOf(long session) {
     return (int) (((session - 1) >>> LOOP_BITS) & TAGS);

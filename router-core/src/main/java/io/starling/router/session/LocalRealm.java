@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,7 @@ public final class LocalRealm {
   private final AccessReviews reviews;
   private final Reauthorizations reauthorizations;
   private @Nullable DynamicRights dynamic;
+  private final AtomicInteger sessionCount = new AtomicInteger();
   private final Sweep rightsSweep = new Sweep(this, Session::permissionsChanged);
   private final Sweep quotaSweep = new Sweep(this, Session::quotasChanged);
   private final LocalQuota quota;
@@ -70,7 +72,6 @@ public final class LocalRealm {
   private final Services services;
   private final MetaProcedures meta;
   private @Nullable Session firstSession;
-  private int sessionCount;
   private int insideCalls;
 
   /**
@@ -186,7 +187,7 @@ public final class LocalRealm {
 
   /** Returns the open sessions of this realm on this loop. */
   List<Session> sessions() {
-    List<Session> all = new ArrayList<>(sessionCount);
+    List<Session> all = new ArrayList<>(sessionCount());
     for (Session session = firstSession; session != null; session = session.next) {
       all.add(session);
     }
@@ -201,9 +202,9 @@ public final class LocalRealm {
         .toList();
   }
 
-  /** Returns the number of open sessions of this realm on this loop. */
+  /** Returns the number of open sessions of this realm on this loop; from any thread. */
   int sessionCount() {
-    return sessionCount;
+    return sessionCount.get();
   }
 
   /** Adds a session. */
@@ -213,7 +214,7 @@ public final class LocalRealm {
       firstSession.previous = session;
     }
     firstSession = session;
-    sessionCount++;
+    sessionCount.incrementAndGet();
   }
 
   /** Takes a session out. */
@@ -228,7 +229,7 @@ public final class LocalRealm {
     }
     session.next = null;
     session.previous = null;
-    sessionCount--;
+    sessionCount.decrementAndGet();
   }
 
   /** Called when a session has other testaments. */

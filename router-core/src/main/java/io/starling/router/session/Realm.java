@@ -317,7 +317,8 @@ public final class Realm {
 
   /** Informs the subscribers that they may have missed the events of another node. */
   public void reportOutage() {
-    locals().forEach(local -> local.broker().reportOutage());
+    long sessions = locals().stream().mapToLong(LocalRealm::sessionCount).sum();
+    locals().forEach(local -> local.broker().reportOutage(sessions));
   }
 
   /** Adds the part of the realm on a loop, which may have sessions from now on. */

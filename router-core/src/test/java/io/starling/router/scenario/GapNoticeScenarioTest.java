@@ -1,11 +1,18 @@
 package io.starling.router.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A subscriber that asks for gap notices gets one wherever the router drops its events. */
 class GapNoticeScenarioTest extends ScenarioTest {
+
+  private static final String DISCONNECTED =
+      "[36, $sub, *, {'x_gap': true}, [], {'gap': true, 'reason': 'disconnected'}]";
 
   private void subscribe(Limits limits) {
     begin(limits);
@@ -137,5 +144,79 @@ class GapNoticeScenarioTest extends ScenarioTest {
     play("node 1 dies");
     play("node 1 is dead");
     awaitGap("'reason': 'disconnected'");
+  }
+
+  @PlayedInClusters
+  void aSmallRealmGetsItsNoticesAtOnce() {
+    subscribe(Limits.DEFAULT);
+    play("node 1 dies");
+    play("node 1 is dead");
+    play("after 70 ms");
+    expectGap("'reason': 'disconnected'");
+  }
+
+  @PlayedIn(Topology.THREE_NODES_ENCODED)
+  void aLargeRealmGetsItsNoticesInTurnsThatAFurtherFailureDoesNotPostpone() {
+    List<String> crowd = loseNodeOfLargeRealm();
+
+    play("after 70 ms");
+    assertThat(informed(crowd)).isBetween(crowd.size() / 4L, crowd.size() * 5 / 12L);
+    play("node 1 dies");
+    play("node 1 is dead");
+    play("after 100 ms");
+    assertThat(informed(crowd)).isBetween(crowd.size() * 7 / 12L, crowd.size() * 3 / 4L);
+    play("after 100 ms");
+    assertThat(informed(crowd)).isEqualTo(crowd.size());
+
+    for (String name : crowd) {
+      do {
+        play(name + " <- " + DISCONNECTED);
+      } while (!scenario().actor(name).unexpected().isEmpty());
+    }
+  }
+
+  @PlayedIn(Topology.THREE_NODES_ENCODED)
+  void noEventOvertakesADelayedNotice() {
+    List<String> crowd = loseNodeOfLargeRealm();
+
+    play(
+        """
+        Late connects to node 2
+        Late joins
+        Late -> [32, 1, {'x_gaps': true}, 'com.topic']
+        Late <- [33, 1, $sub]
+        Late -> [16, 2, {}, 'com.topic', [1]]
+        after 6000 ms
+        Late <- nothing
+        """);
+
+    for (String name : crowd) {
+      play(name + " <- " + DISCONNECTED);
+      play(name + " <- [36, $sub, *, {}, [1]]");
+      play(name + " <- nothing");
+    }
+  }
+
+  /** Returns the subscribers on node 2. The two remaining nodes give the notices three slots. */
+  private List<String> loseNodeOfLargeRealm() {
+    begin(Limits.DEFAULT);
+    List<String> crowd = IntStream.range(0, 1_500).mapToObj(i -> "S" + i).toList();
+    for (String name : crowd) {
+      play(
+          """
+          NAME connects to node 2
+          NAME joins
+          NAME -> [32, 1, {'x_gaps': true}, 'com.topic']
+          NAME <- [33, 1, $sub]
+          """
+              .replace("NAME", name));
+    }
+    play("node 3 dies");
+    play("node 3 is dead");
+    return crowd;
+  }
+
+  private long informed(List<String> names) {
+    return names.stream().filter(name -> !scenario().actor(name).unexpected().isEmpty()).count();
   }
 }
