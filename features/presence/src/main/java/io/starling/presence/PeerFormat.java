@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
  * elements, so a later version can add both.
  *
  * <pre>
- *   ["hello"]   ["ack"]   ["resend"]
+ *   ["hello"]   ["ack", messages]   ["resend"]
  *   ["changes", [[realm, topic, session, user, client id, state], ...],
- *               [[realm, topic, session], ...]]
+ *               [[realm, topic, session], ...], needs ack]
  * </pre>
+ *
+ * <p>Older nodes omit {@code messages} and {@code needs ack}, which then are 1 and true.
  */
 final class PeerFormat {
 
@@ -31,13 +33,14 @@ final class PeerFormat {
   static List<?> write(PeerMessage message) {
     return switch (message) {
       case Hello _ -> List.of("hello");
-      case Ack _ -> List.of("ack");
+      case Ack(long messages) -> List.of("ack", messages);
       case Resend _ -> List.of("resend");
-      case Changes(List<Member> present, List<MemberId> gone) ->
+      case Changes(List<Member> present, List<MemberId> gone, boolean needsAck) ->
           List.of(
               "changes",
               new MappedList<>(present, PeerFormat::writeMember),
-              new MappedList<>(gone, PeerFormat::writeId));
+              new MappedList<>(gone, PeerFormat::writeId),
+              needsAck);
     };
   }
 
@@ -60,12 +63,13 @@ final class PeerFormat {
   static @Nullable PeerMessage read(List<?> values) {
     return switch ((String) values.getFirst()) {
       case "hello" -> new Hello();
-      case "ack" -> new Ack();
+      case "ack" -> new Ack(values.size() > 1 ? (Long) values.get(1) : 1);
       case "resend" -> new Resend();
       case "changes" ->
           new Changes(
               readAll((List<?>) values.get(1), PeerFormat::readMember),
-              readAll((List<?>) values.get(2), PeerFormat::readId));
+              readAll((List<?>) values.get(2), PeerFormat::readId),
+              values.size() <= 3 || (Boolean) values.get(3));
       default -> null;
     };
   }

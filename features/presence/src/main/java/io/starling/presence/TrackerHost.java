@@ -7,6 +7,7 @@ import io.starling.presence.state.Tracker;
 import io.starling.router.Router;
 import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.PresenceUris;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -14,14 +15,15 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the {@link Tracker} a lock, a clock and a timer, and publishes its batches. The timer runs
- * only while the tracker has work. Events and pages are encoded outside the lock.
+ * Gives the {@link Tracker} a lock, a clock and a timer, and publishes its batches. The timer fires
+ * only when the tracker has work. Events and pages are encoded outside the lock.
  *
  * <p>Threads: safe for all.
  */
 final class TrackerHost {
 
-  private static final long POLL_MILLIS = 10;
+  /** Work that falls due within this time shares a poll. */
+  private static final long POLL_DELAY_MIN = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** An operation on the tracker that has a result. */
   @FunctionalInterface
@@ -36,7 +38,9 @@ final class TrackerHost {
   private final GuardedWork polls = new GuardedWork("presence");
   private final Tracker tracker;
   private @Nullable Running running;
-  private boolean isPollScheduled;
+  private @Nullable Future<?> nextPoll;
+  private long nextPollAt = Tracker.NEVER;
+  private boolean isPolling;
 
   TrackerHost(Tracker tracker) {
     this.tracker = tracker;
@@ -95,21 +99,29 @@ final class TrackerHost {
 
   private void schedulePoll() {
     Running present = running;
-    if (present != null && !isPollScheduled && tracker.hasWork() && !present.timer().isShutdown()) {
-      var _ =
-          present
-              .timer()
-              .schedule(() -> poll(present.router()), POLL_MILLIS, TimeUnit.MILLISECONDS);
-      isPollScheduled = true;
+    long now = now();
+    long at = Math.max(tracker.nextPoll(), now + POLL_DELAY_MIN);
+    if (present == null || isPolling || at >= nextPollAt || present.timer().isShutdown()) {
+      return;
     }
+    if (nextPoll != null) {
+      nextPoll.cancel(false);
+    }
+    nextPollAt = at;
+    nextPoll =
+        present.timer().schedule(() -> poll(present.router()), at - now, TimeUnit.NANOSECONDS);
   }
 
   private void poll(Router router) {
+    setPolling(true);
     polls.attempt(() -> publishDue(router));
-    synchronized (this) {
-      isPollScheduled = false;
-      schedulePoll();
-    }
+    setPolling(false);
+  }
+
+  private synchronized void setPolling(boolean next) {
+    isPolling = next;
+    nextPollAt = Tracker.NEVER;
+    schedulePoll();
   }
 
   private void publishDue(Router router) {

@@ -33,9 +33,9 @@ class FormatsTest {
     for (PeerMessage message :
         List.of(
             new PeerMessage.Hello(),
-            new PeerMessage.Ack(),
+            new PeerMessage.Ack(3),
             new PeerMessage.Resend(),
-            new PeerMessage.Changes(members, List.of(ID)))) {
+            new PeerMessage.Changes(members, List.of(ID), false))) {
       List<?> received =
           (List<?>) cbor.read(cbor.write(PeerFormat.write(message)), new ValueBound());
       assertThat(PeerFormat.read(received)).isEqualTo(message);
@@ -47,8 +47,20 @@ class FormatsTest {
     assertThat(PeerFormat.read(List.of("digest", 5L))).isNull();
     assertThat(
             PeerFormat.read(
-                List.of("changes", List.of(), List.of(List.of("shop#2", "a.b", 7L, "new")), "new")))
-        .isEqualTo(new PeerMessage.Changes(List.of(), List.of(ID)));
+                List.of(
+                    "changes",
+                    List.of(),
+                    List.of(List.of("shop#2", "a.b", 7L, "new")),
+                    true,
+                    "new")))
+        .isEqualTo(new PeerMessage.Changes(List.of(), List.of(ID), true));
+  }
+
+  @Test
+  void anOlderNodeAcknowledgesEachMessageAndExpectsTheSame() {
+    assertThat(PeerFormat.read(List.of("ack"))).isEqualTo(new PeerMessage.Ack(1));
+    assertThat(PeerFormat.read(List.of("changes", List.of(), List.of())))
+        .isEqualTo(new PeerMessage.Changes(List.of(), List.of(), true));
   }
 
   @Test

@@ -8,7 +8,8 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends this node's members to one other node, with one message in flight.
+ * Sends this node's members to one other node. Small messages share an acknowledgement: the feed
+ * asks for one, and waits, only when its window is full.
  *
  * <p>The feed keeps only the latest change of each member, and nothing for a member that joined and
  * left before it was sent. However slow the other node is, the feed therefore holds at most one
@@ -18,6 +19,9 @@ final class Feed {
 
   /** A message ends with the member that reaches this size, in bytes. */
   private static final int MESSAGE_SIZE = 128 << 10;
+
+  /** The feed waits once this many bytes are unacknowledged. */
+  private static final int WINDOW = 8 << 10;
 
   private static final int ID_BYTES = 16;
 
@@ -31,7 +35,9 @@ final class Feed {
 
   private final Link link;
   private SequencedMap<MemberId, Pending> pending = new LinkedHashMap<>();
-  private boolean isAwaitingAck;
+  private long unacknowledgedMessages;
+  private int windowUsed;
+  private boolean hasBacklog;
 
   Feed(Link link) {
     this.link = link;
@@ -54,7 +60,16 @@ final class Feed {
   }
 
   boolean canSend() {
-    return !isAwaitingAck && !pending.isEmpty();
+    return !isWindowFull() && !pending.isEmpty();
+  }
+
+  /** Returns whether the last message had no room for all changes. */
+  boolean hasBacklog() {
+    return hasBacklog;
+  }
+
+  private boolean isWindowFull() {
+    return windowUsed >= WINDOW;
   }
 
   /** Sends the oldest changes. */
@@ -74,14 +89,19 @@ final class Feed {
         size += member.size();
       }
     }
-    if (pending.isEmpty()) {
+    hasBacklog = !pending.isEmpty();
+    if (!hasBacklog) {
       pending = new LinkedHashMap<>(); // Releases the hash table.
     }
-    isAwaitingAck = true;
-    link.send(new Changes(present, gone));
+    unacknowledgedMessages++;
+    windowUsed += size;
+    link.send(new Changes(present, gone, isWindowFull()));
   }
 
-  void acknowledged() {
-    isAwaitingAck = false;
+  void acknowledged(long messages) {
+    unacknowledgedMessages -= messages;
+    if (unacknowledgedMessages == 0) {
+      windowUsed = 0;
+    }
   }
 }

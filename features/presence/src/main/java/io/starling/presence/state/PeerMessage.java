@@ -6,10 +6,10 @@ import java.util.List;
  * A message between two nodes. Their link delivers messages in order, until it ends.
  *
  * <pre>
- *   Hello   ---&gt;      when the link is up
+ *   Hello   ---&gt;           when the link is up
  *           &lt;--- Changes   at once, even if it is empty; all members are pending
- *   Ack     ---&gt;
- *           &lt;--- Changes   when there are some, and the last ones were acknowledged
+ *           &lt;--- Changes   when there are some, until the feed's window is full
+ *   Ack     ---&gt;           for all Changes so far, when one asks for it
  * </pre>
  *
  * <p>Both directions work this way. Any message shows that its sender is ready, so it does not
@@ -21,11 +21,16 @@ public sealed interface PeerMessage {
   /** The sender is ready to receive members. */
   record Hello() implements PeerMessage {}
 
-  /** The latest state of some of the sender's members. */
-  record Changes(List<Member> present, List<MemberId> gone) implements PeerMessage {}
+  /**
+   * The latest state of some of the sender's members.
+   *
+   * @param needsAck whether the sender waits for an {@link Ack}. Older nodes always do
+   */
+  record Changes(List<Member> present, List<MemberId> gone, boolean needsAck)
+      implements PeerMessage {}
 
-  /** The sender has applied the last {@link Changes}. */
-  record Ack() implements PeerMessage {}
+  /** The sender has applied this many further {@link Changes}. Older nodes acknowledge each one. */
+  record Ack(long messages) implements PeerMessage {}
 
   /** The sender had no memory for some members, and asks for all of them again. */
   record Resend() implements PeerMessage {}

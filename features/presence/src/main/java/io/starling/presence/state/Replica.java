@@ -15,6 +15,7 @@ final class Replica {
   private final Rooms rooms;
   private final RealmMemory memory;
   private final Map<MemberId, Member> members = new HashMap<>();
+  private long unacknowledged;
   private boolean needsResend;
   private long resendAt;
   private long incompleteUntil;
@@ -25,7 +26,10 @@ final class Replica {
     this.memory = memory;
   }
 
-  /** Applies and acknowledges changes. Returns how many of them did not fit in memory. */
+  /**
+   * Applies changes, and acknowledges them on request. Returns how many of them did not fit in
+   * memory.
+   */
   int apply(Changes changes, long now) {
     for (MemberId id : changes.gone()) {
       Member gone = members.remove(id);
@@ -42,7 +46,11 @@ final class Replica {
       resendAt = now + RETRY_NANOS;
       incompleteUntil = resendAt + RETRY_NANOS;
     }
-    link.send(new PeerMessage.Ack());
+    unacknowledged++;
+    if (changes.needsAck()) {
+      link.send(new PeerMessage.Ack(unacknowledged));
+      unacknowledged = 0;
+    }
     return skipped;
   }
 
@@ -59,8 +67,9 @@ final class Replica {
     return true;
   }
 
-  boolean needsResend() {
-    return needsResend;
+  /** Returns when {@link #poll} has work, or {@link Tracker#NEVER}. */
+  long nextPoll() {
+    return needsResend ? resendAt : Tracker.NEVER;
   }
 
   /** Returns whether members were skipped, and no retry has passed since without skipping any. */

@@ -82,8 +82,9 @@ final class Rooms {
     }
   }
 
-  boolean hasScheduledBatches() {
-    return !schedule.isEmpty();
+  /** Returns when the next batch is due, or {@link Tracker#NEVER}. */
+  long nextPoll() {
+    return schedule.isEmpty() ? Tracker.NEVER : schedule.element().time();
   }
 
   /** Publishes the batches that are due. */

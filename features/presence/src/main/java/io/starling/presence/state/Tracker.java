@@ -16,12 +16,15 @@ import org.jspecify.annotations.Nullable;
  * All presence state of one node. Its inputs are the requests of this node's sessions, the links to
  * other nodes, and the time. Its outputs are messages on those links, and batches for watchers.
  *
- * <p>Times are nanoseconds since the tracker was created. While it {@link #hasWork}, the caller
- * must {@link #poll} it regularly.
+ * <p>Times are nanoseconds since the tracker was created. After each input, the caller reads {@link
+ * #nextPoll} to learn when it must {@link #poll}.
  *
  * <p>Threads: one at a time.
  */
 public final class Tracker {
+
+  /** The time of work that does not exist. */
+  public static final long NEVER = Long.MAX_VALUE;
 
   /** A linked node that has presence. */
   private record Peer(Feed feed, Replica replica) {}
@@ -31,13 +34,21 @@ public final class Tracker {
   private final Rooms rooms;
   private final Map<Long, Map<RoomId, Member>> sessions = new HashMap<>();
   private final Map<Link, Peer> peers = new LinkedHashMap<>();
+  private final FeedPace pace;
   private long skipped;
+
+  /** When a feed may have changes to send. */
+  private long sendAt = NEVER;
+
+  /** When a replica may have to ask for its members again. */
+  private long retryAt = NEVER;
 
   /** Creates a tracker without members or links. */
   public Tracker(PresenceSettings settings, MemoryBudget budget) {
     this.settings = settings;
     this.memory = new RealmMemory(budget);
     this.rooms = new Rooms(settings, memory);
+    this.pace = new FeedPace(settings);
   }
 
   // This node's sessions.
@@ -65,8 +76,21 @@ public final class Tracker {
     sessions
         .computeIfAbsent(member.session(), _ -> HashMap.newHashMap(1))
         .put(stored.room(), stored);
-    peers.values().forEach(peer -> peer.feed().add(stored.id(), stored, before != null));
+    feed(stored.id(), stored, before != null, now);
     return null;
+  }
+
+  private void feed(MemberId id, @Nullable Member member, boolean existed, long now) {
+    for (Peer peer : peers.values()) {
+      peer.feed().add(id, member, existed);
+      scheduleSend(peer.feed(), now);
+    }
+  }
+
+  private void scheduleSend(Feed feed, long now) {
+    if (feed.canSend()) {
+      sendAt = Math.min(sendAt, Math.max(now, pace.allowedAt()));
+    }
   }
 
   private @Nullable Limit limitForNewMember(Member member, int joinedRooms) {
@@ -96,7 +120,7 @@ public final class Tracker {
     if (member != null) {
       memory.count(id.room().realm(), -1);
       rooms.remove(member, now);
-      peers.values().forEach(peer -> peer.feed().add(member.id(), null, true));
+      feed(member.id(), null, true, now);
     }
   }
 
@@ -117,11 +141,9 @@ public final class Tracker {
     return rooms.page(room, after, sizeMax, now);
   }
 
-  /** Returns whether a later {@link #poll} has something to do without further input. */
-  public boolean hasWork() {
-    return rooms.hasScheduledBatches()
-        || peers.values().stream()
-            .anyMatch(peer -> peer.feed().canSend() || peer.replica().needsResend());
+  /** Returns when {@link #poll} has something to do without further input, or {@link #NEVER}. */
+  public long nextPoll() {
+    return Math.min(rooms.nextPoll(), Math.min(sendAt, retryAt));
   }
 
   /**
@@ -129,10 +151,20 @@ public final class Tracker {
    * each batch to the room's watchers, and then reports it as {@link #delivered}.
    */
   public List<Batch> poll(long now) {
-    for (Peer peer : peers.values()) {
-      peer.replica().poll(now);
-      if (peer.feed().canSend()) {
-        peer.feed().send();
+    if (now >= retryAt) {
+      retryAt = NEVER;
+      for (Peer peer : peers.values()) {
+        peer.replica().poll(now);
+        retryAt = Math.min(retryAt, peer.replica().nextPoll());
+      }
+    }
+    if (now >= sendAt) {
+      sendAt = NEVER;
+      pace.sent(peers.size(), now);
+      for (Peer peer : peers.values()) {
+        if (peer.feed().canSend()) {
+          peer.feed().send();
+        }
       }
     }
     return rooms.poll(now);
@@ -164,9 +196,14 @@ public final class Tracker {
     switch (message) {
       case Hello _ -> {}
       case Changes changes -> skipped += peer.replica().apply(changes, now);
-      case Ack _ -> peer.feed().acknowledged();
+      case Ack(long messages) -> peer.feed().acknowledged(messages);
       case Resend _ -> addAllMembers(peer.feed(), true);
     }
+    retryAt = Math.min(retryAt, peer.replica().nextPoll());
+    if (peer.feed().hasBacklog() && peer.feed().canSend()) {
+      peer.feed().send(); // A pause would not make a full message any larger.
+    }
+    scheduleSend(peer.feed(), now);
   }
 
   private Peer open(Link link, long now) {

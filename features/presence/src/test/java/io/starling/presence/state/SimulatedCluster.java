@@ -2,6 +2,7 @@ package io.starling.presence.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.presence.state.PeerMessage.Changes;
 import io.starling.router.port.MemoryBudget;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -46,6 +47,9 @@ final class SimulatedCluster {
     final List<Batch> undelivered = new ArrayList<>();
     boolean isListening;
 
+    /** Whether it asks for an acknowledgement of each message, and gives one, as older nodes do. */
+    final boolean isOlder = random.nextInt(4) == 0;
+
     Node(String name) {
       this.name = name;
     }
@@ -75,7 +79,10 @@ final class SimulatedCluster {
     @Override
     public void send(PeerMessage message) {
       if (!isCut) {
-        other.inbox.add(message);
+        other.inbox.add(
+            message instanceof Changes changes && (owner.isOlder || other.owner.isOlder)
+                ? new Changes(changes.present(), changes.gone(), true)
+                : message);
       }
     }
 
@@ -217,10 +224,10 @@ final class SimulatedCluster {
           .filter(each -> each.node == node)
           .forEach(each -> each.watcher.offer(batch));
       node.tracker.delivered(batch.room(), node.now());
-    } else if (node.tracker.hasWork()) {
+    } else if (node.tracker.nextPoll() <= node.now()) {
       node.undelivered.addAll(node.tracker.poll(node.now()));
     } else {
-      return !node.undelivered.isEmpty();
+      return !node.undelivered.isEmpty() || node.tracker.nextPoll() != Tracker.NEVER;
     }
     return true;
   }

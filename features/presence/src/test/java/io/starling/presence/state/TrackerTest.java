@@ -27,10 +27,19 @@ class TrackerTest {
 
   private static final class RecordingLink implements Link {
     final List<PeerMessage> sent = new ArrayList<>();
+    private final String node;
+
+    RecordingLink() {
+      this("b");
+    }
+
+    RecordingLink(String node) {
+      this.node = node;
+    }
 
     @Override
     public String node() {
-      return "b";
+      return node;
     }
 
     @Override
@@ -205,7 +214,7 @@ class TrackerTest {
   @Test
   void aNewLinkReplacesOneWhoseLossIsReportedLate() {
     RecordingLink old = new RecordingLink();
-    Changes alice = new Changes(List.of(member(LOBBY, 1, "alice", 0)), List.of());
+    Changes alice = new Changes(List.of(member(LOBBY, 1, "alice", 0)), List.of(), true);
     tracker.received(old, alice, now);
     run();
 
@@ -220,7 +229,8 @@ class TrackerTest {
   @Test
   void aStalledNodeGetsOnlyTheNetChange() {
     RecordingLink link = new RecordingLink();
-    join(1, "alice", 0);
+    Member alice = new Member(new MemberId(LOBBY, 1), "alice", null, new byte[16 << 10]);
+    tracker.join(alice, now);
     tracker.received(link, new Hello(), now);
     leave(1);
     for (int session = 2; session < 1_000; session++) {
@@ -230,14 +240,92 @@ class TrackerTest {
     }
     join(1_000, "carol", 7);
 
-    tracker.received(link, new Ack(), now);
+    tracker.received(link, new Ack(1), now);
     run();
 
     assertThat(link.sent)
         .containsExactly(
-            new Changes(List.of(member(LOBBY, 1, "alice", 0)), List.of()),
+            new Changes(List.of(alice), List.of(), true),
             new Changes(
-                List.of(member(LOBBY, 1_000, "carol", 7)), List.of(new MemberId(LOBBY, 1))));
+                List.of(member(LOBBY, 1_000, "carol", 7)), List.of(new MemberId(LOBBY, 1)), false));
+  }
+
+  @Test
+  void oneAcknowledgementCoversAllMessagesUpToTheOneThatAsksForIt() {
+    RecordingLink link = linkTo(1);
+
+    for (int i = 1; i <= 10; i++) {
+      tracker.received(link, new Changes(List.of(), List.of(), i % 4 == 0), now);
+    }
+
+    assertThat(link.sent).containsExactly(new Ack(4), new Ack(4));
+  }
+
+  @Test
+  void aFullWindowWaitsUntilAnOlderNodeHasAcknowledgedEachMessage() {
+    RecordingLink link = linkTo(1);
+    for (int session = 0; session < 500; session++) {
+      join(session, "user" + session, 0);
+      run();
+    }
+    int messages = link.sent.size();
+    assertThat(messages).isBetween(50, 150);
+
+    for (int i = 0; i < messages; i++) {
+      tracker.received(link, new Ack(1), now); // The first one is for the empty snapshot.
+      run();
+    }
+    assertThat(link.sent).hasSize(messages);
+
+    tracker.received(link, new Ack(1), now);
+    run();
+    assertThat(link.sent).hasSize(messages + 1);
+  }
+
+  @Test
+  void aLargeClusterGetsASteadyStreamOfChangesInFewMessages() {
+    RecordingLink link = linkTo(15);
+
+    joinEvery10Millis(FeedPace.BURST);
+    assertThat(link.sent).hasSize(FeedPace.BURST);
+    run();
+    now += Duration.ofSeconds(1).toNanos();
+    link.sent.clear();
+
+    joinEvery10Millis(80);
+    run();
+    assertThat(link.sent).hasSize(FeedPace.BURST + 4);
+    assertThat(link.sent.stream().mapToInt(it -> ((Changes) it).present().size()).sum())
+        .isEqualTo(80);
+  }
+
+  @Test
+  void aSmallClusterGetsEachChangeWithTheNextPoll() {
+    RecordingLink link = linkTo(3);
+
+    joinEvery10Millis(80);
+
+    assertThat(link.sent).hasSize(80);
+  }
+
+  /** Returns the first of some new links. */
+  private RecordingLink linkTo(int nodes) {
+    List<RecordingLink> links =
+        IntStream.range(0, nodes).mapToObj(i -> new RecordingLink("node" + i)).toList();
+    links.forEach(link -> tracker.received(link, new Hello(), now));
+    links.getFirst().sent.clear();
+    return links.getFirst();
+  }
+
+  private void joinEvery10Millis(int members) {
+    for (int i = 0; i < members; i++) {
+      join(now, "user" + i, 0);
+      tracker.poll(now += Duration.ofMillis(10).toNanos()).forEach(this::deliver);
+    }
+  }
+
+  private void deliver(Batch batch) {
+    tracker.delivered(batch.room(), now);
   }
 
   @Test
@@ -247,7 +335,7 @@ class TrackerTest {
     List<Member> many =
         IntStream.range(0, 200).mapToObj(i -> member(LOBBY, i, "user" + i, 0)).toList();
 
-    tracker.received(link, new Changes(many, List.of()), now);
+    tracker.received(link, new Changes(many, List.of(), true), now);
 
     assertThat(budget.used()).isLessThanOrEqualTo(50_000);
     assertThat(tracker.incompleteNodes(now)).containsExactly("b");
@@ -256,7 +344,7 @@ class TrackerTest {
     assertThat(link.sent).endsWith(new Resend());
 
     List<MemberId> gone = many.subList(0, 100).stream().map(Member::id).toList();
-    tracker.received(link, new Changes(many.subList(100, 200), gone), now);
+    tracker.received(link, new Changes(many.subList(100, 200), gone, true), now);
     run();
     assertThat(names()).hasSize(100);
     assertThat(tracker.incompleteNodes(now + Replica.RETRY_NANOS)).isEmpty();
@@ -285,7 +373,7 @@ class TrackerTest {
 
   private List<Batch> run() {
     List<Batch> all = new ArrayList<>();
-    while (tracker.hasWork()) {
+    while (tracker.nextPoll() != Tracker.NEVER) {
       for (Batch batch : tracker.poll(now += Duration.ofMillis(10).toNanos())) {
         all.add(batch);
         tracker.delivered(batch.room(), now);
