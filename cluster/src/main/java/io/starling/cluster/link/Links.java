@@ -16,6 +16,7 @@ import io.starling.cluster.port.Core;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.relay.Relay;
 import io.starling.cluster.routes.OwnRoutes;
+import io.starling.cluster.routes.RoutePace;
 import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.Ids;
@@ -55,7 +56,6 @@ final class Links implements NodeLink.Home {
   private static final Logger LOG = LoggerFactory.getLogger(Links.class);
 
   private static final long REDIAL_MILLIS = 150;
-  private static final long ROUTE_PAUSE_MAX_MILLIS = 200;
 
   private final Mesh.Place place;
   private final Limits limits;
@@ -72,6 +72,7 @@ final class Links implements NodeLink.Home {
   private final RingMonitor monitor;
   private final Relay<Octets> relay;
   private final Pacer parcelBatches;
+  private final RoutePace routePace;
   private final Pacer routeBatches;
 
   private final Set<NodeLink> links = new LinkedHashSet<>();
@@ -108,8 +109,8 @@ final class Links implements NodeLink.Home {
     this.members = members;
     this.changed = changed;
     this.tunnels = new Tunnels(sockets, counts, limits.tunnels());
-    this.routeBatches =
-        new Pacer(eventLoop, () -> all().forEach(link -> link.routes().feed()), this::routePause);
+    this.routePace = new RoutePace(limits.ringThreshold(), System.nanoTime());
+    this.routeBatches = new Pacer(eventLoop, this::sendRouteBatch);
     this.monitor =
         new RingMonitor(localNode.self().node().id(), limits.ringThreshold(), limits.silence());
     this.relay =
@@ -120,7 +121,12 @@ final class Links implements NodeLink.Home {
             monitor,
             this::flushParcelsSoon,
             parcels -> counts.add(ClusterCounter.PARCELS_DROPPED, parcels));
-    this.parcelBatches = new Pacer(eventLoop, relay::flush, relay::pauseNanos);
+    this.parcelBatches = new Pacer(eventLoop, this::sendParcelBatch);
+  }
+
+  private long sendParcelBatch() {
+    relay.flush();
+    return relay.pauseNanos();
   }
 
   /** Waits for the tasks that are already queued, so that their parcels share a batch. */
@@ -242,14 +248,14 @@ final class Links implements NodeLink.Home {
   // What all are told.
 
   /** Sends this node's new routes to all nodes. */
-  void sendRoutes() {
+  void sendRoutes(long changedAt) {
+    routePace.changed(changedAt);
     routeBatches.request();
   }
 
-  /** Each batch costs a write on every link, so a large cluster sends fewer and larger ones. */
-  private long routePause() {
-    long millis = links.size() > limits.ringThreshold() ? links.size() : 0;
-    return TimeUnit.MILLISECONDS.toNanos(Math.min(millis, ROUTE_PAUSE_MAX_MILLIS));
+  private long sendRouteBatch() {
+    all().forEach(link -> link.routes().feed());
+    return routePace.sent(links.size(), System.nanoTime());
   }
 
   /** Sends a message to all nodes that can be reached. */

@@ -372,7 +372,8 @@ public final class Mesh implements AutoCloseable {
 
   /** There is something new for the other nodes. */
   public void tellRoutes() {
-    eventLoop.execute(links::sendRoutes);
+    long changedAt = now();
+    eventLoop.execute(() -> links.sendRoutes(changedAt));
   }
 
   /** Calls back when all linked nodes have installed the routes that this node has now. */

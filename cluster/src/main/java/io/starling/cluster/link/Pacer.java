@@ -12,14 +12,17 @@ import java.util.function.LongSupplier;
  */
 final class Pacer {
 
-  private final Runnable task;
-  private final LongSupplier pauseNanos;
+  private final LongSupplier task;
   private final Alarm alarm;
   private long next = System.nanoTime();
 
-  Pacer(ScheduledExecutorService thread, Runnable task, LongSupplier pauseNanos) {
+  /**
+   * Creates a pacer that is not pausing.
+   *
+   * @param task returns the pause that follows it, in nanoseconds
+   */
+  Pacer(ScheduledExecutorService thread, LongSupplier task) {
     this.task = task;
-    this.pauseNanos = pauseNanos;
     this.alarm = new Alarm("cluster-batches", thread, this::run);
   }
 
@@ -32,7 +35,7 @@ final class Pacer {
   }
 
   private void run() {
-    next = System.nanoTime() + pauseNanos.getAsLong();
-    task.run();
+    long pause = task.getAsLong();
+    next = System.nanoTime() + pause;
   }
 }

@@ -19,7 +19,13 @@ class PacerTest {
   }
 
   private void requestTenTimes(Duration pause) {
-    Pacer pacer = new Pacer(thread, runs::incrementAndGet, pause::toNanos);
+    Pacer pacer =
+        new Pacer(
+            thread,
+            () -> {
+              runs.incrementAndGet();
+              return pause.toNanos();
+            });
     for (int i = 0; i < 10; i++) {
       pacer.request();
     }
