@@ -118,6 +118,12 @@ final class DurableCodec {
     }
   }
 
+  /** Returns whether a message is a {@link Noticed}. Every version writes the kind first. */
+  static boolean isNotice(byte[] bytes) {
+    FieldReader in = new FieldReader(Unpooled.wrappedBuffer(bytes), 0, bytes.length);
+    return in.next() && in.number() == 1 && in.integer() == NOTICED;
+  }
+
   /** Reads a message; null for a kind that only later versions know. */
   static @Nullable DurableMessage read(byte[] bytes) {
     FieldReader in = new FieldReader(Unpooled.wrappedBuffer(bytes), 0, bytes.length);

@@ -22,9 +22,6 @@ public interface Replica {
   /** Returns a part of what another copy has not: see {@link io.starling.store.Store#missing}. */
   Delta missing(Clock seen, @Nullable Key after);
 
-  /** Takes something that is on no disk. */
-  void noticed(byte[] content);
-
   /** Takes over writes of another node; {@link Replication#written} follows if they are new. */
   void apply(List<Write> writes);
 

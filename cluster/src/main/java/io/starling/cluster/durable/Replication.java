@@ -11,7 +11,6 @@ import io.starling.cluster.durable.DurableMessage.Wanted;
 import io.starling.cluster.durable.DurableMessage.Written;
 import io.starling.cluster.plane.Effects;
 import io.starling.cluster.plane.Plane;
-import io.starling.cluster.wire.Octets;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.store.Actor;
 import io.starling.store.Clock;
@@ -299,7 +298,7 @@ final class Replication implements Plane<DurableMessage> {
           replica.apply(writes);
         }
       }
-      case Noticed(Octets content) -> replica.noticed(content.bytes());
+      case Noticed _ -> {} // The Replicator handles these; they need no state.
       case Seen(Clock clock) -> {
         boolean isFirst = partner.clock == null;
         Clock theirs = isFirst ? clock : Objects.requireNonNull(partner.clock).join(clock);

@@ -60,6 +60,8 @@ public final class Replicator implements Correspondent, AutoCloseable {
   private final Listener listener = this::committed;
   private final Map<UUID, Line> lines = new HashMap<>();
   private final Outbox outbox;
+  private final NoticeBatches noticeBatches = new NoticeBatches(System.nanoTime());
+  private final Alarm noticeAlarm;
   private final Acknowledgements acknowledgements;
   private final LongAdder changesSent = new LongAdder();
   private final LongAdder bytesSent = new LongAdder();
@@ -81,6 +83,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
             new ThreadPoolExecutor.DiscardPolicy()); // It has ended.
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     this.outbox = new Outbox();
+    this.noticeAlarm = new Alarm("store-replication", thread, this::sendNotices);
     this.replication = new Replication(store.self(), new StoreReplica(), System.nanoTime());
     this.acknowledgements = new Acknowledgements(replication);
     run(this::woken);
@@ -159,6 +162,10 @@ public final class Replicator implements Correspondent, AutoCloseable {
 
   @Override
   public void received(UUID node, byte[] bytes) {
+    if (DurableCodec.isNotice(bytes) && DurableCodec.read(bytes) instanceof Noticed notice) {
+      notices.accept(notice.content().bytes()); // Waking the thread would cost more than this.
+      return;
+    }
     run(
         out -> {
           Line line = lines.get(node);
@@ -211,7 +218,28 @@ public final class Replicator implements Correspondent, AutoCloseable {
     run(out -> lines.keySet().forEach(node -> out.send(node, noticed)));
   }
 
-  /** Tells somebody what other nodes {@link #notice}; he must not wait. */
+  /** Like {@link #notice}, but within a second. A later {@link #notice} can overtake it. */
+  public void noticeSoon(byte[] content) {
+    byte[] encoded = DurableCodec.write(new Noticed(Octets.of(content)));
+    thread.execute(
+        () -> {
+          if (noticeBatches.add(encoded, System.nanoTime())) {
+            sendNotices();
+          } else {
+            noticeAlarm.set(noticeBatches.pauseEnd());
+          }
+        });
+  }
+
+  private void sendNotices() {
+    List<byte[]> batch = noticeBatches.take(lines.size(), System.nanoTime());
+    if (!batch.isEmpty()) {
+      lines.values().forEach(line -> line.send(batch));
+      bytesSent.add(lines.size() * batch.stream().mapToLong(notice -> notice.length).sum());
+    }
+  }
+
+  /** Sets the listener for other nodes' notices. It runs on the cluster's thread. */
   public void onNotice(Consumer<byte[]> listener) {
     notices = listener;
   }
@@ -264,7 +292,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
       }
       boolean canWait = message instanceof Written;
       if (!canWait || (line.isWritable() && encoded.length <= WRITTEN_BYTES_MAX)) {
-        line.send(encoded);
+        line.send(List.of(encoded));
         bytesSent.add(encoded.length);
         changesSent.add(message instanceof Written(List<Write> writes) ? writes.size() : 0);
       }
@@ -308,11 +336,6 @@ public final class Replicator implements Correspondent, AutoCloseable {
     @Override
     public Delta missing(Clock seen, @Nullable Key after) {
       return store.missing(seen, after, PART_BYTES);
-    }
-
-    @Override
-    public void noticed(byte[] content) {
-      notices.accept(content);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
 import java.security.cert.Certificate;
+import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -71,10 +72,16 @@ final class ControlLine implements FrameChannel.Owner {
   }
 
   void send(ControlMessage message) {
+    send(List.of(message));
+  }
+
+  void send(List<? extends ControlMessage> messages) {
     if (onDemand == null || onDemand.isConnected()) {
-      output().send(message);
+      output().send(messages);
     } else {
-      onDemand.send(ControlCodec.encode(message));
+      for (ControlMessage message : messages) {
+        onDemand.send(ControlCodec.encode(message));
+      }
       relayHasRoom = onDemand.isWritable();
     }
   }

@@ -13,6 +13,7 @@ import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.WireViolation;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -126,11 +127,11 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
         .writeBytes(greeting);
   }
 
-  /** Sends a control message. */
-  void send(ControlMessage message) {
+  /** Sends control messages with one write. */
+  void send(List<? extends ControlMessage> messages) {
     ByteBuf out = channel.alloc().directBuffer();
     try {
-      ControlCodec.write(message, out);
+      messages.forEach(message -> ControlCodec.write(message, out));
     } catch (IllegalArgumentException tooLarge) {
       out.release();
       throw tooLarge;

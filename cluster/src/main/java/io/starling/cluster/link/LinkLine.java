@@ -4,17 +4,18 @@ import io.netty.channel.EventLoop;
 import io.starling.cluster.port.Correspondent.Line;
 import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.Octets;
+import java.util.List;
 
 /** A link, for those who send from other threads. */
 record LinkLine(EventLoop eventLoop, NodeLink link) implements Line {
 
   @Override
-  public void send(byte[] message) {
-    Durable durable = new Durable(Octets.of(message));
+  public void send(List<byte[]> messages) {
+    List<Durable> frames = messages.stream().map(Octets::of).map(Durable::new).toList();
     eventLoop.execute(
         () -> {
           if (link.isUp()) {
-            link.send(durable);
+            link.send(frames);
           }
         });
   }

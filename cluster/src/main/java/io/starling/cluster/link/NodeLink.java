@@ -316,6 +316,10 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     control.send(message);
   }
 
+  void send(List<? extends ControlMessage> messages) {
+    control.send(messages);
+  }
+
   /** Asks for the routes of realms that this node did not have when they were told. */
   void askAgain() {
     if (isUp()) {

@@ -1,5 +1,6 @@
 package io.starling.cluster.port;
 
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -12,8 +13,8 @@ public interface Correspondent {
   /** A way to another node; from any thread. */
   interface Line {
 
-    /** Sends a message. It is lost when the link has ended. */
-    void send(byte[] message);
+    /** Sends messages with one write. They are lost when the link has ended. */
+    void send(List<byte[]> messages);
 
     /** Returns whether the network takes more now: what can be sent later should be. */
     boolean isWritable();

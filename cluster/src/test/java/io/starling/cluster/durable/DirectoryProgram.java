@@ -196,11 +196,6 @@ final class DirectoryProgram implements Program, Replica {
   }
 
   @Override
-  public void noticed(byte[] content) {
-    throw new AssertionError("nobody sends any");
-  }
-
-  @Override
   public void apply(List<Write> writes) {
     store.apply(writes).join();
   }

@@ -180,11 +180,6 @@ class DurableProgram implements Program, Replica {
   }
 
   @Override
-  public void noticed(byte[] content) {
-    throw new AssertionError("nobody sends any");
-  }
-
-  @Override
   public void apply(List<Write> writes) {
     store.apply(writes, node.clockMillis());
   }

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +82,22 @@ class DurableStateTest {
     b.store.commit(new Transaction().remove(ADA)).join();
 
     await().until(() -> nodes.stream().allMatch(node -> node.store.get(ADA) == null));
+  }
+
+  @Test
+  void batchedNoticesArriveOneByOneAndInOrder() throws Exception {
+    TestNode a = start(TestNode.named("a"));
+    TestNode b = start(TestNode.named("b").join(a));
+    await().until(() -> a.replicator.hasCaughtUpWith(b.self().id()));
+    await().until(() -> b.replicator.hasCaughtUpWith(a.self().id()));
+    List<String> received = new CopyOnWriteArrayList<>();
+    b.replicator.onNotice(notice -> received.add(new String(notice, UTF_8)));
+    List<String> logins = IntStream.range(0, 300).mapToObj(i -> "login " + i).toList();
+
+    logins.forEach(login -> a.replicator.noticeSoon(login.getBytes(UTF_8)));
+
+    await().until(() -> received.size() >= logins.size());
+    assertThat(received).isEqualTo(logins);
   }
 
   @Test

@@ -31,7 +31,7 @@ final class ClusterWiring {
       MemberListener listener,
       String version) {
     Replicator replicator = new Replicator(kept.store());
-    lockouts.tell(replicator::notice);
+    lockouts.tell(replicator::notice, replicator::noticeSoon);
     replicator.onNotice(notice -> lockouts.hear(notice, System.nanoTime()));
     ClusterNode node =
         ClusterNode.create(

@@ -3,7 +3,6 @@ package io.starling.security.authentication;
 import io.starling.security.authentication.Lockouts.By;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,12 @@ record LockoutNews(Kind kind, Lockouts.Key key, int failures, Duration length) {
     }
 
     private static @Nullable Kind of(byte code) {
-      return Arrays.stream(values()).filter(kind -> kind.code == code).findFirst().orElse(null);
+      for (Kind kind : values()) {
+        if (kind.code == code) {
+          return kind;
+        }
+      }
+      return null;
     }
   }
 

@@ -67,6 +67,8 @@ public final class Lockouts {
   /** Tells other nodes. */
   private Consumer<byte[]> others = told -> {};
 
+  private Consumer<byte[]> othersSoon = told -> {};
+
   /** Users at addresses from where they have logged in; the latest is the last. */
   private final LinkedHashMap<Key, Boolean> known = new LinkedHashMap<>();
 
@@ -232,19 +234,15 @@ public final class Lockouts {
   synchronized void succeeded(Who who) {
     boolean hadFailed = forget(who.userAndAddress(), who.user());
     if (remember(who.userAndAddress()) || hadFailed) {
-      tell(Kind.PASSWORD, who);
+      others.accept(LockoutNews.login(Kind.PASSWORD, who.userAndAddress()).bytes());
     }
   }
 
   /** Remembers from where a user is let in by something that nobody can guess. */
   synchronized void cameIn(Who who) {
     if (remember(who.userAndAddress())) {
-      tell(Kind.SIGNATURE, who);
+      othersSoon.accept(LockoutNews.login(Kind.SIGNATURE, who.userAndAddress()).bytes());
     }
-  }
-
-  private void tell(Kind login, Who who) {
-    others.accept(LockoutNews.login(login, who.userAndAddress()).bytes());
   }
 
   /** Returns whether there were failures. */
@@ -268,10 +266,14 @@ public final class Lockouts {
   /**
    * Tells the other nodes of a cluster of locks and logins.
    *
-   * @param told gets what their {@link #hear} takes; it must not wait
+   * <p>Both consumers get what the other nodes' {@link #hear} takes, and must not block.
+   *
+   * @param atOnce gets the news that begins or clears a lock
+   * @param soon gets the logins that clear nothing, whose order and delay are therefore harmless
    */
-  public synchronized void tell(Consumer<byte[]> told) {
-    others = told;
+  public synchronized void tell(Consumer<byte[]> atOnce, Consumer<byte[]> soon) {
+    others = atOnce;
+    othersSoon = soon;
   }
 
   /** Takes what another node has told. */

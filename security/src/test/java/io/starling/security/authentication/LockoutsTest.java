@@ -275,7 +275,7 @@ class LockoutsTest {
   @Test
   void aLockHoldsOnAllNodes() {
     Lockouts there = new Lockouts(SETTINGS, LoginSecret.of(new byte[32]));
-    lockouts.tell(told -> there.hear(told, 0));
+    lockouts.tell(told -> there.hear(told, 0), _ -> {});
     Who ann = who("ann", "10.0.0.1");
 
     fail(ann, 3);
@@ -296,7 +296,7 @@ class LockoutsTest {
   @Test
   void whoHasLoggedInOnOneNodeIsNotLockedOutOnAnother() {
     Lockouts there = new Lockouts(SETTINGS, LoginSecret.of(new byte[32]));
-    lockouts.tell(told -> there.hear(told, now));
+    lockouts.tell(told -> there.hear(told, now), _ -> {});
     Who ann = who("ann", "10.0.0.1");
     lockouts.succeeded(ann);
 
@@ -311,7 +311,7 @@ class LockoutsTest {
   @Test
   void whoComesInWithoutAPasswordIsKnownOnAllNodesAndStaysLocked() {
     Lockouts there = new Lockouts(SETTINGS, LoginSecret.of(new byte[32]));
-    lockouts.tell(told -> there.hear(told, now));
+    lockouts.tell(told -> there.hear(told, now), told -> there.hear(told, now));
     Who ann = who("ann", "10.0.0.1");
     fail(ann, 3);
 
