@@ -11,6 +11,11 @@ import javax.crypto.spec.SecretKeySpec;
 /** The JDK's digests and HMACs, without checked exceptions. Strings are hashed as UTF-8. */
 public final class Hashes {
 
+  /** Copying an HMAC is several times faster than finding its provider again. */
+  private static final class Prototype {
+    static final Mac HMAC_SHA_256 = hmac("HmacSHA256", new byte[1]);
+  }
+
   private Hashes() {}
 
   /** Returns a new digest for an algorithm that every Java runtime has. */
@@ -50,7 +55,13 @@ public final class Hashes {
 
   /** Returns a new, initialized HMAC-SHA256. */
   public static Mac hmacSha256(byte[] key) {
-    return hmac("HmacSHA256", key);
+    try {
+      Mac mac = (Mac) Prototype.HMAC_SHA_256.clone();
+      mac.init(new SecretKeySpec(key, mac.getAlgorithm()));
+      return mac;
+    } catch (CloneNotSupportedException | GeneralSecurityException e) {
+      return hmac("HmacSHA256", key);
+    }
   }
 
   /** Returns the HMAC-SHA256 of a string. */
