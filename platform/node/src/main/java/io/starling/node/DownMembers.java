@@ -118,9 +118,13 @@ final class DownMembers {
   }
 
   private static boolean hasSuccessor(ClusterMember member, List<ClusterMember> all) {
-    return all.stream()
-        .filter(it -> it.name().equals(member.name()))
-        .anyMatch(it -> it.self() || it.startedMillis() > member.startedMillis());
+    for (ClusterMember it : all) {
+      if ((it.self() || it.startedMillis() > member.startedMillis())
+          && it.name().equals(member.name())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether other nodes have got replicas of everything that a member shared with them. */
@@ -206,27 +210,28 @@ final class DownMembers {
 
   /** Notes the members that have failed or returned. */
   void update() {
-    for (ClusterMember member : all()) {
+    List<ClusterMember> all = all();
+    List<ClusterMember> self = all.stream().filter(ClusterMember::self).toList();
+    for (ClusterMember member : all) {
       if (!member.up()) {
         downSince.putIfAbsent(member.id(), nanoTime.getAsLong());
       } else {
         downSince.remove(member.id());
       }
     }
-    change(all().stream().filter(it -> it.up() && isRebuilt(it)).toList(), rebuilt::remove);
-    change(all().stream().filter(it -> it.up() && isCovered(it)).toList(), covered::remove);
+    change(all.stream().filter(it -> it.up() && isRebuilt(it)).toList(), rebuilt::remove);
+    change(all.stream().filter(it -> it.up() && isCovered(it)).toList(), covered::remove);
     change(
-        self().stream().filter(it -> hasHandedOver(it) && !isStopping).toList(),
-        handedOver::remove);
+        self.stream().filter(it -> hasHandedOver(it) && !isStopping).toList(), handedOver::remove);
     change(
-        self().stream().filter(it -> hasUnfinishedHandOver(it) && !isStopping).toList(),
+        self.stream().filter(it -> hasUnfinishedHandOver(it) && !isStopping).toList(),
         handingOver::remove);
     change(
-        all().stream().filter(it -> it.up() && lastHolders.contains(it.id().toString())).toList(),
+        all.stream().filter(it -> it.up() && lastHolders.contains(it.id().toString())).toList(),
         lastHolders::remove);
-    recordOutlived(all());
-    unseen.retain(all().stream().filter(it -> !it.up()).toList());
-    excusedNames = namesToExcuse(all());
+    recordOutlived(all);
+    unseen.retain(all.stream().filter(it -> !it.up()).toList());
+    excusedNames = namesToExcuse(all);
   }
 
   private void recordOutlived(List<ClusterMember> all) {
