@@ -3,6 +3,8 @@
 Each user has a token, a resumable session, a topic of their own, and a presence room of ten, whose members are on different nodes. Every
 step ends only when all clients have the right events and member lists. The run has a network namespace of its own, and needs
 python3-cryptography. 250,000 connections need 14 GB of memory. The run stops if less than 2 GB are available.
+
+STARLING_HOME selects the packaged node to measure. To compare only the recovery of two versions, run each with `25000 --idle 1`.
 """
 
 import argparse
