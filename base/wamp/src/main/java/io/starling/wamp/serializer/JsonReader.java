@@ -110,21 +110,11 @@ final class JsonReader extends TokenReader {
       } else if (b >= 0) {
         throw malformed(i, "control character in a string");
       } else {
-        i = passSequences(i);
+        int from = i;
+        i = JsonStrings.unescapedEnd(bytes, from, end);
+        checkUtf8(from, i);
       }
     }
-  }
-
-  private int passSequences(int from) {
-    int i = from;
-    while (i < end && bytes[i] < 0) {
-      int length = Utf8.sequenceLength(bytes, i, end);
-      if (length == 0) {
-        throw malformed(i, "invalid UTF-8");
-      }
-      i += length;
-    }
-    return i;
   }
 
   private int passEscape(int backslash) {

@@ -1,15 +1,12 @@
 package io.starling.wamp.serializer;
 
+import static io.starling.wamp.serializer.Utf8.HIGH_BITS;
+import static io.starling.wamp.serializer.Utf8.ONES;
+
 import java.util.Arrays;
 
 /** The inside of JSON strings: found eight bytes at a time, escapes resolved. */
 final class JsonStrings {
-
-  private static final long HIGH_BITS = 0x8080808080808080L;
-  private static final long ONES = 0x0101010101010101L;
-  private static final long SPACES = 0x20 * ONES;
-  private static final long QUOTES = '"' * ONES;
-  private static final long BACKSLASHES = '\\' * ONES;
 
   private JsonStrings() {}
 
@@ -32,18 +29,36 @@ final class JsonStrings {
     return i;
   }
 
+  /** Like {@link #plainEnd}, but bytes that are not ASCII count as plain. */
+  static int unescapedEnd(byte[] bytes, int from, int to) {
+    int i = from;
+    while (i + Long.BYTES <= to) {
+      long word = Utf8.word(bytes, i);
+      long stop = special(word) & ~word;
+      if (stop != 0) {
+        return i + (Long.numberOfTrailingZeros(stop) >>> 3);
+      }
+      i += Long.BYTES;
+    }
+    while (i < to && (bytes[i] < 0 || isPlain(bytes[i]))) {
+      i++;
+    }
+    return i;
+  }
+
   /**
    * Marks the high bit of each special byte. A borrow may mark a byte above a special one wrongly,
    * never one below, and only the lowest mark is used.
    */
-  private static long special(long word) {
-    long control = word - SPACES;
-    long quote = (word ^ QUOTES) - ONES;
-    long backslash = (word ^ BACKSLASHES) - ONES;
-    return (word | control | quote | backslash) & HIGH_BITS;
+  static long special(long word) {
+    // The flipped bit makes a quote 0x20, directly above the control characters. Each byte that is
+    // not ASCII keeps its high bit in at least one of the two differences.
+    long controlOrQuote = (word ^ 0x02 * ONES) - 0x21 * ONES;
+    long backslash = (word ^ '\\' * ONES) - ONES;
+    return (controlOrQuote | backslash) & HIGH_BITS;
   }
 
-  static boolean isPlain(byte b) {
+  private static boolean isPlain(byte b) {
     return b >= 0x20 && b != '"' && b != '\\';
   }
 

@@ -237,7 +237,7 @@ final class JsonWriter extends TokenWriter {
 
   /** Ends a string whose UTF-8 is already in place: escapes what must be, from the first on. */
   private void finishString(int from, int to) {
-    int plain = plainEnd(bytes, from, to);
+    int plain = JsonStrings.unescapedEnd(bytes, from, to);
     length = plain;
     if (plain < to) {
       byte[] rest = Arrays.copyOfRange(bytes, plain, to);
@@ -249,22 +249,13 @@ final class JsonWriter extends TokenWriter {
   private void escape(byte[] rest) {
     int i = 0;
     while (i < rest.length) {
-      int plain = plainEnd(rest, i, rest.length);
+      int plain = JsonStrings.unescapedEnd(rest, i, rest.length);
       put(rest, i, plain - i);
       if (plain < rest.length) {
         escape(rest[plain]);
       }
       i = plain + 1;
     }
-  }
-
-  /** Like {@link JsonStrings#plainEnd}, but what is not ASCII is plain. */
-  private static int plainEnd(byte[] source, int from, int to) {
-    int i = JsonStrings.plainEnd(source, from, to);
-    while (i < to && source[i] < 0) {
-      i = JsonStrings.plainEnd(source, i + 1, to);
-    }
-    return i;
   }
 
   private void escape(byte b) {

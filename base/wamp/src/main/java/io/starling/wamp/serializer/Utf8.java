@@ -5,12 +5,16 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** UTF-8 as in RFC 3629: checked and made on arrays, eight bytes at a time where they are ASCII. */
+/** UTF-8 as in RFC 3629: checked and encoded in arrays, eight bytes at a time where possible. */
 final class Utf8 {
 
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final long HIGH_BITS = 0x8080808080808080L;
+
+  /** Has a 1 in each byte. Multiplying a byte by it repeats the byte. */
+  static final long ONES = 0x0101010101010101L;
+
+  static final long HIGH_BITS = 0x80 * ONES;
 
   /** The bytes of the longest sequence. */
   static final int LENGTH_MAX = 4;
@@ -31,6 +35,11 @@ final class Utf8 {
     while (i < to) {
       if (bytes[i] >= 0) {
         i = asciiEnd(bytes, i, to);
+        continue;
+      }
+      int next = mixedEnd(bytes, i, to);
+      if (next > i) {
+        i = next;
         continue;
       }
       int length = sequenceLength(bytes, i, to);
@@ -71,9 +80,45 @@ final class Utf8 {
   }
 
   /**
+   * Passes words that have sequences of up to three bytes, without a branch for each character.
+   * Each mask has the high bit of the bytes that it describes.
+   *
+   * @return the end of a valid character, before any word that is ASCII or needs a closer look
+   */
+  private static int mixedEnd(byte[] bytes, int from, int to) {
+    int i = from;
+    long carried = 0;
+    while (to - i > Long.BYTES) {
+      long word = word(bytes, i);
+      long high = word & HIGH_BITS;
+      long leads = high & (word << 1);
+      long leadsOfThree = leads & (word << 2);
+      long continuations = (leads << 8) | (leadsOfThree << 16) | carried;
+      long wrong = continuations ^ high ^ leads;
+      wrong |= leads & ~leadsOfThree & ~nonZero(word & 0x1E * ONES); // C0 and C1 are overlong.
+      if (leadsOfThree != 0) {
+        // These bits are 0 for an overlong E0, and 0x2D for a surrogate, which starts with ED.
+        long range = (word & 0x0F * ONES) | (word(bytes, i + 1) & 0x20 * ONES);
+        wrong |= leadsOfThree & ((word << 3) | ~(nonZero(range) & nonZero(range ^ 0x2D * ONES)));
+      }
+      if (wrong != 0 || high == 0) {
+        break;
+      }
+      carried = (leads >>> 56) | (leadsOfThree >>> 48);
+      i += Long.BYTES;
+    }
+    return carried == 0 ? i : isContinuation(bytes[i - 1]) ? i - 2 : i - 1;
+  }
+
+  /** Sets the high bit of each byte that is not 0. No byte may have it already. */
+  private static long nonZero(long word) {
+    return word + 0x7F * ONES;
+  }
+
+  /**
    * Returns the length of the well-formed sequence of two to four bytes here, 0 if there is none.
    */
-  static int sequenceLength(byte[] bytes, int i, int to) {
+  private static int sequenceLength(byte[] bytes, int i, int to) {
     int first = bytes[i] & 0xFF;
     if (first < 0xC2 || i + 1 >= to || !isContinuation(bytes[i + 1])) {
       return 0;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -19,9 +18,21 @@ class Utf8Test {
         20_000,
         random -> {
           byte[] bytes = bytes(random);
-          assertThat(Utf8.validEnd(bytes, 0, bytes.length) == bytes.length)
-              .isEqualTo(isValid(bytes));
+          assertThat(Utf8.validEnd(bytes, 0, bytes.length)).isEqualTo(validEnd(bytes));
         });
+  }
+
+  @Test
+  void everyPairOfHighBytesEndsWhereTheJdksDecoderEnds() {
+    byte[] text = "é€ñandú日本語é€aaaaaaaaaaaa".getBytes(StandardCharsets.UTF_8);
+    for (int at : new int[] {0, 2, 6, 7, 15}) {
+      for (int pair = 0; pair < 1 << 14; pair++) {
+        byte[] bytes = text.clone();
+        bytes[at] = (byte) (0x80 | pair >> 7);
+        bytes[at + 1] = (byte) (0x80 | pair);
+        assertThat(Utf8.validEnd(bytes, 0, bytes.length)).isEqualTo(validEnd(bytes));
+      }
+    }
   }
 
   @Test
@@ -44,12 +55,10 @@ class Utf8Test {
     return result.toString();
   }
 
-  private static boolean isValid(byte[] bytes) {
-    CoderResult result =
-        StandardCharsets.UTF_8
-            .newDecoder()
-            .decode(ByteBuffer.wrap(bytes), CharBuffer.allocate(bytes.length + 1), true);
-    return !result.isError();
+  private static int validEnd(byte[] bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    StandardCharsets.UTF_8.newDecoder().decode(in, CharBuffer.allocate(bytes.length + 1), true);
+    return in.position();
   }
 
   private static byte[] bytes(RandomGenerator random) {
@@ -75,7 +84,8 @@ class Utf8Test {
   private static String text(RandomGenerator random) {
     StringBuilder text = new StringBuilder();
     for (int i = random.nextInt(30); i > 0; i--) {
-      switch (random.nextInt(5)) {
+      switch (random.nextInt(6)) {
+        case 3 -> text.append((char) random.nextInt(0x800));
         case 0 -> text.appendCodePoint(random.nextInt(0x110000));
         case 1 -> text.append((char) random.nextInt(0x10000));
         case 2 -> text.append((char) (0xD800 + random.nextInt(0x800)));
