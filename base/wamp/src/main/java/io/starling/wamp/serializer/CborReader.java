@@ -38,8 +38,8 @@ final class CborReader extends TokenReader {
   /** The argument of the head read last. */
   private long argument;
 
-  CborReader(int nestingMax) {
-    super(SerializerFormat.CBOR, nestingMax);
+  CborReader(int nestingMax, Scanner scanner) {
+    super(SerializerFormat.CBOR, nestingMax, scanner);
   }
 
   @Override
@@ -285,38 +285,34 @@ final class CborReader extends TokenReader {
 
   @Override
   void skip() {
-    int level = depth;
-    int values = 1;
-    int tags = 0;
-    while (true) {
-      while (values == 0) {
-        if (level == depth) {
-          return;
-        }
-        values = left[level--];
-      }
-      int head = head();
-      int major = head >> 5;
-      if (major == TAG) {
-        checkTags(++tags);
-        checkBignum();
-        continue;
-      }
-      if (head == BREAK && tags == 0 && (values == ANY_ITEM || values == ANY_KEY)) {
-        values = left[level--];
-        continue;
-      }
-      tags = 0;
-      values = less(values);
-      if (major == LIST || major == DICT) {
-        if (level == nestingMax) {
-          throw tooDeep();
-        }
-        left[++level] = values;
-        values = inside(head);
+    int outermost = depth + 1;
+    skipToken(head());
+    while (depth >= outermost) {
+      scanner.advance(this, outermost);
+      int values = left[depth];
+      int head = values == 0 ? BREAK : head();
+      if (head == BREAK && (values == 0 || values == ANY_ITEM || values == ANY_KEY)) {
+        depth--;
       } else {
-        skipScalar(head);
+        left[depth] = less(values);
+        skipToken(head);
       }
+    }
+  }
+
+  /** Passes over any tags, and then passes over a scalar or enters a container. */
+  private void skipToken(int firstHead) {
+    int head = firstHead;
+    for (int tags = 1; head >> 5 == TAG; tags++) {
+      checkTags(tags);
+      checkBignum();
+      head = head();
+    }
+    if (head >> 5 == LIST || head >> 5 == DICT) {
+      push(0);
+      left[depth] = inside(head);
+    } else {
+      skipScalar(head);
     }
   }
 

@@ -9,9 +9,9 @@ final class Formats {
 
   static TokenReader reader(SerializerFormat format, int nestingMax) {
     return switch (format) {
-      case JSON -> new JsonReader(nestingMax);
-      case MSGPACK -> new MessagePackReader(nestingMax);
-      case CBOR -> new CborReader(nestingMax);
+      case JSON -> new JsonReader(nestingMax, new JsonScanner());
+      case MSGPACK -> new MessagePackReader(nestingMax, BinaryScanner.MESSAGE_PACK);
+      case CBOR -> new CborReader(nestingMax, BinaryScanner.CBOR);
     };
   }
 

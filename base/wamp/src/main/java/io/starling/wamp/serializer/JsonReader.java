@@ -7,21 +7,15 @@ import java.nio.charset.StandardCharsets;
 /** Pulls values out of JSON as RFC 8259 has it: no byte order mark, no comments, no NaN. */
 final class JsonReader extends TokenReader {
 
-  private static final int FIRST = 1;
-  private static final int LATER = 0;
   private static final byte[] TRUE = {'t', 'r', 'u', 'e'};
   private static final byte[] FALSE = {'f', 'a', 'l', 's', 'e'};
   private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
-  /** Per open container: the bracket that closes it. */
-  private final byte[] closing;
-
   private boolean escaped;
   private boolean fractional;
 
-  JsonReader(int nestingMax) {
-    super(SerializerFormat.JSON, nestingMax);
-    closing = new byte[nestingMax + 1];
+  JsonReader(int nestingMax, Scanner scanner) {
+    super(SerializerFormat.JSON, nestingMax, scanner);
   }
 
   @Override
@@ -61,8 +55,7 @@ final class JsonReader extends TokenReader {
   }
 
   private ValueKind enter(int i, ValueKind kind, char bracket) {
-    push(FIRST);
-    closing[depth] = (byte) bracket;
+    push(-bracket); // Negative until the first entry, which no comma precedes.
     at = i + 1;
     return kind;
   }
@@ -248,13 +241,13 @@ final class JsonReader extends TokenReader {
   boolean more() {
     int i = space(at);
     byte b = byteAt(i);
-    if (b == closing[depth]) {
+    if (b == Math.abs(left[depth])) {
       at = i + 1;
       depth--;
       return false;
     }
-    if (left[depth] == FIRST) {
-      left[depth] = LATER;
+    if (left[depth] < 0) {
+      left[depth] = -left[depth];
     } else if (b == ',') {
       i = space(i + 1);
     } else {
@@ -296,6 +289,11 @@ final class JsonReader extends TokenReader {
     int outside = depth;
     int i = space(at);
     while (true) {
+      if (depth > outside) {
+        at = i;
+        scanner.advance(this, outside + 1);
+        i = space(at);
+      }
       byte b = byteAt(i);
       if (b == '{' || b == '[') {
         i = open(i, b == '{');
@@ -316,10 +314,9 @@ final class JsonReader extends TokenReader {
 
   /** Enters a container: the index behind it if it is empty, else minus that of its first value. */
   private int open(int bracket, boolean dict) {
-    push(LATER);
-    closing[depth] = (byte) (dict ? '}' : ']');
+    push(dict ? '}' : ']');
     int i = space(bracket + 1);
-    if (byteAt(i) == closing[depth]) {
+    if (byteAt(i) == left[depth]) {
       depth--;
       return i + 1;
     }
@@ -348,9 +345,9 @@ final class JsonReader extends TokenReader {
       byte b = byteAt(i);
       if (b == ',') {
         i = space(i + 1);
-        return closing[depth] == '}' ? passKey(i) : i;
+        return left[depth] == '}' ? passKey(i) : i;
       }
-      if (b != closing[depth]) {
+      if (b != left[depth]) {
         throw malformed(i, "expected a comma");
       }
       depth--;

@@ -7,8 +7,8 @@ final class MessagePackReader extends TokenReader {
 
   private static final byte EMPTY_DICT = (byte) 0x80;
 
-  MessagePackReader(int nestingMax) {
-    super(SerializerFormat.MSGPACK, nestingMax);
+  MessagePackReader(int nestingMax, Scanner scanner) {
+    super(SerializerFormat.MSGPACK, nestingMax, scanner);
   }
 
   @Override
@@ -167,24 +167,22 @@ final class MessagePackReader extends TokenReader {
 
   @Override
   void skip() {
-    int level = depth;
-    int values = 1;
-    while (true) {
-      while (values == 0) {
-        if (level == depth) {
-          return;
-        }
-        values = left[level--];
+    int outermost = depth + 1;
+    skipToken();
+    while (depth >= outermost) {
+      scanner.advance(this, outermost);
+      if (more()) {
+        skipToken();
       }
-      values--;
-      long inner = skipOne();
-      if (inner >= 0) {
-        if (level == nestingMax) {
-          throw tooDeep();
-        }
-        left[++level] = values;
-        values = checkSize(at, inner);
-      }
+    }
+  }
+
+  /** Passes over a scalar, or enters a container, in which keys and values count separately. */
+  private void skipToken() {
+    long values = skipOne();
+    if (values >= 0) {
+      push(0);
+      left[depth] = checkSize(at, values);
     }
   }
 

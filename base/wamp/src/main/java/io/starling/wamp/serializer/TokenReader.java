@@ -43,6 +43,7 @@ abstract class TokenReader {
 
   final SerializerFormat format;
   final int nestingMax;
+  final Scanner scanner;
 
   byte[] bytes = NOTHING;
   int at;
@@ -53,7 +54,7 @@ abstract class TokenReader {
 
   int depth;
 
-  /** Per open container: the elements or pairs left. */
+  /** Per open container: the elements or pairs left, or in JSON the closing bracket. */
   final int[] left;
 
   /** The value of the scalar read last. */
@@ -94,8 +95,9 @@ abstract class TokenReader {
   private int start;
   private byte[] scratch = NOTHING;
 
-  TokenReader(SerializerFormat format, int nestingMax) {
+  TokenReader(SerializerFormat format, int nestingMax, Scanner scanner) {
     this.format = format;
+    this.scanner = scanner;
     this.nestingMax = nestingMax;
     this.left = new int[nestingMax + 1];
   }

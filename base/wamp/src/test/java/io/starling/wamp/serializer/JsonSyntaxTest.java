@@ -80,7 +80,7 @@ class JsonSyntaxTest {
   private final ObjectMapper mapper = new ObjectMapper();
   private final JsonFactory factory =
       JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
-  private final JsonReader reader = new JsonReader(64);
+  private final JsonReader reader = new JsonReader(64, new JsonScanner());
 
   @ParameterizedTest
   @ValueSource(
