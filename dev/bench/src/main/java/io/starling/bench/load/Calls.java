@@ -36,6 +36,11 @@ final class Calls extends SteadyScenario {
   @Option(names = "--payload", description = "Bytes of payload in each call and result.")
   int payloadBytes = 16;
 
+  @Option(
+      names = "--records",
+      description = "Sends WAMP a list of six-field records, not a string.")
+  boolean hasRecords;
+
   @Option(names = "--url2", description = "URL for the callees, if it differs.")
   @Nullable Endpoint calleeEndpoint;
 
@@ -51,7 +56,7 @@ final class Calls extends SteadyScenario {
         callerCount > 0 && calleeCount > 0 && procedures > 0 && window > 0,
         "--callers, --callees, --procs and --window must be positive");
     require(rate >= 0 && payloadBytes >= 0, "--rate and --payload must not be negative");
-    Workload workload = new Workload(procedures, payloadBytes);
+    Workload workload = new Workload(procedures, 0, payloadBytes, hasRecords, "");
     Target forCallees =
         target(
             Objects.requireNonNullElse(calleeEndpoint, endpoint),

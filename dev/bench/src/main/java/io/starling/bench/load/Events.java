@@ -54,7 +54,7 @@ final class Events extends SteadyScenario {
         publisherCount <= Stamp.PUBLISHERS_MAX,
         "--publishers is limited to " + Stamp.PUBLISHERS_MAX);
     require(payloadBytes >= Stamp.LENGTH, "--payload must be at least " + Stamp.LENGTH);
-    Workload workload = new Workload(0, topics, payloadBytes, topicPrefix);
+    Workload workload = new Workload(0, topics, payloadBytes, false, topicPrefix);
     Target target = target(endpoint, serializer, workload);
     Endpoint forSubscribers = Objects.requireNonNullElse(subscriberEndpoint, endpoint);
     List<Target> mixed =

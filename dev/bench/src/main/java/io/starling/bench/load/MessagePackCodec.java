@@ -96,7 +96,10 @@ final class MessagePackCodec extends Codec {
   int putHeader(byte[] target, Container container, int size) {
     return switch (container) {
       case STRING -> size < 32 ? putTag(target, 0, FIXSTR | size) : putWide(target, 0, STR8, size);
-      case LIST -> putTag(target, 0, FIXARRAY | Objects.checkIndex(size, 16));
+      case LIST ->
+          size < 16
+              ? putTag(target, 0, FIXARRAY | size)
+              : Bytes.putTagged(target, 0, ARRAY16 + 1, size, Integer.BYTES);
       case MAP -> putTag(target, 0, FIXMAP | Objects.checkIndex(size, 16));
     };
   }

@@ -32,7 +32,7 @@ final class WampMessages {
     ping = codec.template(MessageType.CALL, NONE, "starling.session.ping");
     goodbye = codec.encode(MessageType.GOODBYE, NONE, "wamp.close.normal");
 
-    List<String> arguments = List.of(workload.payload());
+    List<Object> arguments = List.of(workload.argument(codec));
     this.yield = codec.template(MessageType.YIELD, NONE, arguments);
     register =
         workload.procedures().map(uri -> codec.template(MessageType.REGISTER, NONE, uri)).toList();

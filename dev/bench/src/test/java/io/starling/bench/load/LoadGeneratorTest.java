@@ -92,6 +92,7 @@ class LoadGeneratorTest {
           rs  | rpc --ser msgpack --callers 2 --callees 2 --procs 5 --window 300
           rs  | rpc --ser json --ser2 cbor --payload 100000
           ws  | rpc --ser cbor --ser2 msgpack --payload 100000
+          rs  | rpc --ser msgpack --ser2 json --records --payload 4096
           rs  | latency --rate 100
           ws  | pubsub --subscribers 3 --mix json,msgpack,cbor --window 20 --payload 256
           rs  | pubsub --ser msgpack --publishers 4 --topics 2 --subscribers 2
