@@ -201,7 +201,7 @@ public final class PayloadReader {
     }
   }
 
-  private boolean hasPairs(EncodedPayload payload) {
+  boolean hasPairs(EncodedPayload payload) {
     if (payload.kwargsLength() == 0) {
       return false;
     }

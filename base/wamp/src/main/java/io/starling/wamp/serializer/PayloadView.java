@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class PayloadView {
 
   /** A value of up to this many bytes is decoded at once. */
-  private static final int SMALL = 8 << 10;
+  static final int SMALL = 8 << 10;
 
   private static final int LARGE_VALUE_SIZE = 256;
 

@@ -46,7 +46,11 @@ final class ValueReader {
 
   /** Reads the next value. */
   @Nullable Object read(TokenReader in, LongConsumer memory) {
-    ValueKind kind = in.next();
+    return valueOf(in.next(), in, memory);
+  }
+
+  /** Creates the scalar that was just read, or reads the container that was just entered. */
+  @Nullable Object valueOf(ValueKind kind, TokenReader in, LongConsumer memory) {
     memory.accept(size(kind, in));
     return switch (kind) {
       case NULL -> null;
