@@ -82,7 +82,7 @@ record PayloadCheck(Subject subject, Mode mode, PayloadSchema schema, Resources 
   public @Nullable Verdict validate(Input input, Consumer<Verdict> later) {
     try {
       if (input.payload().size() < LOOP_BUDGET && schema.isPrepared()) {
-        return verdict(input, violation(input, new CheckBudget(LOOP_BUDGET, Exhausted::new)));
+        return verdict(input, isConfirmed(input) ? null : violation(input, loopBudget()));
       }
     } catch (Exhausted _) {
       // A worker starts again, with the full budget.
@@ -93,6 +93,24 @@ record PayloadCheck(Subject subject, Mode mode, PayloadSchema schema, Resources 
     }
     validateOnWorker(input, later);
     return null;
+  }
+
+  private static CheckBudget loopBudget() {
+    return new CheckBudget(LOOP_BUDGET, Exhausted::new);
+  }
+
+  private boolean isConfirmed(Input input) {
+    try {
+      return !input.isOpaque()
+          && loopBudget()
+              .run(
+                  () ->
+                      schema
+                          .shortcut()
+                          .confirms(input.uri().text(), READERS.get(), input.payload()));
+    } catch (PayloadView.RepeatedKey | ProtocolViolation _) {
+      return false;
+    }
   }
 
   @Override

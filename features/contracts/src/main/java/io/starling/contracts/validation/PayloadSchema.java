@@ -6,9 +6,13 @@ import io.starling.contracts.model.Topic;
 import io.starling.kit.description.Description;
 import io.starling.kit.schema.Violation;
 import io.starling.kit.schema.WampSchema;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.serializer.PayloadCursor;
+import io.starling.wamp.serializer.PayloadReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +20,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemas all schemas that {@link #rule} uses, so that they can be compiled first
  */
-public record PayloadSchema(List<WampSchema> schemas, Rule rule) {
+public record PayloadSchema(List<WampSchema> schemas, Rule rule, Shortcut shortcut) {
 
   /** Validates a message, within a {@code CheckBudget}. */
   @FunctionalInterface
   public interface Rule {
     /** Returns null if the message is valid. */
     @Nullable Violation violation(String uri, List<?> args, Map<String, ?> kwargs);
+  }
+
+  /** Confirms that a typical message passes the rule, without decoding it. */
+  @FunctionalInterface
+  public interface Shortcut {
+    /** Returns false if the rule must decide. */
+    boolean confirms(String uri, PayloadReader readers, Payload payload);
   }
 
   /** Returns the schema for the arguments of a call. */
@@ -33,20 +44,30 @@ public record PayloadSchema(List<WampSchema> schemas, Rule rule) {
         (_, args, kwargs) -> {
           Violation misfit = procedure.misfit(args, kwargs);
           return misfit == null ? schema.violation(procedure.named(args, kwargs)) : misfit;
-        });
+        },
+        forKeywords(schema));
   }
 
   /** Returns the schema for a final or progressive result. */
   static PayloadSchema ofValue(Contract contract, Object written) {
     WampSchema schema = contract.shared().validator(written);
     return new PayloadSchema(
-        List.of(schema), (_, args, kwargs) -> schema.violation(Description.value(args, kwargs)));
+        List.of(schema),
+        (_, args, kwargs) -> schema.violation(Description.value(args, kwargs)),
+        (_, readers, payload) ->
+            PayloadCursor.testSoleArgument(readers, payload, schema::confirms)
+                || PayloadCursor.testKeywords(readers, payload, schema::confirms));
   }
 
   /** Returns the schema for an error's keyword arguments. */
   static PayloadSchema ofDetails(Contract contract, Object written) {
     WampSchema schema = contract.shared().validator(written);
-    return new PayloadSchema(List.of(schema), (_, _, kwargs) -> schema.violation(kwargs));
+    return new PayloadSchema(
+        List.of(schema), (_, _, kwargs) -> schema.violation(kwargs), forKeywords(schema));
+  }
+
+  private static Shortcut forKeywords(WampSchema schema) {
+    return (_, readers, payload) -> PayloadCursor.testKeywords(readers, payload, schema::confirms);
   }
 
   /** Returns the schema for an event's URI parameters and value. */
@@ -62,9 +83,8 @@ public record PayloadSchema(List<WampSchema> schemas, Rule rule) {
         .values()
         .forEach(written -> schemas.add(contract.shared().validator(written)));
     schemas.addAll(payload.schemas);
-    return new PayloadSchema(
-        schemas,
-        (uri, args, kwargs) -> {
+    Function<String, @Nullable Violation> inUri =
+        uri -> {
           Map<String, String> values = topic.uri().valuesIn(uri);
           for (int i = 0; i < names.size(); i++) {
             Violation wrong = schemas.get(i).violation(values.get(names.get(i)));
@@ -72,8 +92,16 @@ public record PayloadSchema(List<WampSchema> schemas, Rule rule) {
               return Violation.at("{" + names.get(i) + "}", wrong.problem());
             }
           }
-          return payload.rule.violation(uri, args, kwargs);
-        });
+          return null;
+        };
+    return new PayloadSchema(
+        schemas,
+        (uri, args, kwargs) -> {
+          Violation wrong = inUri.apply(uri);
+          return wrong == null ? payload.rule.violation(uri, args, kwargs) : wrong;
+        },
+        (uri, readers, encoded) ->
+            inUri.apply(uri) == null && payload.shortcut.confirms(uri, readers, encoded));
   }
 
   boolean isPrepared() {

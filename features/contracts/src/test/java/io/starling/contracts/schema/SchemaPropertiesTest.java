@@ -14,6 +14,11 @@ import io.starling.kit.schema.WampSchema;
 import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.serializer.PayloadCursor;
+import io.starling.wamp.serializer.PayloadReader;
+import io.starling.wamp.serializer.ValueCodec;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,6 +130,38 @@ class SchemaPropertiesTest {
 
   private static Violation violation(WampSchema schema, Object value) {
     return CheckBudget.forSchemas().run(() -> schema.violation(value));
+  }
+
+  @Test
+  void anEncodedValueIsConfirmedIfAndOnlyIfItIsValid() {
+    int[] verdicts = new int[2];
+    PayloadReader readers = new PayloadReader(64);
+    Seeds.sweep(
+        SEEDS,
+        seed -> {
+          RandomGenerator random = new SplittableRandom(seed);
+          RandomSchemas schemas = new RandomSchemas(random, true);
+          Map<String, Object> types = new HashMap<>(schemas.types());
+          List<Object> values = candidates(schemaOf(types), random);
+          types.computeIfPresent("Value", (_, it) -> schemas.changed(it));
+          WampSchema schema = WampSchema.of(schemaOf(types));
+          ValueCodec codec = new ValueCodec(SerializerFormat.values()[random.nextInt(3)]);
+          values.removeIf(value -> codec.write(value).length > 8000);
+          for (Object value : values) {
+            byte[] encoded = codec.write(value);
+            Payload payload = codec.argument(encoded);
+            boolean isValid = violation(schema, codec.read(encoded, _ -> {})) == null;
+            verdicts[isValid ? 1 : 0]++;
+            assertThat(
+                    CheckBudget.forSchemas()
+                        .<Boolean>run(
+                            () ->
+                                PayloadCursor.testSoleArgument(readers, payload, schema::confirms)))
+                .as("%s for %s", value, types)
+                .isEqualTo(isValid);
+          }
+        });
+    assertThat(Math.min(verdicts[0], verdicts[1])).isGreaterThan(Seeds.count(SEEDS));
   }
 
   @Test

@@ -28,6 +28,24 @@ final class CompiledSchema {
   /** Stands for the target of a dangling reference. It refuses only the values that reach it. */
   record Missing(String reference) {}
 
+  private static final Set<String> PLAIN_KEYWORDS =
+      Set.of("type", "items", "properties", "required", "additionalProperties");
+
+  /** Common keywords that refuse no value. If one is missing here, validation is only slower. */
+  private static final Set<String> INERT_KEYWORDS =
+      Set.of(
+          "$schema",
+          "$defs",
+          "$comment",
+          "title",
+          "description",
+          "default",
+          "examples",
+          "format",
+          "deprecated",
+          "readOnly",
+          "writeOnly");
+
   final Map<?, ?> written;
   final boolean isFalse;
   final boolean isBinary;
@@ -59,6 +77,15 @@ final class CompiledSchema {
   @Nullable CompiledSchema contains;
   @Nullable CompiledSchema unevaluatedItems;
 
+  /** Whether the schema restricts values only with the {@link #PLAIN_KEYWORDS}. */
+  boolean isPlain;
+
+  /** Whether the schema only refers to the one in {@link #allOf}. */
+  boolean isReference;
+
+  /** Null unless the schema is plain and allows objects. */
+  @Nullable PlainFields plainFields;
+
   CompiledSchema(Object schema) {
     written =
         schema instanceof Missing(String reference)
@@ -67,6 +94,19 @@ final class CompiledSchema {
     isFalse = Boolean.FALSE.equals(schema) || schema instanceof Missing;
     isBinary = WampSchema.isBinary(written);
     types = ValueType.named(written.get("type"), isBinary);
+  }
+
+  /** Derives what a {@link StreamedEvaluation} needs, once the keywords are compiled. */
+  void classify() {
+    isPlain = !isFalse && hasOnly(PLAIN_KEYWORDS);
+    isReference = allOf.length == 1 && hasOnly(Set.of("$ref"));
+    plainFields = isPlain && types.contains(ValueType.OBJECT) ? PlainFields.of(this) : null;
+  }
+
+  private boolean hasOnly(Set<String> keywords) {
+    return written.keySet().stream()
+        .map(String::valueOf)
+        .allMatch(key -> keywords.contains(key) || INERT_KEYWORDS.contains(key));
   }
 
   boolean describesFields() {

@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,6 +61,7 @@ final class SchemaCompiler {
       compileAssertions(next);
       linkCombinations(next);
       linkMembers(next);
+      next.classify();
       Collections.addAll(unions, next.unions);
     }
     unions.forEach(union -> union.index(budget));
@@ -180,7 +182,7 @@ final class SchemaCompiler {
     if (!(parent.written.get(keyword) instanceof Map<?, ?> all)) {
       return Map.of();
     }
-    Map<String, V> compiled = new HashMap<>();
+    Map<String, V> compiled = new LinkedHashMap<>();
     all.forEach((name, written) -> compiled.put(name.toString(), compile.apply(written)));
     return compiled;
   }

@@ -1,5 +1,6 @@
 package io.starling.kit.schema;
 
+import io.starling.wamp.serializer.PayloadCursor;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +76,18 @@ public final class WampSchema {
       return failure == null ? null : ViolationText.of(failure);
     } catch (IllegalArgumentException failed) {
       return Violation.at("", Violation.brief("cannot be validated: it " + failed.getMessage()));
+    }
+  }
+
+  /**
+   * Reads a cursor's next value, and returns true only if it has no {@link #violation}. This is
+   * much faster than decoding the value, but it can also return false for a valid one.
+   */
+  public boolean confirms(PayloadCursor cursor) {
+    try {
+      return new StreamedEvaluation(cursor, CheckBudget.present()).confirms(compiled());
+    } catch (IllegalArgumentException _) {
+      return false;
     }
   }
 

@@ -1,0 +1,61 @@
+package io.starling.kit.schema;
+
+import io.starling.wamp.serializer.PayloadCursor;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A schema's properties in their written order, numbered so that one word can list them. */
+final class PlainFields {
+
+  private final String[] names;
+  private final CompiledSchema[] schemas;
+  private long required;
+
+  private PlainFields(String[] names, CompiledSchema[] schemas) {
+    this.names = names;
+    this.schemas = schemas;
+  }
+
+  /** Returns null if there are too many properties, or a name is not ASCII or is not declared. */
+  static @Nullable PlainFields of(CompiledSchema schema) {
+    int count = schema.properties.size();
+    if (count > Long.SIZE || schema.required.length > count) {
+      return null;
+    }
+    List<String> names = List.copyOf(schema.properties.keySet());
+    if (!names.stream().flatMapToInt(String::chars).allMatch(c -> c < 0x80)) {
+      return null;
+    }
+    PlainFields fields =
+        new PlainFields(
+            names.toArray(String[]::new),
+            schema.properties.values().toArray(CompiledSchema[]::new));
+    for (String name : schema.required) {
+      int index = names.indexOf(name);
+      if (index < 0) {
+        return null;
+      }
+      fields.required |= 1L << index;
+    }
+    return fields;
+  }
+
+  /** Returns the index of the cursor's key, or -1. The search starts at the expected index. */
+  int indexOf(PayloadCursor cursor, int expected) {
+    for (int i = expected; i < expected + names.length; i++) {
+      int index = i < names.length ? i : i - names.length;
+      if (cursor.keyEquals(names[index])) {
+        return index;
+      }
+    }
+    return -1;
+  }
+
+  CompiledSchema schema(int index) {
+    return schemas[index];
+  }
+
+  boolean hasAllRequired(long present) {
+    return (present & required) == required;
+  }
+}
