@@ -43,6 +43,12 @@ final class JsonReader extends TokenReader {
   }
 
   private int space(int from) {
+    // Most tokens follow no space or a single one, and entering a loop costs more than that.
+    int i = from < end && bytes[from] == ' ' ? from + 1 : from;
+    return i < end && bytes[i] > ' ' ? i : spaces(i);
+  }
+
+  private int spaces(int from) {
     int i = from;
     while (i < end && isSpace(bytes[i])) {
       i++;
