@@ -60,6 +60,10 @@ cases=(
   "rpc-64x64|rpc --callers 64 --callees 64 --procs 64 --window 1 --payload 256|rs:msgpack ws:msgpack"
   "rpc-4k|rpc --window 64 --payload 4096|rs:msgpack rs:json ws:msgpack ws:json"
   "rpc-1m|rpc --window 4 --payload 1000000|rs:msgpack"
+  "records-w64|rpc --window 64 --payload 256 --records|rs:msgpack rs:json"
+  "records-64x64|rpc --callers 64 --callees 64 --procs 64 --window 1 --payload 256 --records|rs:msgpack rs:json"
+  "records-4k|rpc --window 64 --payload 4096 --records|rs:msgpack rs:json"
+  "records-1m|rpc --window 4 --payload 1000000 --records|rs:msgpack rs:json"
   "rpc-transcoded|rpc --window 64 --payload 256 --ser2 msgpack|rs:json"
   "pubsub-1-1|pubsub --publishers 1 --subscribers 1 --window 64 --payload 256|rs:msgpack rs:json"
   "pubsub-1-100|pubsub --publishers 1 --subscribers 100 --window 8 --payload 256|rs:msgpack rs:json"
@@ -91,7 +95,8 @@ measure() { # measure NAME OPTIONS TRANSPORTS
 }
 
 warm() { # warm PID URL SERIALIZER
-  run warm "$1" rpc --window 64 --payload 256 --url "$2" --ser "$3" --warmup 8
+  run warm "$1" rpc --window 64 --payload 256 --url "$2" --ser "$3" --warmup 4
+  run warm "$1" rpc --window 64 --payload 4096 --records --url "$2" --ser "$3" --warmup 4
   run warm "$1" pubsub --subscribers 100 --window 8 --payload 256 --url "$2" --ser "$3" --warmup 2
 }
 

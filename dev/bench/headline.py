@@ -2,7 +2,7 @@
 
     dev/run headline
 
-It takes about 9 minutes, and needs an idle machine with nats-server on the PATH. For a shorter run, set REPETITIONS (5),
+It takes about 11 minutes, and needs an idle machine with nats-server on the PATH. For a shorter run, set REPETITIONS (5),
 DURATION (3) and WARMUP (2). SESSIONS (19000) must be below the limit of open files.
 """
 
@@ -18,13 +18,14 @@ from typing import Any
 from load_result import read_run
 
 CASES = {
-    'rpc-w64': 'calls, 64 open',
-    'rpc-w1024': 'calls, 1,024 open',
-    'rpc-4k': 'calls with 4 KiB',
-    'rpc-1m': 'calls with 1 MB',
-    'pubsub-1-100': 'events, 100 subscribers',
+    'records-w64': 'calls with 256 bytes of records, one pair of clients, 64 open',
+    'records-64x64': 'calls with 256 bytes of records, 64 pairs of clients, one open each',
+    'records-4k': 'calls with 4 KiB of records',
+    'records-1m': 'calls with 1 MB of records, 4 open',
+    'rpc-4k': 'calls with a string of 4 KiB',
+    'pubsub-1-100': 'events with a string of 256 bytes, 100 subscribers',
 }
-PEERS = ('starling|rs:msgpack', 'nats|', 'wampfloor|')
+PEERS = ('starling|rs:msgpack', 'starling|rs:json', 'nats|')
 Runs = list[dict[str, Any]]
 
 
@@ -47,13 +48,13 @@ def median(runs: Runs, label: str, figure: str, count: int = 1) -> float:
 def print_cost_per_message() -> None:
     version = subprocess.check_output(['nats-server', '--version'], text=True).split()[-1].lstrip('v')
     repetitions = os.environ.get('REPETITIONS') or '5'
-    runs = measure('compare.sh', CASES=' '.join(CASES), TRANSPORTS='rs:msgpack', FLOOR='wamp', REPETITIONS=repetitions)
-    print('CPU time per message in microseconds, over raw sockets with MessagePack:\n')
-    print(f'| case | Starling | nats-server {version} | WAMP relay | Starling / NATS | Starling / relay |')
+    runs = measure('compare.sh', CASES=' '.join(CASES), TRANSPORTS='rs:msgpack rs:json', FLOOR='no', REPETITIONS=repetitions)
+    print('CPU time per message in microseconds, over raw sockets:\n')
+    print(f'| case | MessagePack | JSON | nats-server {version} | MessagePack / NATS | JSON / NATS |')
     print('|---|--:|--:|--:|--:|--:|')
     for case, title in CASES.items():
-        starling, nats, relay = (median(runs, f'{case}|{peer}', 'cpu_us_per_msg', int(repetitions)) for peer in PEERS)
-        print(f'| {title} | {starling:,.2f} | {nats:,.2f} | {relay:,.2f} | {starling / nats:.2f} | {starling / relay:.2f} |', flush=True)
+        msgpack, json, nats = (median(runs, f'{case}|{peer}', 'cpu_us_per_msg', int(repetitions)) for peer in PEERS)
+        print(f'| {title} | {msgpack:,.2f} | {json:,.2f} | {nats:,.2f} | {msgpack / nats:.2f} | {json / nats:.2f} |', flush=True)
 
 
 def print_memory_per_client() -> None:
