@@ -8,7 +8,7 @@
 # LOOPS     event loops of the node (the default of the node)
 #
 # payload, sessions and registrations run the packaged node beside nats-server; memory runs the programs without sockets. Everything is
-# measured and drawn when no part is named. The drawings go to docs/internals/plots.
+# measured and drawn when no part is named. The drawings go to RESULTS too.
 set -euo pipefail
 results=$(realpath -m "${1:?usage: dev/bench/plots.sh RESULTS [PART...]}")
 shift
@@ -64,7 +64,7 @@ for part in $parts; do
       "$here/dev/bench/inprocess.sh" Tables sessions 1000000 "$duration" > "$results/memory-sessions.txt"
       "$here/dev/bench/inprocess.sh" Tables registrations 1000000 "$duration" > "$results/memory-registrations.txt"
       ;;
-    draw) python3 "$here/dev/bench/plots.py" "$results" "$here/docs/internals/plots" ;;
+    draw) python3 "$here/dev/bench/plots.py" "$results" "$results" ;;
     *) echo "no such part: $part" >&2; exit 2 ;;
   esac
 done
