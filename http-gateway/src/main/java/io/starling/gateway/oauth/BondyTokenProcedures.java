@@ -24,15 +24,14 @@ record BondyTokenProcedures(RefreshTokens tokens) {
   }
 
   private @Nullable Object revoke(AdminCall call) {
-    String token = call.text(1);
-    tokens.endAll(call.realm().uri(), family -> token.startsWith(family.id() + "."));
+    tokens.revoke(call.realm().uri(), call.text(1));
     return null;
   }
 
   private @Nullable Object revokeAll(AdminCall call) {
     String authid = call.text(1);
     call.about(authid);
-    tokens.endAll(call.realm().uri(), family -> family.username().equals(authid));
+    tokens.revokeAll(call.realm().uri(), authid);
     return null;
   }
 }

@@ -6,18 +6,28 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.token.SecretStore;
+import io.starling.store.Insistence;
 import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.auth.RandomBytes;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Refresh tokens. Each is good once and brings the next one of its family. When one is used again,
@@ -29,18 +39,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefreshTokens {
 
+  private static final Logger LOG = LoggerFactory.getLogger(RefreshTokens.class);
+
   private static final String KIND = "refresh_token";
   private static final int ID_BYTES = 12;
   private static final int SECRET_BYTES = 32;
 
+  /** The start of a token: its family's id in Base64, and a dot. */
+  private static final Pattern TOKEN = Pattern.compile("([\\w-]{" + ID_BYTES * 4 / 3 + "})\\.");
+
   /**
    * The tokens of a login.
    *
+   * @param started the time of the login
    * @param hash of the secret in the one that is good; empty for the access tokens of a client
    *     itself, which cannot be renewed
    */
   record Family(
-      Uri realm, String id, String username, String client, Instant expires, String hash) {
+      Uri realm,
+      String id,
+      String username,
+      String client,
+      Instant started,
+      Instant expires,
+      String hash) {
 
     private SecretStore.Entry entry() {
       return new SecretStore.Entry(
@@ -48,7 +70,17 @@ final class RefreshTokens {
           KIND,
           id,
           Json.write(
-              Map.of("username", username, "client", client, "expires", expires, "hash", hash)),
+              Map.of(
+                  "username",
+                  username,
+                  "client",
+                  client,
+                  "started",
+                  started,
+                  "expires",
+                  expires,
+                  "hash",
+                  hash)),
           expires);
     }
 
@@ -56,15 +88,23 @@ final class RefreshTokens {
       return hash.isEmpty();
     }
 
-    private static Family of(SecretStore.Entry entry) {
+    /** An older node stores no start, so its last renewal counts instead. */
+    private static Family of(SecretStore.Entry entry, OAuthTokenSettings settings) {
       Map<?, ?> kept = Json.read(entry.value()) instanceof Map<?, ?> map ? map : Map.of();
+      Instant expires = Instant.parse(String.valueOf(kept.get("expires")));
+      String hash = String.valueOf(kept.get("hash"));
+      Instant renewed =
+          expires
+              .minus(settings.refreshToken())
+              .minus(hash.isEmpty() ? settings.accessToken() : Duration.ZERO);
       return new Family(
           entry.realm(),
           entry.id(),
           String.valueOf(kept.get("username")),
           String.valueOf(kept.get("client")),
-          Instant.parse(String.valueOf(kept.get("expires"))),
-          String.valueOf(kept.get("hash")));
+          kept.get("started") instanceof String started ? Instant.parse(started) : renewed,
+          expires,
+          hash);
     }
   }
 
@@ -82,41 +122,53 @@ final class RefreshTokens {
   private final RevokedTokens revoked;
   private final OAuthTokenSettings settings;
   private final Clock clock;
+  private final Executor background;
+  private final UserRevocations users;
   private final Map<String, Family> families = new ConcurrentHashMap<>();
 
   /** The families of clients themselves. */
   private final Map<Client, Family> clients = new ConcurrentHashMap<>();
 
-  /** Follows what is kept, and the users. */
+  /**
+   * Follows what is kept, and the users.
+   *
+   * @param background runs the changes that follow from other nodes' changes
+   */
   RefreshTokens(
       SecurityDirectory directory,
       SecretStore secrets,
       RevokedTokens revoked,
       OAuthTokenSettings settings,
-      Clock clock) {
+      Clock clock,
+      Executor background) {
     this.directory = directory;
     this.secrets = secrets;
     this.revoked = revoked;
     this.settings = settings;
     this.clock = clock;
-    secrets.follow(KIND, together -> together.forEach(this::take));
+    this.background = background;
+    this.users = new UserRevocations(secrets);
+    users.follow(() -> endIfRevoked(families.values()));
+    secrets.follow(KIND, this::take);
     secrets.alongWith(this::follow);
   }
 
-  private void take(SecretStore.Kept kept) {
-    SecretStore.Entry before = kept.before();
-    SecretStore.Entry after = kept.after();
-    if (after != null) {
-      Family family = Family.of(after);
-      families.put(family.id, family);
-      if (family.isOfClientItself()) {
-        clients.put(Client.of(family), family);
+  private void take(List<SecretStore.Kept> together) {
+    List<Family> arrived = new ArrayList<>();
+    for (SecretStore.Kept change : together) {
+      Family family = Family.of(change.latest(), settings);
+      if (change.after() != null) {
+        arrived.add(family);
+        families.put(family.id, family);
+        if (family.isOfClientItself()) {
+          clients.put(Client.of(family), family);
+        }
+      } else {
+        families.remove(family.id);
+        clients.remove(Client.of(family), family);
       }
-    } else if (before != null) {
-      Family family = Family.of(before);
-      families.remove(family.id);
-      clients.remove(Client.of(family), family);
     }
+    endIfRevoked(arrived);
   }
 
   /** Who is not what they were has to log in again. */
@@ -180,20 +232,22 @@ final class RefreshTokens {
   /** Returns the family of a client itself, if it outlives an access token that is issued now. */
   private @Nullable Family lasting(Client name) {
     Family family = clients.get(name);
-    return family != null && family.expires.isAfter(clock.instant().plus(settings.accessToken()))
+    return family != null
+            && family.expires.isAfter(clock.instant().plus(settings.accessToken()))
+            && !isRevoked(family)
         ? family
         : null;
   }
 
   private Family make(SecretStore.Writing writing, Client client) {
-    Instant expires = clock.instant().plus(settings.accessToken()).plus(settings.refreshToken());
     Family made =
         new Family(
             client.realm,
             RandomBytes.base64Url(ID_BYTES),
             client.username,
             client.username,
-            expires,
+            users.next(client.realm, client.username, clock.instant()),
+            latestExpiry(),
             "");
     writing.put(made.entry());
     return made;
@@ -212,7 +266,13 @@ final class RefreshTokens {
           return next(
               writing,
               new Family(
-                  realm, RandomBytes.base64Url(ID_BYTES), username, client, Instant.MIN, ""));
+                  realm,
+                  RandomBytes.base64Url(ID_BYTES),
+                  username,
+                  client,
+                  users.next(realm, username, clock.instant()),
+                  Instant.MIN,
+                  ""));
         });
   }
 
@@ -224,6 +284,7 @@ final class RefreshTokens {
             family.id,
             family.username,
             family.client,
+            family.started,
             clock.instant().plus(settings.refreshToken()),
             Hashes.sha256Hex(secret));
     writing.put(renewed.entry());
@@ -268,17 +329,79 @@ final class RefreshTokens {
             && family.realm.equals(realm)
             && family.client.equals(client)
             && family.expires.isAfter(clock.instant())
+            && !isRevoked(family)
         ? family
         : null;
   }
 
-  /** Ends the families of a realm that match, whichever client has them. */
-  void endAll(Uri realm, Predicate<Family> which) {
+  /** Ends a token's family, even if that has not arrived from another node yet. */
+  void revoke(Uri realm, String token) {
+    Matcher parts = TOKEN.matcher(token);
+    if (parts.lookingAt()) {
+      secrets.change(
+          writing -> {
+            revoke(writing, realm, parts.group(1));
+            return true;
+          });
+    }
+  }
+
+  /** Another node can still renew the family, so the record lasts as long as a refresh token. */
+  private void revoke(SecretStore.Writing writing, Uri realm, String id) {
+    writing.remove(realm, KIND, id);
+    revoked.revoke(writing, realm, id, latestExpiry());
+  }
+
+  /** Ends a user's families, including those that have not arrived from other nodes yet. */
+  void revokeAll(Uri realm, String username) {
     secrets.change(
         writing -> {
-          end(writing, realm, which);
+          List<Family> known = of(realm, username);
+          known.forEach(family -> revoke(writing, realm, family.id));
+          SecretStore.Entry entry = users.entry(realm, username, clock.instant(), latestExpiry());
+          if (known.isEmpty()) {
+            writing.put(entry);
+          } else {
+            writing.putUnmetered(entry); // A full quota must not keep tokens valid.
+          }
           return true;
         });
+  }
+
+  private Instant latestExpiry() {
+    return clock.instant().plus(settings.accessToken()).plus(settings.refreshToken());
+  }
+
+  private boolean isRevoked(Family family) {
+    return revoked.contains(family.realm, family.id)
+        || users.covers(family.realm, family.username, family.started);
+  }
+
+  /** Ends the families whose revocation was made without knowing them. */
+  private void endIfRevoked(Collection<Family> candidates) {
+    List<Family> late = candidates.stream().filter(this::isRevoked).toList();
+    if (late.isEmpty()) {
+      return;
+    }
+    Function<SecretStore.Writing, Boolean> change =
+        writing -> {
+          late.forEach(family -> revoke(writing, family.realm, family.id));
+          return true;
+        };
+    background.execute(
+        () -> {
+          try {
+            Insistence.run(() -> secrets.change(change), RefreshTokens::warn);
+          } catch (RuntimeException notStored) {
+            warn(notStored);
+          }
+        });
+  }
+
+  private static void warn(RuntimeException reason) {
+    LOG.atWarn()
+        .addKeyValue("error", FailureText.of(reason))
+        .log("cannot end revoked logins, so their access tokens stay valid until they expire");
   }
 
   /** Ends a family. */

@@ -60,7 +60,8 @@ public final class TokenIssuer {
     this.revoked = revoked;
     this.settings = settings;
     this.clock = clock;
-    this.refreshTokens = new RefreshTokens(directory, secrets, revoked, settings, clock);
+    this.refreshTokens =
+        new RefreshTokens(directory, secrets, revoked, settings, clock, Thread::startVirtualThread);
   }
 
   /** Returns the procedures with which administrators revoke tokens. */

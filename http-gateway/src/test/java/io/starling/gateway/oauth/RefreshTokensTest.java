@@ -3,6 +3,7 @@ package io.starling.gateway.oauth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.documents.json.Json;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.token.MemorySecrets;
@@ -12,8 +13,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class RefreshTokensTest {
@@ -24,14 +28,27 @@ class RefreshTokensTest {
   private final SecurityDirectory directory = new SecurityDirectory();
   private final MemorySecrets secrets = new MemorySecrets(directory);
 
+  private final Queue<Runnable> later = new ArrayDeque<>();
+
+  private void runLater() {
+    while (!later.isEmpty()) {
+      later.remove().run();
+    }
+  }
+
   private RefreshTokens at(Instant now) {
+    return at(now, secrets);
+  }
+
+  private RefreshTokens at(Instant now, SecretStore store) {
     Clock clock = Clock.fixed(now, ZoneOffset.UTC);
     return new RefreshTokens(
         directory,
-        secrets,
-        new RevokedTokens(secrets, clock),
+        store,
+        new RevokedTokens(store, clock),
         new OAuthTokenSettings(Duration.ofMinutes(15), Duration.ofDays(30), 2),
-        clock);
+        clock,
+        later::add);
   }
 
   private RefreshTokens.Issued use(RefreshTokens tokens, String token) {
@@ -103,5 +120,103 @@ class RefreshTokensTest {
 
     assertThat(kept).hasSize(1);
     assertThat(kept.getFirst()).doesNotContain(token.substring(token.indexOf('.') + 1));
+  }
+
+  /** Returns what another node stores for a login there, which this node has not received. */
+  private Login loginElsewhere(String user, Instant now) {
+    MemorySecrets other = new MemorySecrets(directory);
+    return new Login(other, at(now, other).issue(REALM, user, APP));
+  }
+
+  private record Login(MemorySecrets store, RefreshTokens.Issued issued) {}
+
+  private static void replicate(MemorySecrets from, MemorySecrets to, String kind) {
+    to.change(
+        writing -> {
+          from.all(kind).forEach(writing::put);
+          return true;
+        });
+  }
+
+  @Test
+  void aTokenIsRevokedBeforeItArrivesFromAnotherNode() {
+    RefreshTokens tokens = at(START);
+    Login login = loginElsewhere("ann", START);
+
+    tokens.revoke(REALM, login.issued.token());
+    replicate(login.store, secrets, "refresh_token");
+
+    assertThat(tokens.find(REALM, login.issued.token(), APP)).isNull();
+    runLater();
+    assertThat(revoked()).containsExactly(login.issued.family().id());
+    assertThat(secrets.all("refresh_token")).isEmpty();
+  }
+
+  @Test
+  void revokingAllEndsEarlierLoginsOnAnotherNodeEvenIfTheyWereRenewedSince() {
+    Login login = loginElsewhere("ann", START);
+    at(START.plusSeconds(1)).revokeAll(REALM, "ann");
+    RefreshTokens other = at(START.plusSeconds(2), login.store);
+    String renewed = use(other, login.issued.token()).token();
+    RefreshTokens.Family ofBob = at(START, login.store).issue(REALM, "bob", APP).family();
+    RefreshTokens.Family afterwards = other.issue(REALM, "ann", APP).family();
+
+    replicate(secrets, login.store, "unarchived_token_revocation");
+
+    assertThat(other.find(REALM, renewed, APP)).isNull();
+    runLater();
+    assertThat(login.store.all("revoked_token"))
+        .extracting(SecretStore.Entry::id)
+        .containsExactly(login.issued.family().id());
+    assertThat(login.store.all("refresh_token"))
+        .extracting(SecretStore.Entry::id)
+        .containsExactlyInAnyOrder(ofBob.id(), afterwards.id());
+  }
+
+  @Test
+  void revokingAllEndsTheTokensThatAClientHasForItself() {
+    MemorySecrets other = new MemorySecrets(directory);
+    RefreshTokens.Family before = at(START, other).ofClientItself(REALM, APP);
+    RefreshTokens tokens = at(START.plusSeconds(1));
+
+    tokens.revokeAll(REALM, APP);
+    replicate(other, secrets, "refresh_token");
+
+    assertThat(tokens.ofClientItself(REALM, APP).id()).isNotEqualTo(before.id());
+    runLater();
+    assertThat(revoked()).containsExactly(before.id());
+  }
+
+  @Test
+  void aUserCanLogInAgainAfterANodeWhoseClockIsAheadHasRevokedAll() {
+    at(START.plus(Duration.ofDays(1))).revokeAll(REALM, "ann");
+    RefreshTokens tokens = at(START);
+
+    String token = use(tokens, tokens.issue(REALM, "ann", APP).token()).token();
+
+    runLater();
+    assertThat(tokens.find(REALM, token, APP)).isNotNull();
+  }
+
+  @Test
+  void theLoginOfAnOlderNodeCountsFromItsLastRenewal() {
+    at(START).revokeAll(REALM, "ann");
+
+    storeAsOlderNode("before", START.minusSeconds(1));
+    storeAsOlderNode("after", START.plusSeconds(1));
+
+    runLater();
+    assertThat(revoked()).containsExactly("before");
+  }
+
+  private void storeAsOlderNode(String id, Instant renewed) {
+    Instant expires = renewed.plus(Duration.ofDays(30));
+    String value =
+        Json.write(Map.of("username", "ann", "client", APP, "expires", expires, "hash", "00"));
+    secrets.change(
+        writing -> {
+          writing.put(new SecretStore.Entry(REALM, "refresh_token", id, value, expires));
+          return true;
+        });
   }
 }
