@@ -32,6 +32,9 @@ final class BackupScheduler {
 
   static final Duration RETRY = Duration.ofMinutes(10);
 
+  /** A node that was only catching up, as after a restore, tries again this often in a row. */
+  private static final int QUICK_RETRIES = 3;
+
   /** How often the nodes look for deleted files while no backup is due. */
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
@@ -67,6 +70,7 @@ final class BackupScheduler {
   private final Map<String, Instant> holders = new HashMap<>();
 
   private Instant checked = Instant.EPOCH;
+  private int quickRetries;
 
   /** Outlasts its file, so a job that moves the files away causes neither backups nor the alarm. */
   private volatile Instant lastCreated = Instant.EPOCH;
@@ -121,6 +125,23 @@ final class BackupScheduler {
     if (!isDue(now) && Duration.between(checked, now).abs().compareTo(RECHECK) < 0) {
       return;
     }
+    if (!isTurnOfThisNode(now)) {
+      return;
+    }
+    // Nodes that start together can each miss the other's state. Each therefore announces its
+    // backup before it asks again, so that at least one of them sees the other.
+    isRunning = true;
+    try {
+      if (isTurnOfThisNode(now)) {
+        create(now);
+      }
+    } finally {
+      isRunning = false;
+    }
+  }
+
+  /** Asks all nodes, and notes their states. */
+  private boolean isTurnOfThisNode(Instant now) {
     List<Candidate> all =
         states.get().entrySet().stream()
             .map(answer -> Candidate.of(answer, now.plus(SKEW)))
@@ -128,15 +149,22 @@ final class BackupScheduler {
             .toList();
     checked = now;
     findNewest(all);
-    progress = progressOf(all);
+    Optional<String> writer =
+        all.stream()
+            .filter(it -> it.isRunning && !it.node.equals(node))
+            .map(Candidate::node)
+            .findFirst();
+    String next = all.getFirst().node;
+    progress =
+        writer
+            .map(BackupScheduler::writing)
+            .orElse("node " + next + " has yet to start the next backup");
     Candidate last = all.getLast();
     clusterFailure = last.failed.isAfter(lastCreated) ? last.failure : "";
-    if (isDue(now)
-        && all.getFirst().node.equals(node)
-        && all.stream().noneMatch(Candidate::isRunning)
-        && !now.isBefore(last.failed.plus(RETRY))) {
-      create(now);
-    }
+    return isDue(now)
+        && next.equals(node)
+        && writer.isEmpty()
+        && !now.isBefore(last.failed.plus(RETRY));
   }
 
   private void findNewest(List<Candidate> all) {
@@ -151,14 +179,6 @@ final class BackupScheduler {
     }
   }
 
-  private static String progressOf(List<Candidate> all) {
-    return all.stream()
-        .filter(Candidate::isRunning)
-        .findFirst()
-        .map(running -> writing(running.node))
-        .orElse("node " + all.getFirst().node + " has yet to start the next backup");
-  }
-
   private static String writing(String node) {
     return "node " + node + " is still writing a backup";
   }
@@ -168,22 +188,31 @@ final class BackupScheduler {
   }
 
   private void create(Instant now) {
-    isRunning = true;
     progress = writing(node);
     try {
       rotation.create(now);
       newest = now;
       lastCreated = now;
       clusterFailure = "";
+      quickRetries = 0;
       LOG.atInfo().log("a scheduled backup was created");
     } catch (IOException | RuntimeException e) {
+      if (wasBehind(e) && quickRetries < QUICK_RETRIES) {
+        quickRetries++;
+        progress = "node " + node + " is catching up with the other members";
+        return;
+      }
+      quickRetries = 0;
       failure = "the last attempt failed on node " + node + ": " + FileTrouble.withFile(e);
       failed = clock.instant();
       clusterFailure = failure;
       LOG.atError().addKeyValue("error", FileTrouble.withFile(e)).log("a scheduled backup failed");
-    } finally {
-      isRunning = false;
     }
+  }
+
+  private static boolean wasBehind(Exception failure) {
+    return failure instanceof BackupRotation.Incomplete backup
+        && backup.hasGap(CheckedArchive.BEHIND);
   }
 
   /** Returns the age of the cluster's newest complete backup, if there is one. */

@@ -27,6 +27,9 @@ record CheckedArchive(
     Uri masterRealm)
     implements EventArchive {
 
+  /** The gap of a node that lacks changes of other members. It usually lasts for seconds. */
+  static final String BEHIND = "this node has not caught up with the other members yet";
+
   @Override
   public List<Count> survey(Collection<Uri> realms) {
     return archive.survey(realms);
@@ -61,7 +64,7 @@ record CheckedArchive(
       gaps.add("this node has started with an empty disk, and has not joined its cluster yet");
     }
     if (isBehind.getAsBoolean()) {
-      gaps.add("this node has not caught up with the other members yet");
+      gaps.add(BEHIND);
     }
     return gaps;
   }

@@ -34,6 +34,8 @@ class BackupSchedulerTest {
   private Instant now = Instant.parse("2026-03-01T12:00:00Z");
   private int cluster = 1;
   private Runnable duringBackup = () -> {};
+  private Runnable afterReport = () -> {};
+  private String gap = "orders are unreachable";
 
   private BackupScheduler start(String node) {
     return start(node, folder.resolve(node), nodes);
@@ -50,15 +52,20 @@ class BackupSchedulerTest {
               attempts.add(node);
               Files.createFile(Files.createDirectories(own).resolve(name));
               duringBackup.run();
-              return failing.contains(node) ? List.of("orders are unreachable") : List.of();
+              return failing.contains(node) ? List.of(gap) : List.of();
             });
     members.put(node, new BackupScheduler(node, DAILY, rotation, () -> states(members), () -> now));
     return members.get(node);
   }
 
-  private static Map<String, Object> states(Map<String, BackupScheduler> members) {
-    return members.entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().state()));
+  private Map<String, Object> states(Map<String, BackupScheduler> members) {
+    Map<String, Object> states =
+        members.entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().state()));
+    Runnable once = afterReport;
+    afterReport = () -> {};
+    once.run();
+    return states;
   }
 
   private void run(Duration time) {
@@ -269,5 +276,41 @@ class BackupSchedulerTest {
 
     assertThat(attempts).containsExactly("a", "a", "b", "b");
     assertThat(files("a")).hasSize(DAILY.keep());
+  }
+
+  @Test
+  void aNodeThatJoinsJustBeforeABackupCausesNoSecondOne() {
+    start("b");
+    afterReport = () -> start("a", folder.resolve("b"), nodes).tick();
+
+    run(Duration.ofHours(1));
+
+    assertThat(attempts).hasSize(1);
+    assertThat(files("b")).containsExactly("scheduled-20260301-120000-00000001.backup");
+  }
+
+  @Test
+  void aNodeThatWasCatchingUpTriesAgainAtOnceWithoutAnAlarm() {
+    BackupScheduler node = start("a");
+    gap = CheckedArchive.BEHIND;
+    failing.add("a");
+    node.tick();
+    assertThat(node.overdue()).isEmpty();
+
+    failing.clear();
+    now = now.plusSeconds(15);
+    node.tick();
+    assertThat(files("a")).containsExactly("scheduled-20260301-120015-00000001.backup");
+  }
+
+  @Test
+  void aNodeThatNeverCatchesUpLeavesTheBackupToAnother() {
+    Stream.of("a", "b").forEach(this::start);
+    gap = CheckedArchive.BEHIND;
+    failing.add("a");
+
+    run(Duration.ofHours(1));
+
+    assertThat(attempts).containsExactly("a", "a", "a", "a", "b");
   }
 }

@@ -45,6 +45,23 @@ public final class BackupRotation {
     List<String> write(String filename) throws IOException;
   }
 
+  /** A backup was written, but has gaps. */
+  public static final class Incomplete extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient List<String> gaps;
+
+    private Incomplete(List<String> gaps) {
+      super("the backup is incomplete: " + String.join("; ", gaps));
+      this.gaps = List.copyOf(gaps);
+    }
+
+    /** Returns whether the {@link Source} has reported a gap. */
+    public boolean hasGap(String gap) {
+      return gaps.contains(gap);
+    }
+  }
+
   private final Path folder;
   private final Supplier<String> cluster;
   private final int keep;
@@ -90,7 +107,7 @@ public final class BackupRotation {
     String name = names().format(now);
     List<String> gaps = source.write(name + UNFINISHED);
     if (!gaps.isEmpty()) {
-      throw new IOException("the backup is incomplete: " + String.join("; ", gaps));
+      throw new Incomplete(gaps);
     }
     if (Files.exists(fileOf(now))) {
       throw new IOException("another node has written " + name + " at the same time");
