@@ -20,6 +20,7 @@ import io.starling.store.Key;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -260,6 +261,9 @@ final class BackupProcedures {
     }
     try {
       return backups.read(filename);
+    } catch (NoSuchFileException _) {
+      throw new AdminException(
+          "no_such_backup", "this node has no backup " + filename + " in " + backups.folder());
     } catch (IOException e) {
       throw failed(e);
     }

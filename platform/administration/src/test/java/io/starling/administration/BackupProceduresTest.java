@@ -36,7 +36,7 @@ class BackupProceduresTest {
   @TempDir private Path directory;
 
   @Test
-  void whyABackupCannotBeReadIsToldInWords() throws IOException {
+  void aMissingBackupIsNotFound() throws IOException {
     SecurityDirectory realms = new SecurityDirectory();
     Grant all =
         new Grant(
@@ -70,7 +70,8 @@ class BackupProceduresTest {
         Objects.requireNonNull(procedures.find(call.realm(), call.procedure())).handle(call);
         assertThat(call.answer())
             .asString()
-            .startsWith("starling.error.backup_failed: " + directory + "/monday: no such file");
+            .startsWith(
+                "starling.error.no_such_backup: this node has no backup monday in " + directory);
       }
     }
   }

@@ -77,6 +77,7 @@ public final class KnownErrors {
                   limit_exceeded
                   no_kafka
                   no_such_api
+                  no_such_backup
                   no_such_bridge
                   no_such_client
                   no_such_connector

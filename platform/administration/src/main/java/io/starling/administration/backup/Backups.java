@@ -132,6 +132,11 @@ public final class Backups {
     return described(file);
   }
 
+  /** Returns the folder, which may not exist yet. */
+  public Path folder() {
+    return folder;
+  }
+
   /** Returns the files of the folder, by name. */
   public List<BackupFile> list() throws IOException {
     if (!Files.isDirectory(folder)) {
