@@ -211,12 +211,7 @@ public final class AdminOptions {
       }
       case ConnectionException lost when !json ->
           new CommandFailure(
-              connection.isDefault()
-                  ? "starling: no local node is running: "
-                      + lost.getMessage()
-                      + "; start one with 'starling start', or give another node's address with"
-                      + " --url"
-                  : "starling: " + lost.getMessage());
+              "starling: " + ConnectionTrouble.explain(lost, connection.isDefault()));
       case null -> Replies.failure(failed);
       case Throwable cause -> Replies.failure(cause);
     };
