@@ -4,8 +4,6 @@ import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,12 +65,12 @@ public final class RealmFile implements AutoCloseable {
   }
 
   private final String name;
-  private final FileChannel file;
+  private final RepeatableInput file;
   private final TextKeys textKeys;
   private final List<Realm> realms = new ArrayList<>();
   private long objects;
 
-  private RealmFile(String name, FileChannel file, TextKeys textKeys) {
+  private RealmFile(String name, RepeatableInput file, TextKeys textKeys) {
     this.textKeys = textKeys;
     this.name = name;
     this.file = file;
@@ -85,7 +83,7 @@ public final class RealmFile implements AutoCloseable {
    * @throws ConfigException with everything that is wrong
    */
   public static RealmFile open(Path path, TextKeys textKeys) throws IOException {
-    RealmFile opened = new RealmFile(path.toString(), TextFile.open(path), textKeys);
+    RealmFile opened = new RealmFile(path.toString(), RepeatableInput.open(path), textKeys);
     try {
       opened.findRealms();
       return opened;
@@ -312,8 +310,7 @@ public final class RealmFile implements AutoCloseable {
   }
 
   private Reader text() throws IOException {
-    file.position(0);
-    return TextFile.reader(Channels.newInputStream(file));
+    return TextFile.reader(file.fromStart());
   }
 
   @Override

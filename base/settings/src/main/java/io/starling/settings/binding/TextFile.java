@@ -7,15 +7,12 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Texts as people and their editors save them: UTF-8, or UTF-16 when a byte-order mark says so. The
@@ -52,38 +49,6 @@ public final class TextFile {
       throw new IOException("is longer than " + (BYTES_MAX >> 20) + " MiB");
     }
     return reader(new ByteArrayInputStream(bytes)).readAllAsString();
-  }
-
-  /**
-   * Opens a file that is read more than once. What comes from standard input or a pipe is copied to
-   * a file that nobody else sees.
-   */
-  static FileChannel open(Path file) throws IOException {
-    if (file.equals(STANDARD_INPUT)) {
-      return copy(System.in); // Which stays open for who reads on.
-    }
-    if (Files.isRegularFile(file)) {
-      return FileChannel.open(file);
-    }
-    try (InputStream in = Files.newInputStream(file)) {
-      return copy(in);
-    }
-  }
-
-  private static FileChannel copy(InputStream in) throws IOException {
-    FileChannel copy =
-        FileChannel.open(
-            Files.createTempFile("starling", ".yaml"),
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DELETE_ON_CLOSE);
-    try {
-      in.transferTo(Channels.newOutputStream(copy));
-      return copy;
-    } catch (IOException e) {
-      copy.close();
-      throw e;
-    }
   }
 
   /**
