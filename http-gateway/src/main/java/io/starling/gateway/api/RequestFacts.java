@@ -5,6 +5,7 @@ import io.starling.gateway.api.Endpoint.Action;
 import io.starling.kit.session.ActingSession;
 import io.starling.router.port.CallOutcome;
 import io.starling.transport.http.HttpExchange;
+import io.starling.wamp.message.Authrole;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -166,7 +167,7 @@ final class RequestFacts {
     security.put("username", session.authid());
     security.put("client_id", session.clientId());
     security.put("authmethod", welcome.get("authmethod"));
-    security.put("groups", List.of(groups.split(",", -1)));
+    security.put("groups", Authrole.split(groups));
     security.put("locale", "");
     security.put("meta", meta == null ? Map.of() : meta);
     return security;

@@ -74,7 +74,7 @@ public enum Compatibility {
 
   /** Returns whether only administrators can close a session, or end what belongs to it. */
   public boolean protects(Principal session) {
-    return this == CROSSBAR && List.of(session.authrole().split(",", -1)).contains("trusted");
+    return this == CROSSBAR && session.authroles().contains("trusted");
   }
 
   /** Returns whether a callee's option {@code disclose_caller} has no effect. */

@@ -1,6 +1,7 @@
 package io.starling.router.port;
 
 import io.starling.router.heap.HeapSize;
+import io.starling.wamp.message.Authrole;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +39,7 @@ public record Principal(
 
   /** Returns the groups that {@link #authrole} lists. */
   public List<String> authroles() {
-    return authrole.equals("undefined") ? List.of() : List.of(authrole.split(","));
+    return authrole.equals("undefined") ? List.of() : Authrole.split(authrole);
   }
 
   /** Creates an identity whose credential has no role limit. */

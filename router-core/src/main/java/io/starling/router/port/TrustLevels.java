@@ -5,6 +5,7 @@ import io.starling.settings.ConfigException;
 import io.starling.settings.DocumentKeys;
 import io.starling.settings.DocumentKeys.Unknown;
 import io.starling.settings.Key;
+import io.starling.wamp.message.Authrole;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -83,6 +84,11 @@ public record TrustLevels(
       return -1;
     }
     Integer level = authids.get(principal.authid());
-    return level != null ? level : authroles.getOrDefault(principal.authrole(), -1);
+    if (level == null) {
+      level = authroles.get(principal.authrole());
+    }
+    return level != null
+        ? level
+        : authroles.getOrDefault(Authrole.unescaped(principal.authrole()), -1);
   }
 }

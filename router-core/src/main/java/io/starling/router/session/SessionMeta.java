@@ -13,6 +13,7 @@ import io.starling.router.meta.ScatterGather;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.realm.Rules;
+import io.starling.wamp.message.Authrole;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -76,10 +77,10 @@ final class SessionMeta {
         Signature.of(Argument.TEXT).onlyKeywords(FAREWELL),
         ScatterGather.SUM,
         call -> {
-          String authrole = call.text(0);
+          Set<String> authrole = Set.of(call.text(0));
           kill(
               call,
-              session -> session.principal().authrole().equals(authrole),
+              session -> Authrole.isOneOf(session.principal().authrole(), authrole),
               killed -> call.result(killed.size()));
         });
     procedures.add(
@@ -101,7 +102,7 @@ final class SessionMeta {
       return session -> true;
     }
     Set<String> roles = Set.copyOf(call.texts(0));
-    return session -> roles.contains(session.principal().authrole());
+    return session -> Authrole.isOneOf(session.principal().authrole(), roles);
   }
 
   private void count(MetaCall call) {

@@ -17,6 +17,7 @@ import io.starling.security.model.DynamicAuthenticator;
 import io.starling.security.model.PasswordRecord;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
+import io.starling.wamp.message.Authrole;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.HashSet;
@@ -27,7 +28,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,7 +197,7 @@ final class LoginPolicy {
     return new Accept(
         new Principal(
             admitted.authid(),
-            roles.stream().sorted().collect(Collectors.joining(",")),
+            Authrole.of(roles),
             claim.method().wireName(),
             "dynamic",
             admitted.extraWith(proof.authextra()),
@@ -239,7 +239,7 @@ final class LoginPolicy {
     return new Accept(
         new Principal(
             claim.authid(),
-            role,
+            Authrole.of(role),
             ANONYMOUS,
             "static",
             extra,
@@ -345,7 +345,7 @@ final class LoginPolicy {
     return new Accept(
         new Principal(
             claim.authid(),
-            String.join(",", found),
+            Authrole.of(found),
             claim.method().wireName(),
             PROVIDER,
             proof.authextra(),

@@ -9,6 +9,7 @@ import io.starling.security.directory.Realm;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
 import io.starling.wamp.auth.ChannelBinding;
+import io.starling.wamp.message.Authrole;
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -137,7 +138,7 @@ public final class NodeLogins {
       List<String> groups = given.stream().map(String::valueOf).toList();
       boolean isAnonymous = groups.equals(List.of(Role.ANONYMOUS.toString())); // Never a group.
       Rights rights = isAnonymous ? Rights.ANONYMOUS : Rights.vouched(authid, Set.copyOf(groups));
-      String role = String.join(",", groups);
+      String role = Authrole.of(groups);
       String endpoint = (String) hello.authExtra().get(ENDPOINT);
       return new Principal(authid, role, NAME, NAME, Map.of(), rights, endpoint, created);
     }

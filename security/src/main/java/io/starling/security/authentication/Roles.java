@@ -6,6 +6,7 @@ import io.starling.security.authorization.Subjects;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
+import io.starling.wamp.message.Authrole;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -69,7 +70,7 @@ public record Roles(String name, Set<String> groups) {
   }
 
   private static String nameOf(Stream<String> groups) {
-    String name = groups.sorted().collect(Collectors.joining(","));
+    String name = Authrole.of(groups.toList());
     return name.isEmpty() ? NONE : name;
   }
 
@@ -89,7 +90,7 @@ public record Roles(String name, Set<String> groups) {
       return held.isEmpty() ? null : new Roles(nameOf(held.stream()), Set.copyOf(held));
     }
     return held.stream().anyMatch(group -> groupsOf(realm, new Role.OfGroup(group)).contains(asked))
-        ? new Roles(asked, Set.of(asked))
+        ? new Roles(Authrole.of(asked), Set.of(asked))
         : null;
   }
 
@@ -141,7 +142,7 @@ public record Roles(String name, Set<String> groups) {
       return new Roles(nameOf(user.groups().stream()), Set.of(ALL));
     }
     return Subjects.roles(realm, new Role.OfUser(user.username())).contains(new Role.OfGroup(asked))
-        ? new Roles(asked, Set.of(asked))
+        ? new Roles(Authrole.of(asked), Set.of(asked))
         : null;
   }
 }

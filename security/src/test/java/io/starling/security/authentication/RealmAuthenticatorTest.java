@@ -20,6 +20,7 @@ import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
+import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
@@ -388,5 +389,20 @@ class RealmAuthenticatorTest {
 
     assertThat(accepted(logins.hello(Client.of("ann", "trust"))).authextra())
         .isEqualTo(Map.of("meta", Map.of("floor", 3)));
+  }
+
+  @Test
+  void aCommaInTheNameOfAGroupDoesNotMakeTwoRoles() {
+    logins.directory.putGroup(Logins.REALM, new Group("a,b", Set.of(), Map.of()));
+    logins.directory.putUser(Logins.REALM, logins.addUser("ann").withGroups(Set.of("a,b")));
+    Client ann = Client.of("ann", "password");
+
+    for (Client client : List.of(ann, ann.as("a,b"))) {
+      Principal principal = accepted(answer(logins.challenge(client), PASSWORD));
+
+      assertThat(principal.authroles()).containsExactly("a,b");
+      assertThat(Receivers.includesRole(null, Set.of("a"), principal.authrole())).isTrue();
+      assertThat(Receivers.includesRole(null, Set.of("a,b"), principal.authrole())).isFalse();
+    }
   }
 }

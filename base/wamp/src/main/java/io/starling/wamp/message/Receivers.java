@@ -1,6 +1,5 @@
 package io.starling.wamp.message;
 
-import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,25 +36,25 @@ public record Receivers(
     return equals(ALL)
         || (isEligible(eligible, session)
             && isEligible(eligibleAuthid, authid)
-            && isEligible(eligibleAuthrole, authrole)
             && !isExcluded(exclude, session)
             && !isExcluded(excludeAuthid, authid)
-            && !hasExcludedRole(authrole));
+            && includesRole(eligibleAuthrole, excludeAuthrole, authrole));
+  }
+
+  /**
+   * Returns whether an {@link Authrole} passes the role lists. It must be eligible as a whole, but
+   * one excluded role excludes it.
+   */
+  public static boolean includesRole(
+      @Nullable Set<String> eligible, @Nullable Set<String> excluded, String authrole) {
+    return (eligible == null || Authrole.isOneOf(authrole, eligible))
+        && (excluded == null
+            || !(Authrole.isOneOf(authrole, excluded) || Authrole.listsAny(authrole, excluded)));
   }
 
   /** Returns whether the lists depend on session ids, which mean nothing to a later reader. */
   public boolean namesSessions() {
     return (exclude != null && !exclude.isEmpty()) || eligible != null;
-  }
-
-  /** The authrole of a user in several groups lists them all, separated by commas. */
-  private boolean hasExcludedRole(String authrole) {
-    if (excludeAuthrole == null) {
-      return false;
-    }
-    return excludeAuthrole.contains(authrole)
-        || (authrole.contains(",")
-            && Arrays.stream(authrole.split(",")).anyMatch(excludeAuthrole::contains));
   }
 
   private static <T> boolean isEligible(@Nullable Set<T> list, T item) {

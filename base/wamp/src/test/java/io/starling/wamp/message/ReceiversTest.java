@@ -20,6 +20,10 @@ class ReceiversTest {
           billing,staff | billing,staff  | false
           billing       | billing2,staff | true
           billing,staff | staff          | true
+          a,b           | a,b,c          | true
+          a             | a%2Cb          | true
+          a,b           | a%2Cb          | false
+          a,b           | a%2Cb,c        | false
           """)
   void anExcludedRoleExcludesItsMembersWhateverTheirOtherRoles(
       String excluded, String authrole, boolean receives) {

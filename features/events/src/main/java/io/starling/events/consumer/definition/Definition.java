@@ -9,10 +9,10 @@ import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Start;
 import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore.Entry;
+import io.starling.wamp.message.Authrole;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -93,7 +93,7 @@ public record Definition(
     }
     return present != null && present.effectiveGroup(role) != null
         ? Set.of(role)
-        : Set.copyOf(List.of(role.split(",", -1)));
+        : Set.copyOf(Authrole.split(role));
   }
 
   public FullName id() {

@@ -28,7 +28,7 @@ public record Provenance(
 
   /** Returns whether a client with a role may receive the message. */
   public boolean admits(String role) {
-    return new Receivers(null, null, excludedRoles, null, null, eligibleRoles).include(0, "", role);
+    return Receivers.includesRole(eligibleRoles, excludedRoles, role);
   }
 
   /** Returns the approximate memory of the role lists, in bytes. */

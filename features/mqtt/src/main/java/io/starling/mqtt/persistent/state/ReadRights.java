@@ -2,6 +2,7 @@ package io.starling.mqtt.persistent.state;
 
 import io.starling.mqtt.packet.Packet;
 import io.starling.router.port.Principal;
+import io.starling.wamp.message.Authrole;
 import io.starling.wamp.uri.UriEscapes;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,7 @@ public record ReadRights(Set<String> roles, boolean isVouched) {
 
   /** Returns the subjects that a user can have at the next login, judging by the last authrole. */
   public static Stream<Principal.Rights> possibleSubjects(Owner owner, boolean hasAccount) {
-    Set<String> last = Set.copyOf(List.of(owner.role().split(",", -1)));
+    Set<String> last = Set.copyOf(Authrole.split(owner.role()));
     return (hasAccount ? Stream.of(last, Set.of("all")) : Stream.of(last))
         .map(roles -> new ReadRights(roles, !hasAccount).subjectOf(owner));
   }
