@@ -28,7 +28,7 @@ docker compose build
 
 if [ "${BOOTSTRAP:-true}" = true ]; then
   docker compose up --wait node1 node2 node3
-  starling apply - <../realm.yaml
+  echo '{uri: app, users: [{username: service}]}' | starling apply -
   echo "$SERVICE_PASSWORD" | starling user password app service --password-file /dev/stdin
   starling user add starling.master admin --group administrators --password-file /run/secrets/admin
   # From now on, commands log in as admin, and nodes with empty disks cannot form a second cluster.

@@ -30,3 +30,10 @@ END $$;
 
 CREATE OR REPLACE TRIGGER publish AFTER INSERT OR UPDATE OR DELETE ON messages
 FOR EACH ROW EXECUTE FUNCTION publish_message();
+
+-- Refills the live list and restarts the unsent mails, after Starling's data was deleted or restored.
+CREATE OR REPLACE PROCEDURE republish() LANGUAGE sql AS $$
+  UPDATE messages SET text = text;
+  INSERT INTO starling_outbox (action, topic, kwargs)
+  SELECT 'task', 'app.send_mail', json_build_object('id', id) FROM messages WHERE NOT mailed;
+$$;

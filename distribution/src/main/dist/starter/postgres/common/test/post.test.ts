@@ -9,7 +9,8 @@ test('a message is stored once, listed and mailed', { timeout: 300_000 }, async 
   t.after(stop)
   const ada = await node.connect({ realm: 'app', login: password('ada', 'open sesame') })
   const list = await watchMap<Message>(ada, { uri: 'app.messages.', match: 'prefix' })
-  const until = (holds: () => unknown) => new Promise((done) => list.onChange(() => holds() && done(true)))
+  const until = (holds: () => unknown) =>
+    holds() || new Promise((done) => list.onChange(() => holds() && done(true)))
 
   // The task's first attempt fails, so only a retry can mark the message as mailed.
   await database.execute(`CREATE SEQUENCE attempts;
@@ -19,6 +20,13 @@ test('a message is stored once, listed and mailed', { timeout: 300_000 }, async 
   await until(() => list.get('app.messages.1')?.mailed)
   assert.deepEqual([...list.values.values()], [{ id: 1, author: 'ada', text: 'Hello', mailed: true }])
   await assert.rejects(sendMail.call(ada, { id: 1 }), { uri: 'wamp.error.not_authorized' })
+
+  // After a restore, Starling lacks the newest rows and their tasks.
+  await database.execute(`ALTER TABLE messages DISABLE TRIGGER publish;
+    INSERT INTO messages (author, text) VALUES ('bob', 'Missed');
+    ALTER TABLE messages ENABLE TRIGGER publish;
+    CALL republish()`)
+  await until(() => [...list.values.values()].some(({ author, mailed }) => author === 'bob' && mailed))
 
   await database.execute('DELETE FROM messages')
   await until(() => list.values.size === 0)
