@@ -7,6 +7,7 @@ import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Place.Mark;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.KeyIndex.Numbered;
+import io.starling.store.log.Redaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,6 +65,11 @@ record DiskRun(
 
   DiskRun withPrevious(@Nullable Mark mark) {
     return new DiskRun(sequence, isOwn, from, last, entries, numbers, mark, lineage);
+  }
+
+  DiskRun redacted(Redaction redaction) {
+    List<JournalEntry> shown = entries.stream().map(redaction::apply).toList();
+    return new DiskRun(sequence, isOwn, from, last, shown, numbers, previous, lineage);
   }
 
   DiskRun withoutMarks() {

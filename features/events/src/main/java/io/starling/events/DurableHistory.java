@@ -4,6 +4,7 @@ import io.starling.kit.log.KnownWriters;
 import io.starling.kit.log.LocalLog;
 import io.starling.kit.log.LocalLogs;
 import io.starling.kit.log.ReplicatedLog;
+import io.starling.router.history.api.CommitFeed;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.EventRun;
 import io.starling.router.history.api.HistoryStorage;
@@ -154,6 +155,7 @@ final class DurableHistory implements NumberedHistory {
   public int clear() {
     int cleared = size();
     log.clear();
+    writer.commits().cleared();
     return cleared;
   }
 
@@ -191,6 +193,11 @@ final class DurableHistory implements NumberedHistory {
     return read(() -> searches.before(before, wanted, topics)).stream()
         .filter(entry -> entry.position() > over)
         .toList();
+  }
+
+  @Override
+  public CommitFeed commits() {
+    return writer.commits();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import io.starling.kit.log.ConfirmedBatch;
 import io.starling.kit.log.LocalLog;
 import io.starling.kit.log.LogPolicy;
 import io.starling.kit.log.LogUser;
@@ -54,6 +55,7 @@ final class HistoryWriter implements LogUser<Entry> {
   private final EventWork work;
   private final ReplicatedLog<Entry> log;
   private final EventWriter encoder;
+  private final HistoryCommits commits;
   private final ReplicaWatermarks watermarks = new ReplicaWatermarks();
   private final Consumer<List<JournalEntry>> onReplicas;
 
@@ -83,6 +85,9 @@ final class HistoryWriter implements LogUser<Entry> {
     this.stamps = stamps;
     this.onReplicas = onReplicas;
     this.encoder = new EventWriter(history.name().realm());
+    this.commits =
+        new HistoryCommits(
+            this, history.network().incarnation(), history.setup().files().redaction());
     this.log = new ReplicatedLog<>(work.logs(), history.setup(), this, history.network());
   }
 
@@ -100,6 +105,10 @@ final class HistoryWriter implements LogUser<Entry> {
 
   ReplicatedLog<Entry> log() {
     return log;
+  }
+
+  HistoryCommits commits() {
+    return commits;
   }
 
   HistorySettings settings() {
@@ -129,6 +138,11 @@ final class HistoryWriter implements LogUser<Entry> {
   /** Returns a stamp after all events that were added so far. */
   long position() {
     return stamps.next(work.unixMillis());
+  }
+
+  /** Returns when every event up to a stamp is queued, and later events get later stamps. */
+  synchronized void skipStampsUpTo(long stamp) {
+    stamps.seen(stamp);
   }
 
   /** Queues an event in the order of its stamp; returns false if the history has ended. */
@@ -215,6 +229,11 @@ final class HistoryWriter implements LogUser<Entry> {
   public List<JournalEntry> encode(List<Entry> events) {
     watermarks.update(work.unixMillis(), history.network().isWhole());
     return events.stream().map(it -> encoder.write(it, watermarks.at(it.unixMillis()))).toList();
+  }
+
+  @Override
+  public void confirmed(ConfirmedBatch batch) {
+    commits.confirmed(batch);
   }
 
   @Override

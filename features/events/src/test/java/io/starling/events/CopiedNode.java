@@ -26,7 +26,9 @@ import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
 import io.starling.security.durable.HistoryGeneration;
 import io.starling.store.disk.FileFolder;
+import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
+import io.starling.store.log.Redaction;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -62,6 +64,7 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
   private final AtomicInteger repairQuestions = new AtomicInteger();
   private final AtomicInteger starts = new AtomicInteger();
   private final AtomicLong lateEvents = new AtomicLong();
+  private final List<Long> erased = new CopyOnWriteArrayList<>();
   private volatile EventStorage storage;
   private EventHistory history;
   private NamedPublications named;
@@ -229,6 +232,31 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
     storage.removeRealm(REALM);
     incarnation++;
     history = openHistory();
+  }
+
+  /** Learns of the erasure of a publication. */
+  void erase(long id) {
+    erased.add(id);
+  }
+
+  @Override
+  public Redaction erased(EventStorage.Name name) {
+    return new Redaction() {
+      @Override
+      public JournalEntry apply(JournalEntry entry) {
+        return erased.contains(entry.id()) ? ErasedEvents.placeholder(entry, 1) : entry;
+      }
+
+      @Override
+      public long version() {
+        return erased.size();
+      }
+
+      @Override
+      public List<Long> idsSince(long version) {
+        return erased;
+      }
+    };
   }
 
   @Override

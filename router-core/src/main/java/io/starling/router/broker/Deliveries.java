@@ -313,7 +313,7 @@ final class Deliveries {
       Subscriber subscriber = group.get(i);
       Follower follower = mayBeFollowing ? group.follower(i) : null;
       if (follower != null) {
-        follower.tail.wake(follower);
+        follower.tail.wake(follower, publication.id());
         continue;
       }
       // A withheld event is no loss, and never makes its publisher wait for this subscriber.

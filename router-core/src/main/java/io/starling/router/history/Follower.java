@@ -12,8 +12,8 @@ import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who reads a durable topic from the disk: first what is there, then what comes. Live
- * events only tell that there is something to read, so none is missed, and none waits in memory.
+ * A reader of a durable topic, which gets the stored events and then the new ones, in pages. A live
+ * event only wakes it, so it misses no event, and none waits for it in memory.
  *
  * <pre>
  *   proceed -> {@link HistoryTail#read} -> begin, take each event, end -> proceed ...

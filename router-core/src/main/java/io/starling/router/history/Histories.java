@@ -1,14 +1,18 @@
 package io.starling.router.history;
 
+import io.starling.router.history.api.CommitFeed;
 import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.HistoryInMemory;
 import io.starling.router.history.api.HistoryStorage;
+import io.starling.router.history.api.NumberedHistory;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.RemoteNode;
 import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
 import io.starling.router.routing.PersistentMap;
@@ -18,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -127,11 +132,20 @@ public final class Histories {
     all().forEach(history -> history.events().release());
   }
 
+  /** Ends the pushes from and to a node whose link has ended. */
+  public void forget(RemoteNode node) {
+    all().stream().map(History::pushed).filter(Objects::nonNull).forEach(it -> it.forget(node));
+  }
+
   private History open(HistorySettings one, long id) {
     EventHistory events =
         one.durable() ? storage.open(realm, one, stamps) : new HistoryInMemory(one, stamps, memory);
     events.tellNames(named);
-    return new History(id, one.match(), one.uri(), one.durable(), events);
+    CommitFeed feed = events instanceof NumberedHistory numbered ? numbered.commits() : null;
+    MemoryAccount forPushes = memory.budget().account(realm, MemoryHolder.PUSHED_EVENTS);
+    PushedEvents pushed =
+        feed == null ? null : new PushedEvents(one.match(), one.uri(), feed, forPushes);
+    return new History(id, one.match(), one.uri(), one.durable(), events, pushed);
   }
 
   /** Returns the histories by topic or pattern; another table when one was added or removed. */

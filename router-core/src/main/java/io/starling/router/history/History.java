@@ -13,8 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param id the id that its subscription has when there is one
  * @param isDurable whether the events are to outlive the node
  * @param events what was published to it
+ * @param pushed its latest events from all nodes; null unless it reports its commits
  */
-public record History(long id, MatchPolicy match, Uri uri, boolean isDurable, EventHistory events)
+public record History(
+    long id,
+    MatchPolicy match,
+    Uri uri,
+    boolean isDurable,
+    EventHistory events,
+    @Nullable PushedEvents pushed)
     implements TopicPattern {
 
   /** Returns the events for somebody who reads on from a place; null when they have no numbers. */

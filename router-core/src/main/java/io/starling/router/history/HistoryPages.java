@@ -92,6 +92,10 @@ public final class HistoryPages {
     return reads;
   }
 
+  NodeRequests requests() {
+    return procedures.requests();
+  }
+
   HistoryWatch watch() {
     return watch;
   }

@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * it. So a sweep reads for all resting followers every five seconds, unless a {@link HistoryWatch}
  * shows that the history is unchanged on all nodes.
  *
+ * <p>A read for resting followers needs no disk and no other node if all live events that caused it
+ * were {@linkplain PushedEvents pushed}.
+ *
  * <p>Threads: belongs to one loop.
  */
 public final class HistoryTail extends Timer {
@@ -42,8 +45,12 @@ public final class HistoryTail extends Timer {
   /** Followers that fall behind together keep sharing their reads if they are at least so many. */
   private static final int SHARERS_MIN = 16;
 
+  /** Differs from every value of {@link #unpushed}. */
+  private static final long FROM_LOGS = -1;
+
   private final Loop loop;
   private final HistoryPages pages;
+  private final @Nullable AwaitedPushes pushes;
   private final Set<Follower> followers = new LinkedHashSet<>();
   private final Map<Query, Reading> readings = new HashMap<>();
   private final RestingFollowers resting = new RestingFollowers();
@@ -53,6 +60,9 @@ public final class HistoryTail extends Timer {
 
   /** How many live events and change notifications have arrived. */
   private long heard;
+
+  /** How often there was a reason to read that the pushed events may not cover. */
+  private long unpushed;
 
   /** Those who rest hear how far they are once for each look, not for each event. */
   private boolean isTimeToTell;
@@ -76,10 +86,14 @@ public final class HistoryTail extends Timer {
     private final List<Follower> readers = new ArrayList<>();
     private long heardBefore;
 
+    /** It can use the pushed events while {@link #unpushed} has this value. */
+    private long unpushedBefore;
+
     /** Whether a follower has asked for it. That follower may have subscribed after it began. */
     private boolean isRequested;
 
-    Reading(Query query, String user) {
+    Reading(Query query, String user, long unpushedBefore) {
+      this.unpushedBefore = unpushedBefore;
       this.user = user;
       this.query = query;
       this.place = query.place;
@@ -90,13 +104,31 @@ public final class HistoryTail extends Timer {
     }
 
     private void fetch(Reservation memory) {
+      EventPage pushed =
+          pushes == null || isRequested || unpushedBefore != unpushed
+              ? null
+              : pushes.pageAfter(place, pages.memory().pageBytes());
       heardBefore = heard;
+      unpushedBefore = unpushed;
+      if (pushed != null) {
+        readPushed(pushed, memory);
+        return;
+      }
       // If read throws, the failure is reported to the other callback.
       pages.next(
           place,
           query.topics,
           page -> read(page, memory),
           ReadMemory.closing(memory, this::failed));
+    }
+
+    private void readPushed(EventPage page, Reservation memory) {
+      try {
+        read(page, memory);
+      } catch (RuntimeException | OutOfMemoryError bug) {
+        deliveryFailed(memory);
+        throw bug;
+      }
     }
 
     private void read(EventPage page, Reservation memory) {
@@ -182,7 +214,9 @@ public final class HistoryTail extends Timer {
       boolean hasMore = !page.isLast() || heard > heardBefore;
       boolean owesResting = haveRestingMoved && (hasHadPassive || active.isEmpty());
       if (passive.isEmpty() ? owesResting && hasMore : hasMore || isRequested) {
-        readSoon(RestingFollowers.shared(end));
+        readSoon(
+            RestingFollowers.shared(end),
+            page.isLast() && !isRequested ? unpushedBefore : FROM_LOGS);
       }
       active.forEach(Follower::proceed);
     }
@@ -195,14 +229,15 @@ public final class HistoryTail extends Timer {
             then.accept(bytes);
             pages.memory().release(memory, bytes);
           };
-      Runnable failed =
-          () -> {
-            memory.close();
-            failed(new Refusal(WampUris.INTERNAL_ERROR, "delivering the history failed"));
-          };
+      Runnable failed = () -> deliveryFailed(memory);
       new PageDelivery(
               loop, page, page.start().equals(place), followers::contains, delivered, failed)
           .start(readers);
+    }
+
+    private void deliveryFailed(Reservation memory) {
+      memory.close();
+      failed(new Refusal(WampUris.INTERNAL_ERROR, "delivering the history failed"));
     }
 
     private void failed(Refusal refusal) {
@@ -222,6 +257,9 @@ public final class HistoryTail extends Timer {
   public HistoryTail(Loop loop, HistoryPages pages) {
     this.loop = loop;
     this.pages = pages;
+    PushedEvents pushed = pages.history().pushed();
+    this.pushes =
+        pushed == null ? null : new AwaitedPushes(loop, pages.requests(), pushed, this::wakeAlike);
     // The live event of a new writer can arrive before its announcement.
     pages.involved().onNewWriter(() -> List.copyOf(followers).forEach(this::wake));
   }
@@ -266,12 +304,15 @@ public final class HistoryTail extends Timer {
   }
 
   /** Reads for resting followers, once for all live events that the loop is handling now. */
-  private void readSoon(Place place) {
+  private void readSoon(Place place, long unpushedBefore) {
     Query query = new Query(place, null);
-    if (!readings.containsKey(query)) {
-      Reading reading = new Reading(query, UserTurns.NODE);
+    Reading present = readings.get(query);
+    if (present == null) {
+      Reading reading = new Reading(query, UserTurns.NODE, unpushedBefore);
       readings.put(query, reading);
       loop.post(loop, reading::begin, 0);
+    } else {
+      present.unpushedBefore = Math.min(present.unpushedBefore, unpushedBefore);
     }
   }
 
@@ -279,7 +320,7 @@ public final class HistoryTail extends Timer {
   private Reading reading(Query query, String user) {
     Reading reading = readings.get(query);
     if (reading == null) {
-      reading = new Reading(query, user);
+      reading = new Reading(query, user, FROM_LOGS);
       readings.put(query, reading);
       reading.begin();
     }
@@ -313,7 +354,7 @@ public final class HistoryTail extends Timer {
     hasSkippedSweep = false;
     if (pages.watch().needsSweep(this::changed)) {
       isTimeToTell = true;
-      resting.sweep().forEach(this::readSoon);
+      resting.sweep().forEach(place -> readSoon(place, FROM_LOGS));
     } else {
       hasSkippedSweep = true;
       resting.tell();
@@ -330,17 +371,45 @@ public final class HistoryTail extends Timer {
   /** Repeats the reads that are in progress, and catches up on a skipped sweep. */
   private void changed() {
     heard++;
+    unpushed++;
     if (hasSkippedSweep && isScheduled()) {
       loop.timers().schedule(this, loop.now());
     }
   }
 
-  /** A live event of a follower's topic has come, and is on a disk. */
-  public void wake(Follower follower) {
+  /** Wakes a follower for a live event of its topic, now or when the event has been pushed. */
+  public void wake(Follower follower, long publication) {
+    if (pushes == null
+        || !follower.isPassive()
+        || waiting.contains(follower)
+        || !pushes.delay(follower, publication)) {
+      wake(follower);
+    }
+  }
+
+  private void wakeAlike(Follower example, boolean isPushed) {
+    if (!isPushed) {
+      resting.alike(example).forEach(this::wake);
+      return;
+    }
     heard++;
+    Place previous = null;
+    for (Follower follower : resting.alike(example)) {
+      Place shared = resting.readFrom(follower);
+      if (shared != null && !shared.equals(previous)) {
+        readSoon(shared, unpushed);
+        previous = shared;
+      }
+    }
+  }
+
+  /** Makes a follower read the logs, if it is not about to. */
+  private void wake(Follower follower) {
+    heard++;
+    unpushed++;
     Place shared = follower.isPassive() ? resting.readFrom(follower) : null;
     if (shared != null) {
-      readSoon(shared);
+      readSoon(shared, FROM_LOGS);
     } else if (resting.wake(follower) || waiting.remove(follower)) {
       follower.proceed();
     }

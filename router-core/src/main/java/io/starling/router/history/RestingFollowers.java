@@ -70,6 +70,12 @@ final class RestingFollowers {
     same.add(follower);
   }
 
+  /** Returns the followers with the same subscription as one, whether they rest or not. */
+  List<Follower> alike(Follower example) {
+    Set<Follower> same = byTopic.get(example.match, example.uri);
+    return same == null ? List.of() : List.copyOf(same);
+  }
+
   /** Forgets a follower, which is told where it is. */
   void forget(Follower follower) {
     boolean _ = wake(follower);

@@ -28,12 +28,15 @@ import io.starling.router.port.RemoteNode;
 import io.starling.router.protocol.NodeRequest.CopyEvents;
 import io.starling.router.protocol.NodeRequest.Done;
 import io.starling.router.protocol.NodeRequest.Dropped;
+import io.starling.router.protocol.NodeRequest.EndPushes;
 import io.starling.router.protocol.NodeRequest.Epochs;
 import io.starling.router.protocol.NodeRequest.Flush;
 import io.starling.router.protocol.NodeRequest.Gaps;
 import io.starling.router.protocol.NodeRequest.Guard;
 import io.starling.router.protocol.NodeRequest.KeepUp;
 import io.starling.router.protocol.NodeRequest.MissingRetained;
+import io.starling.router.protocol.NodeRequest.PushEvents;
+import io.starling.router.protocol.NodeRequest.RequestPushes;
 import io.starling.router.protocol.NodeRequest.RetainedSums;
 import io.starling.router.protocol.NodeRequest.Revive;
 import io.starling.router.protocol.NodeRequest.SessionMessage;
@@ -78,6 +81,7 @@ public final class NodeInbox {
   final GuardedSessions guarded;
   final OrphanedSessions orphanedSessions;
   final HistoryCopies copies;
+  private final HistoryPushes pushes;
   final SessionTraffic traffic;
   final GapExchange gaps;
   final NodeChannels channels;
@@ -100,6 +104,7 @@ public final class NodeInbox {
     this.guarded = new GuardedSessions(loop, sessions, requests);
     this.orphanedSessions = new OrphanedSessions(loop, nodes, requests, realms);
     this.copies = new HistoryCopies(loop, requests, realms, nodes::histories);
+    this.pushes = new HistoryPushes(loop, requests, this::realm);
     this.gaps = new GapExchange(loop, requests, nodes, this::realm);
     this.traffic = new SessionTraffic(loop, requests, nodes, realms);
     this.channels = new NodeChannels(loop, calls.questions());
@@ -117,6 +122,12 @@ public final class NodeInbox {
         MissingRetained.class,
         (request, from, reply) -> reply.accept(exchange.sendMissing(request, from)));
     served.add(CopyEvents.class, copies::keep);
+    served.add(
+        RequestPushes.class,
+        (request, from, _) ->
+            nodes.inboxOfHistory(request.uri()).post(home -> home.pushes.serve(request, from)));
+    served.add(PushEvents.class, (push, from, _) -> pushes.receive(push, from));
+    served.add(EndPushes.class, (end, from, _) -> pushes.ended(end, from));
     served.add(KeepUp.class, intakes::keepUp);
     served.add(Gaps.class, (_, from, reply) -> reply.accept(gaps.take(from.node())));
     served.add(Dropped.class, (report, from, _) -> gaps.dropped(report, from));

@@ -89,10 +89,14 @@ public final class OtherNodes implements NodeListener {
 
           @Override
           public void copy(RemoteNode to, Copy copy, LongConsumer then) {
-            int loop = Math.floorMod(copy.uri().hashCode(), inboxes.size());
-            inboxes.get(loop).post(inbox -> inbox.copies.copy(to, copy, then));
+            inboxOfHistory(copy.uri()).post(inbox -> inbox.copies.copy(to, copy, then));
           }
         });
+  }
+
+  /** Returns the inbox of the loop that sends a history's events to other nodes. */
+  NodeInbox inboxOfHistory(Uri uri) {
+    return inboxes.get(Math.floorMod(uri.hashCode(), inboxes.size()));
   }
 
   /** Sets what keeps client sessions. The first loop carries its messages. */

@@ -15,6 +15,8 @@ public enum MemoryHolder {
   HISTORY_READS(75),
   /** Pages that subscribers with {@code x_after} read from a history. */
   FOLLOWERS(75),
+  /** The latest durable events, which nodes have pushed for subscribers with {@code x_after}. */
+  PUSHED_EVENTS(10),
   /** Events that durable consumers have read or parsed. */
   CONSUMERS(75),
   /** Events and calls that bridges have read or parsed. */
@@ -70,6 +72,11 @@ public enum MemoryHolder {
   /** Returns the name in metrics, messages and the node's status. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns whether the holder's work continues without this memory, at a small cost. */
+  public boolean isOptional() {
+    return this == PUSHED_EVENTS;
   }
 
   /** Returns whether the holder keeps its memory indefinitely, not just while it works. */

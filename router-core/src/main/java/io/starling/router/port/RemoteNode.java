@@ -90,6 +90,11 @@ public interface RemoteNode {
     return repairsTasks();
   }
 
+  /** Returns whether the node pushes its committed durable events on request. */
+  default boolean pushesEvents() {
+    return repairsTasks();
+  }
+
   /** Returns how many milliseconds the node's clock is ahead of this one; 0 while unknown. */
   default long clockOffsetMillis() {
     return 0;

@@ -190,6 +190,23 @@ public sealed interface NodeRequest<R> {
   @Declared(name = "starling.nodes.history_copy", since = 4)
   record CopyEvents(MatchPolicy match, Uri uri, byte[] events) implements NodeRequest<Long> {}
 
+  /**
+   * Asks for a node's next {@code credit} commits of a history. If the horizon is positive, the
+   * node also pushes where its events up to that stamp end. It has no reply.
+   */
+  @Declared(name = "starling.nodes.history_push_request", since = 9)
+  record RequestPushes(MatchPolicy match, Uri uri, long credit, long horizon)
+      implements NodeRequest<Done> {}
+
+  /** Carries committed events. The sender has no later ones up to the horizon. It has no reply. */
+  @Declared(name = "starling.nodes.history_push", since = 9)
+  record PushEvents(MatchPolicy match, Uri uri, byte[] runs, long horizon)
+      implements NodeRequest<Done> {}
+
+  /** Reports that the sender pushes no more events until the next request. It has no reply. */
+  @Declared(name = "starling.nodes.history_push_end", since = 9)
+  record EndPushes(MatchPolicy match, Uri uri) implements NodeRequest<Done> {}
+
   /** A durable history, a position in it, and about how many bytes to read from each log. */
   record PartRange(MatchPolicy match, Uri uri, Place position, long bytes) {}
 

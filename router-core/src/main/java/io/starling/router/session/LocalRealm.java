@@ -4,6 +4,7 @@ import io.starling.router.broker.Broker;
 import io.starling.router.broker.IngressBatch;
 import io.starling.router.dealer.Dealer;
 import io.starling.router.diagnostics.TraceMeta;
+import io.starling.router.history.Histories;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.loop.RealmRoutingShare;
@@ -409,6 +410,12 @@ public final class LocalRealm {
   @SuppressWarnings("exports") // Only the core asks.
   public RetainedEvents retained() {
     return realm.retained();
+  }
+
+  /** The histories. */
+  @SuppressWarnings("exports") // Only the core asks.
+  public Histories histories() {
+    return realm.histories();
   }
 
   /** The broker on this loop. */

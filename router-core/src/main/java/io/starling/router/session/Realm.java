@@ -313,6 +313,7 @@ public final class Realm {
   public void forget(RemoteNode owner) {
     topics.forget(owner);
     procedures.forget(owner);
+    histories.forget(owner);
   }
 
   /** Informs the subscribers that they may have missed the events of another node. */

@@ -1,5 +1,7 @@
 package io.starling.router.scenario;
 
+import io.starling.router.Router;
+import io.starling.router.history.api.CommitFeed;
 import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.EventRun;
@@ -32,7 +34,9 @@ final class TestHistories implements HistoryStorage {
   private final List<Numbered> all = new ArrayList<>();
   private long sequences;
   private long clockAhead;
+  private boolean isRestarting;
   private int parts;
+  private int pages;
   private int eventsRead;
   private int endLookups;
 
@@ -60,6 +64,10 @@ final class TestHistories implements HistoryStorage {
 
   @Override
   public EventHistory open(Uri realm, HistorySettings settings, Stamps stamps) {
+    if (isRestarting) {
+      isRestarting = false;
+      return all.getLast().reopenWith(stamps);
+    }
     Numbered made = new Numbered(settings, stamps, nextSequence());
     all.add(made);
     return made;
@@ -78,6 +86,31 @@ final class TestHistories implements HistoryStorage {
   /** Returns how often other nodes have asked this one for events. */
   int parts() {
     return parts;
+  }
+
+  /** Returns how many pages this node has put together from the logs. */
+  int pages() {
+    return pages;
+  }
+
+  /** Returns the commits of the history that was opened last. */
+  TestCommits commits() {
+    return all.getLast().commits;
+  }
+
+  /** Keeps the history that was opened last for a node's new process. */
+  void restartIn(Router router) {
+    isRestarting = true;
+    commits().restart();
+    router.keepHistories(this);
+  }
+
+  /** Loses the latest events, like a disk that is restored from a snapshot. */
+  void loseLatest(int events) {
+    for (Numbered history : all) {
+      history.events.subList(history.last() - events, history.last()).clear();
+      history.commits.restart();
+    }
   }
 
   int eventsRead() {
@@ -104,6 +137,7 @@ final class TestHistories implements HistoryStorage {
     for (Numbered history : all) {
       history.sequence = nextSequence();
       history.events.clear();
+      history.commits.restart();
     }
   }
 
@@ -117,7 +151,8 @@ final class TestHistories implements HistoryStorage {
       long last,
       List<EventHistory.Entry> events,
       List<Integer> numbers,
-      Place.@Nullable Mark previous)
+      Place.@Nullable Mark previous,
+      long lineage)
       implements EventRun {
 
     @Override
@@ -136,10 +171,11 @@ final class TestHistories implements HistoryStorage {
     }
   }
 
-  private final class Numbered implements NumberedHistory {
+  private final class Numbered implements NumberedHistory, TestCommits.Log {
 
     private final HistorySettings settings;
-    private final Stamps stamps;
+    private final TestCommits commits = new TestCommits(this, told);
+    private Stamps stamps;
     private final List<Entry> events = new ArrayList<>();
     private int forgotten;
     private long sequence;
@@ -148,6 +184,34 @@ final class TestHistories implements HistoryStorage {
       this.settings = settings;
       this.sequence = sequence;
       this.stamps = stamps;
+    }
+
+    Numbered reopenWith(Stamps next) {
+      stamps = next;
+      stamps.seen(position());
+      return this;
+    }
+
+    @Override
+    public CommitFeed commits() {
+      return commits;
+    }
+
+    @Override
+    public Stamps stamps() {
+      return stamps;
+    }
+
+    @Override
+    public int last() {
+      return events.size();
+    }
+
+    @Override
+    public EventRun run(int from, int to) {
+      List<Entry> some = List.copyOf(events.subList(from - 1, to));
+      List<Integer> numbers = IntStream.rangeClosed(from, to).boxed().toList();
+      return new Run(sequence, from, to, some, numbers, null, TestCommits.LINEAGE);
     }
 
     private long firstAfter(Place place) {
@@ -186,7 +250,8 @@ final class TestHistories implements HistoryStorage {
               events.size(),
               numbers.stream().map(number -> events.get(number - 1)).toList(),
               numbers,
-              mark(from - 1)));
+              mark(from - 1),
+              0));
     }
 
     private Place.@Nullable Mark mark(int number) {
@@ -199,6 +264,7 @@ final class TestHistories implements HistoryStorage {
 
     @Override
     public EventPage next(PageRequest request, List<byte[]> others, boolean isWhole) {
+      pages++;
       Place place = request.place();
       List<EventRun> runs = new ArrayList<>(runs(request));
       others.forEach(part -> runs.addAll(told.get(ByteBuffer.wrap(part).getInt())));
@@ -238,7 +304,7 @@ final class TestHistories implements HistoryStorage {
               .boxed()
               .toList();
       List<Entry> found = numbers.stream().map(number -> events.get(number - 1)).toList();
-      Run run = new Run(sequence, from, forgotten + 1L, found, numbers, null);
+      Run run = new Run(sequence, from, forgotten + 1L, found, numbers, null, 0);
       told.add(found.isEmpty() ? List.of() : List.of(run));
       return ByteBuffer.allocate(Integer.BYTES).putInt(told.size() - 1).array();
     }
@@ -261,6 +327,7 @@ final class TestHistories implements HistoryStorage {
     @Override
     public Added add(KeptEvent event, long unixMillis, long now) {
       events.add(new Entry(stamps.next(unixMillis), unixMillis + clockAhead, event));
+      commits.added();
       return new Added(true, 0, 0, 0);
     }
 

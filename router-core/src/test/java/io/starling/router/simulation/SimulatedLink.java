@@ -152,6 +152,11 @@ final class SimulatedLink implements RemoteNode {
   }
 
   @Override
+  public boolean pushesEvents() {
+    return !here.isDowngraded() && !there.isDowngraded();
+  }
+
+  @Override
   public boolean hasRoom(int loop, long bytes) {
     return laneOf(loop).bytes() + bytes <= network.laneBytes();
   }

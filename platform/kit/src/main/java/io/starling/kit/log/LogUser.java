@@ -36,6 +36,12 @@ public interface LogUser<T> extends LocalLogs.Retention {
   /** Called before each batch is taken from the queue, with the sequence that will store it. */
   default void beforeWrite(LocalLog own) throws IOException {}
 
+  /**
+   * Called for each batch of this node when it is confirmed, in order and before its waiters hear
+   * of it. It runs under a lock of the log, so it must neither wait nor call the log.
+   */
+  default void confirmed(ConfirmedBatch batch) {}
+
   /** Called before the entries that another node has sent are stored. */
   default void receiving(ReplicationBatch batch) {}
 

@@ -39,7 +39,13 @@ final class LogWriter<T> implements Replicator.Listener {
   private static final Duration AHEAD_MAX = Duration.ofSeconds(1);
 
   /** A batch whose write has not been confirmed by the disk, and its first number. */
-  private record Attempt(long first, List<JournalEntry> entries) {}
+  private record Attempt(long first, List<JournalEntry> entries) {
+
+    /** Returns the entries if a log that ends at a number has all of them; otherwise none. */
+    List<JournalEntry> endingAt(long last) {
+      return first + entries.size() - 1 == last ? entries : List.of();
+    }
+  }
 
   private final LogContext context;
   private final LocalLogs local;
@@ -241,7 +247,7 @@ final class LogWriter<T> implements Replicator.Listener {
       if (log.latest() == 0) {
         replicated.advance(1);
       } else {
-        replicator.add(new Replicator.Batch(1, 0, log.sequence(), log.latest()));
+        replicator.add(new Replicator.Batch(1, 0, log.sequence(), log.latest(), List.of()));
       }
     }
     return log;
@@ -323,6 +329,7 @@ final class LogWriter<T> implements Replicator.Listener {
     if (count == 0) {
       return;
     }
+    List<JournalEntry> entries = attempt == null ? List.of() : attempt.endingAt(log.latest());
     attempt = null;
     long bytes = 0;
     synchronized (this) {
@@ -331,7 +338,7 @@ final class LogWriter<T> implements Replicator.Listener {
       }
     }
     written.advance(count);
-    replicator.add(new Replicator.Batch(count, bytes, log.sequence(), log.latest()));
+    replicator.add(new Replicator.Batch(count, bytes, log.sequence(), log.latest(), entries));
   }
 
   private synchronized void continueWriting() {
@@ -357,6 +364,11 @@ final class LogWriter<T> implements Replicator.Listener {
     if (!isClosed) {
       context.scheduler().writeLater(this::write, RETRY_PAUSE);
     }
+  }
+
+  @Override
+  public void confirmed(ConfirmedBatch batch) {
+    user.confirmed(batch);
   }
 
   @Override

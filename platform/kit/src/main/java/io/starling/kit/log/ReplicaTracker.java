@@ -141,7 +141,7 @@ final class ReplicaTracker {
         ended.add(batch.sequence());
       }
       long end = Math.min(batch.last(), synced);
-      unconfirmed.add(new Batch(batch.count(), batch.bytes(), current, end));
+      unconfirmed.add(new Batch(batch.count(), batch.bytes(), current, end, List.of()));
     }
     hasForeignBatch = false;
   }

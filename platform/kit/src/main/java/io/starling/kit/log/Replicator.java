@@ -29,7 +29,10 @@ final class Replicator {
   /** Hears what has become of the origin's entries. */
   interface Listener {
 
-    /** Takes the batches that are confirmed. */
+    /** See {@link LogUser#confirmed}. */
+    void confirmed(ConfirmedBatch batch);
+
+    /** Takes the batches that are confirmed, or dropped by the close. */
     void replicated(Batch batch);
 
     /** Takes a sequence of which another node has entries that the origin has lost. */
@@ -41,8 +44,9 @@ final class Replicator {
    *
    * @param bytes their size in the queue
    * @param last the number of the last one in the sequence
+   * @param entries the encoded messages; none if they are unknown
    */
-  record Batch(int count, long bytes, long sequence, long last) {}
+  record Batch(int count, long bytes, long sequence, long last, List<JournalEntry> entries) {}
 
   private final LogContext context;
   private final Listener listener;
@@ -360,6 +364,10 @@ final class Replicator {
       confirmed = tracker.takeConfirmed(context.quorum());
       if (!confirmed.isEmpty()) {
         recent.removeUpTo(confirmed.getLast().last);
+      }
+      long lineage = current == null ? 0 : current.lineage();
+      for (Batch batch : confirmed) {
+        listener.confirmed(new ConfirmedBatch(batch.sequence, lineage, batch.last, batch.entries));
       }
       if (ahead != null && !tracker.awaitsLastEntry(context.quorum())) {
         stored = ahead;

@@ -46,7 +46,7 @@ public final class BudgetReport {
           Map<String, String> refused = new TreeMap<>();
           for (MemoryHolder holder : MemoryHolder.values()) {
             long refusals = budget.refusals(holder);
-            if (refusals > seen.getOrDefault(holder, 0L)) {
+            if (refusals > seen.getOrDefault(holder, 0L) && !holder.isOptional()) {
               refused.put(
                   holder.label(),
                   "the memory budget has no room for "

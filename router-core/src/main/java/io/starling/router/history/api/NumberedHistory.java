@@ -27,6 +27,11 @@ public interface NumberedHistory extends EventHistory {
     return null;
   }
 
+  /** Returns the feed of this node's committed events, without waiting; null if there is none. */
+  default @Nullable CommitFeed commits() {
+    return null;
+  }
+
   /**
    * Returns the next events behind a place.
    *
