@@ -207,17 +207,12 @@ final class DurableHistory implements NumberedHistory {
   }
 
   @Override
-  public EventPage next(PageRequest request, List<byte[]> others, boolean isWhole) {
-    return nextWithout(request, others, isWhole ? 0 : 1);
-  }
-
-  @Override
-  public EventPage nextWithout(PageRequest request, List<byte[]> others, int missingMembers) {
-    boolean isWhole = missingMembers == 0;
+  public EventPage next(PageRequest request, List<byte[]> others, int missing) {
+    boolean isWhole = missing == 0;
     List<DiskRun> runs = new ArrayList<>(runs(request));
     others.forEach(part -> runs.addAll(runsIn(part)));
     List<EventRun> readable = DiskRun.readable(runs, isWhole || settings().copies() == 1);
-    if (missingMembers >= settings().copies()) {
+    if (missing >= settings().copies()) {
       readable = DiskRun.withKnownStart(readable, request.place());
     }
     EventPage page = EventPage.of(request.place(), readable, isWhole);

@@ -417,7 +417,7 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
     List<Long> all = new ArrayList<>();
     Place place = Place.START;
     while (true) {
-      EventPage page = numbered.next(new PageRequest(place, 2_000), List.of(), true);
+      EventPage page = numbered.next(new PageRequest(place, 2_000), List.of(), 0);
       if (page.events().isEmpty()) {
         return all;
       }

@@ -127,7 +127,7 @@ class CopyingTest {
 
   private static EventPage firstPage(CopiedNode node, int missingMembers) {
     return ((NumberedHistory) node.history())
-        .nextWithout(new PageRequest(Place.START, 1 << 20), List.of(), missingMembers);
+        .next(new PageRequest(Place.START, 1 << 20), List.of(), missingMembers);
   }
 
   @Test
@@ -199,8 +199,7 @@ class CopyingTest {
   }
 
   private static EventPage pageAfter(CopiedNode node, Place place) {
-    return ((NumberedHistory) node.history())
-        .next(new PageRequest(place, 1 << 20), List.of(), true);
+    return ((NumberedHistory) node.history()).next(new PageRequest(place, 1 << 20), List.of(), 0);
   }
 
   @Test
@@ -301,8 +300,7 @@ class CopyingTest {
     byte[] part =
         ((NumberedHistory) publisher.history()).part(new PageRequest(Place.START, 1 << 20));
     EventPage page =
-        ((NumberedHistory) other.history())
-            .next(new PageRequest(Place.START, 1), List.of(part), true);
+        ((NumberedHistory) other.history()).next(new PageRequest(Place.START, 1), List.of(part), 0);
     assertThat(page.events()).isEmpty();
   }
 
@@ -320,7 +318,7 @@ class CopyingTest {
     awaitIds(publisher, 1, 6);
 
     NumberedHistory history = (NumberedHistory) publisher.history();
-    EventPage page = history.next(new PageRequest(history.behind(5), 1 << 20), List.of(), true);
+    EventPage page = history.next(new PageRequest(history.behind(5), 1 << 20), List.of(), 0);
     assertThat(page.events()).extracting(next -> next.event().id()).containsExactly(1L, 2L, 3L, 6L);
   }
 

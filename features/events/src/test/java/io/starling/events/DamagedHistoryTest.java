@@ -231,7 +231,7 @@ class DamagedHistoryTest {
         nodes.stream().skip(1).map(node -> node.part(new PageRequest(place, PAGE_BYTES))).toList();
     return nodes
         .getFirst()
-        .next(new PageRequest(place, PAGE_BYTES), parts, nodes.size() == cluster.size());
+        .next(new PageRequest(place, PAGE_BYTES), parts, nodes.size() == cluster.size() ? 0 : 1);
   }
 
   private static byte[] flipped(byte[] bytes) {

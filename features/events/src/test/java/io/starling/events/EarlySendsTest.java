@@ -86,8 +86,7 @@ class EarlySendsTest {
         () -> {
           origin.leave();
           assertThat(
-                  advance(
-                      history(replica).next(new PageRequest(position, 1 << 20), List.of(), false)))
+                  advance(history(replica).next(new PageRequest(position, 1 << 20), List.of(), 1)))
               .containsExactly(4L);
         });
     assertThat(read()).isEmpty();
@@ -187,7 +186,7 @@ class EarlySendsTest {
   /** Reads from both nodes. */
   private List<Long> read() {
     PageRequest request = new PageRequest(position, 1 << 20);
-    return advance(history(replica).next(request, List.of(history(origin).part(request)), true));
+    return advance(history(replica).next(request, List.of(history(origin).part(request)), 0));
   }
 
   private List<Long> advance(EventPage page) {

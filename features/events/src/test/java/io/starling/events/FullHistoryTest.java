@@ -56,8 +56,7 @@ class FullHistoryTest {
   }
 
   private static EventPage page(CopiedNode node, Place place) {
-    return ((NumberedHistory) node.history())
-        .next(new PageRequest(place, 16 << 20), List.of(), true);
+    return ((NumberedHistory) node.history()).next(new PageRequest(place, 16 << 20), List.of(), 0);
   }
 
   private static Place behind(CopiedNode node, int events) {

@@ -102,7 +102,7 @@ class GenerationsTest {
     byte[] part = ((NumberedHistory) other.history()).part(new PageRequest(Place.START, 1 << 20));
     assertThat(
             ((NumberedHistory) one.history())
-                .next(new PageRequest(Place.START, 1 << 20), List.of(part), true)
+                .next(new PageRequest(Place.START, 1 << 20), List.of(part), 0)
                 .events())
         .extracting(next -> next.event().id())
         .containsExactly(3L);
@@ -210,7 +210,7 @@ class GenerationsTest {
     assertThat(other.published()).isEmpty();
     Place counted =
         ((NumberedHistory) other.history())
-            .next(new PageRequest(Place.at(Long.MAX_VALUE), 1), List.of(), true)
+            .next(new PageRequest(Place.at(Long.MAX_VALUE), 1), List.of(), 0)
             .start();
     other.publish(12, 14);
     assertThat(other.published()).isEmpty();

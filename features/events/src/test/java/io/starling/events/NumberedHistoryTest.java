@@ -101,7 +101,7 @@ class NumberedHistoryTest {
             .map(node -> node.search(() -> node.part(new PageRequest(place, BYTES))).join())
             .toList();
     return nodes[0]
-        .search(() -> nodes[0].next(new PageRequest(place, BYTES), parts, isWhole))
+        .search(() -> nodes[0].next(new PageRequest(place, BYTES), parts, isWhole ? 0 : 1))
         .join();
   }
 

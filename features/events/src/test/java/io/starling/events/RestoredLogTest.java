@@ -187,8 +187,7 @@ class RestoredLogTest {
   /** Reads one page, and saves the position as a string like a client does. */
   private List<Long> read() {
     EventPage page =
-        ((NumberedHistory) node.history())
-            .next(new PageRequest(position, 1 << 20), List.of(), true);
+        ((NumberedHistory) node.history()).next(new PageRequest(position, 1 << 20), List.of(), 0);
     List<Long> ids = new ArrayList<>();
     position = page.start();
     for (PlacedEvent event : page.events()) {

@@ -164,7 +164,7 @@ final class PageReads {
               HistoryPages.search(
                   loop,
                   events,
-                  () -> events.next(request, runsOf(replies), false),
+                  () -> events.next(request, runsOf(replies), 1),
                   page -> {
                     EventPage confirmed =
                         Reply.results(replies).size() < nodes.size()
@@ -263,7 +263,7 @@ final class PageReads {
 
     /** Runs where it may wait. A short page is probably the last one, and needs no map. */
     private Answer answer(PageRequest request, List<Reply<HistoryPart>> replies, int missing) {
-      EventPage page = events.nextWithout(request, runsOf(replies), missing);
+      EventPage page = events.next(request, runsOf(replies), missing);
       if (missing > 0 || replies.isEmpty() || page.bytes() < request.bytes()) {
         return new Answer(page, null);
       }

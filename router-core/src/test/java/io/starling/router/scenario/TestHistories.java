@@ -263,12 +263,12 @@ final class TestHistories implements HistoryStorage {
     }
 
     @Override
-    public EventPage next(PageRequest request, List<byte[]> others, boolean isWhole) {
+    public EventPage next(PageRequest request, List<byte[]> others, int missing) {
       pages++;
       Place place = request.place();
       List<EventRun> runs = new ArrayList<>(runs(request));
       others.forEach(part -> runs.addAll(told.get(ByteBuffer.wrap(part).getInt())));
-      return EventPage.of(place, runs, isWhole);
+      return EventPage.of(place, runs, missing == 0);
     }
 
     @Override

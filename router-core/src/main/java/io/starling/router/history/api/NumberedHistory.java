@@ -36,14 +36,10 @@ public interface NumberedHistory extends EventHistory {
    * Returns the next events behind a place.
    *
    * @param others what other nodes have: their {@link #part}s
-   * @param isWhole whether no member is missing among them: what it alone has is waited for
+   * @param missing how many members' parts are missing. Unless it is 0, the page waits for events
+   *     that only they may have
    */
-  EventPage next(PageRequest request, List<byte[]> others, boolean isWhole);
-
-  /** Like {@link #next}, if the parts of a known number of members are missing. */
-  default EventPage nextWithout(PageRequest request, List<byte[]> others, int missingMembers) {
-    return next(request, others, missingMembers == 0);
-  }
+  EventPage next(PageRequest request, List<byte[]> others, int missing);
 
   /** Returns what this node has behind a place, in the form that storages have agreed on. */
   byte[] part(PageRequest request);
