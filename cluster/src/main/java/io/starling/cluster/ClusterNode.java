@@ -418,5 +418,11 @@ public final class ClusterNode implements AutoCloseable {
       Mesh present = mesh;
       return present == null ? Mesh.UNKNOWN_MEMBERS : present.missingMembers();
     }
+
+    @Override
+    public int unrepairedMembers() {
+      Mesh present = mesh;
+      return present == null ? 0 : present.unrepairedMembers();
+    }
   }
 }

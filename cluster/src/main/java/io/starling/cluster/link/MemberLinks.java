@@ -61,6 +61,7 @@ final class MemberLinks implements Effects<MemberMessage> {
   private final long startedNanos = System.nanoTime();
   private volatile List<String> outOfReach = List.of();
   private volatile int missing = Mesh.UNKNOWN_MEMBERS;
+  private volatile int unrepaired;
 
   /**
    * Takes up what the last life of the node has kept; {@link #begin} follows.
@@ -140,6 +141,11 @@ final class MemberLinks implements Effects<MemberMessage> {
   /** Returns the number of members without a link, except replaced and released ones. */
   int missing() {
     return missing;
+  }
+
+  /** Returns the number of members that are replaced, but not released. */
+  int unrepaired() {
+    return unrepaired;
   }
 
   /** Returns what this node knows of all members, for a plane that sends it along. */
@@ -238,6 +244,8 @@ final class MemberLinks implements Effects<MemberMessage> {
         table.members().stream()
             .filter(member -> !member.id().equals(self) && !isKnown(links.get(member.id())))
             .toList();
+    unrepaired =
+        (int) unknown.stream().filter(it -> !isAwaited(it) && !released.contains(it.id())).count();
     missing = (int) unknown.stream().filter(this::isAwaited).count();
     outOfReach =
         unknown.stream()

@@ -302,6 +302,11 @@ public final class Mesh implements AutoCloseable {
     return members.missing();
   }
 
+  /** Returns how many members are replaced, but not released. */
+  public int unrepairedMembers() {
+    return members.unrepaired();
+  }
+
   /** Returns whether this node knows no other member, and {@code join} leads only to others. */
   public boolean isStranded() {
     return isStranded;

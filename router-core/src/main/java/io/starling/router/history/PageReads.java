@@ -225,13 +225,15 @@ final class PageReads {
             // A member that has linked since was not asked.
             int missing = Math.max(unlinked + unanswered, loop.nodes().missingMembers());
             boolean isWhole = missing == 0;
+            // A replaced disk keeps no reader waiting, but it may have had the other replica.
+            int absent = isWhole ? 0 : missing + loop.nodes().unrepairedMembers();
             boolean isSurvey = isWhole && InvolvedNodes.isWorthSurveying(nodes);
             HistoryPages.search(
                 loop,
                 events,
                 () ->
                     new Survey(
-                        answer(request, replies, missing),
+                        answer(request, replies, absent),
                         isSurvey ? emptyNodes(replies) : Set.of()),
                 survey -> {
                   involved.surveyed(nodes, survey.emptyNodes, changes);

@@ -119,6 +119,14 @@ public interface RemoteRoutes {
     return isWhole() ? 0 : 1;
   }
 
+  /**
+   * Returns how many members were replaced, and may have had replicas that are not rebuilt yet.
+   * They are not among the {@link #missingMembers}.
+   */
+  default int unrepairedMembers() {
+    return 0;
+  }
+
   /** Returns this node's name in the cluster, or {@code local} without a cluster. */
   default String ownName() {
     return "local";

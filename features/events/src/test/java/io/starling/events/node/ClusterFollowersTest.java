@@ -1,5 +1,6 @@
 package io.starling.events.node;
 
+import static io.starling.simulator.VirtualWait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.PublishRequest;
@@ -50,6 +51,11 @@ class ClusterFollowersTest {
     return nodes.getFirst();
   }
 
+  private void stop(TestNode node) {
+    nodes.remove(node);
+    node.close();
+  }
+
   private static WampClient join(TestNode node) {
     return node.join("shop", Authentication.anonymous());
   }
@@ -97,5 +103,25 @@ class ClusterFollowersTest {
     Thread.sleep(Duration.ofSeconds(3));
     assertThat(TestNode.outcome(administrator, "starling.node.status"))
         .doesNotContain("pushed_events");
+  }
+
+  @Test
+  void aNewReaderWaitsForTheWriterIfTheEarlierReplicaWasOnAReplacedDisk() throws Exception {
+    TestNode writer = start("a", TestNode.clustered("a"));
+    TestNode firstReplica = start("b", TestNode.joining("b", writer));
+    List<WampClient> publisher = List.of(join(writer));
+    publish(publisher, 1, 10);
+    TestNode laterReplica = start("c", TestNode.joining("c", writer));
+    stop(firstReplica);
+    publish(publisher, 11, 20);
+    stop(writer);
+    var _ = start("new disk of b", TestNode.joining("b", laterReplica));
+
+    BlockingQueue<Object> events = follow(laterReplica);
+    Thread.sleep(Duration.ofSeconds(6));
+    var _ = start("a", TestNode.joining("a", laterReplica));
+
+    await().until(() -> events.contains(20L));
+    assertThat(List.<Object>copyOf(events)).isEqualTo(numbers(20));
   }
 }
