@@ -16,6 +16,7 @@ import io.starling.router.session.Sessions;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Serializers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -36,6 +37,8 @@ final class GuardedSessions {
 
   private static final int SESSIONS_AT_ONCE = 500;
   private static final int BYTES_AT_ONCE = 256 << 10;
+  private static final long PATIENCE_MILLIS_PER_SESSION = 5;
+  private static final long PATIENCE_MILLIS_MAX = 30_000;
 
   private final Loop loop;
   private final Sessions sessions;
@@ -149,10 +152,18 @@ final class GuardedSessions {
     boolean begins = isFirst;
     isFirst = false;
     isTelling = true;
-    requests.ask(
-        List.of(to),
-        new Guard(loop.index(), epoch, begins, gone, wards),
-        replies -> told(to, !Reply.results(replies).isEmpty()));
+    requests
+        .waiting(patience())
+        .ask(
+            List.of(to),
+            new Guard(loop.index(), epoch, begins, gone, wards),
+            replies -> told(to, !Reply.results(replies).isEmpty()));
+  }
+
+  /** A new guardian needs all sessions again, which would add to the load that delays this one. */
+  private Duration patience() {
+    return Duration.ofMillis(
+        Math.min(sessions.count() * PATIENCE_MILLIS_PER_SESSION, PATIENCE_MILLIS_MAX));
   }
 
   private GuardedSession describe(Session session, boolean keepsFormats) {

@@ -160,11 +160,11 @@ class GapNoticeScenarioTest extends ScenarioTest {
     List<String> crowd = loseNodeOfLargeRealm();
 
     play("after 70 ms");
-    assertThat(informed(crowd)).isBetween(crowd.size() / 4L, crowd.size() * 5 / 12L);
+    assertThat(informed(crowd)).isBetween(crowd.size() / 4L, crowd.size() * 5L / 12);
     play("node 1 dies");
     play("node 1 is dead");
     play("after 100 ms");
-    assertThat(informed(crowd)).isBetween(crowd.size() * 7 / 12L, crowd.size() * 3 / 4L);
+    assertThat(informed(crowd)).isBetween(crowd.size() * 7L / 12, crowd.size() * 3L / 4);
     play("after 100 ms");
     assertThat(informed(crowd)).isEqualTo(crowd.size());
 
