@@ -1,6 +1,5 @@
 package io.starling.cli;
 
-import io.netty.channel.ConnectTimeoutException;
 import io.starling.client.ConnectionException;
 import java.net.ConnectException;
 import java.util.concurrent.TimeoutException;
@@ -26,8 +25,8 @@ final class ConnectionTrouble {
 
   private static boolean isRefused(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof ConnectException) {
-        return !(cause instanceof ConnectTimeoutException);
+      if (cause.getClass() == ConnectException.class) { // A connect timeout is a subclass.
+        return true;
       }
     }
     return false;

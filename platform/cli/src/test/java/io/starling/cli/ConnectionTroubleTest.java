@@ -1,6 +1,8 @@
 package io.starling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.starling.client.ClientConfig;
 import io.starling.client.ConnectionException;
@@ -29,9 +31,8 @@ class ConnectionTroubleTest {
   }
 
   private static ConnectionException failureOf(CompletableFuture<WampClient> connecting) {
-    Throwable failure = connecting.handle((_, thrown) -> thrown).join();
-    return (ConnectionException)
-        (failure instanceof CompletionException ? failure.getCause() : failure);
+    Throwable failure = assertThrows(CompletionException.class, connecting::join).getCause();
+    return assertInstanceOf(ConnectionException.class, failure);
   }
 
   @Test
