@@ -106,12 +106,13 @@ record DiskRun(
 
   /**
    * Leaves out the sequences that a reader would begin in the middle of. A replica can start at any
-   * number, and only missing nodes may have the earlier events.
+   * number, and only missing nodes may have the earlier events. A replica that has the event before
+   * the run has not determined the run's start.
    */
   static List<EventRun> withKnownStart(List<EventRun> runs, Place position) {
     Set<Long> known = new HashSet<>(position.numbers().keySet());
     runs.stream()
-        .filter(run -> run.isOwn() || run.from() == 1)
+        .filter(run -> run.isOwn() || run.from() == 1 || run.previous() != null)
         .forEach(run -> known.add(run.sequence()));
     return runs.stream().filter(run -> known.contains(run.sequence())).toList();
   }

@@ -125,9 +125,28 @@ class CopyingTest {
     assertThat(firstPage(third, 1).events()).as("the earlier events must have expired").hasSize(10);
   }
 
+  @Test
+  void aReaderStartsAtTheEndOfALaterReplicaWhileTheEarlierOnesAreMissing() {
+    publisher.publish(1, 10);
+    assertThat(publisher.published()).isEmpty();
+    CopiedNode third = node(0);
+    other.leave();
+    publisher.publish(11, 20);
+    assertThat(publisher.published()).isEmpty();
+
+    EventPage atEnd = pageAfter(Place.at(Long.MAX_VALUE), third, 2);
+
+    assertThat(atEnd.start().numbers()).containsValue(20L);
+  }
+
   private static EventPage firstPage(CopiedNode node, int missingMembers) {
+    return pageAfter(Place.START, node, missingMembers);
+  }
+
+  private static EventPage pageAfter(Place start, CopiedNode node, int missingMembers) {
+    Place position = start.in(settings(0, MissingCopies.ACCEPT));
     return ((NumberedHistory) node.history())
-        .next(new PageRequest(Place.START, 1 << 20), List.of(), missingMembers);
+        .next(new PageRequest(position, 1 << 20), List.of(), missingMembers);
   }
 
   @Test
