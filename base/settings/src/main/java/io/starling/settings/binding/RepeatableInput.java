@@ -64,8 +64,13 @@ sealed interface RepeatableInput extends Closeable {
           StandardOpenOption.DELETE_ON_CLOSE);
     } catch (IOException e) {
       throw new IOException(
-          "a stream of more than %d MiB needs a temporary file in %s (%s); pass a regular file"
-              .formatted(MEMORY_MAX >> 20, folder, FileTrouble.reason(e)),
+          "a stream of more than "
+              + (MEMORY_MAX >> 20)
+              + " MiB needs a temporary file in "
+              + folder
+              + " ("
+              + FileTrouble.reason(e)
+              + "); pass a regular file",
           e);
     }
   }
