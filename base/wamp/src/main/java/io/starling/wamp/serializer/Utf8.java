@@ -14,7 +14,7 @@ final class Utf8 {
   /** Has a 1 in each byte. Multiplying a byte by it repeats the byte. */
   static final long ONES = 0x0101010101010101L;
 
-  static final long HIGH_BITS = 0x80 * ONES;
+  static final long HIGH_BITS = 0x8080808080808080L;
 
   /** The bytes of the longest sequence. */
   static final int LENGTH_MAX = 4;
