@@ -89,6 +89,8 @@
     <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.8</logback.version>
     <micrometer.version>1.18.0</micrometer.version>
+    <!-- The version that Micrometer uses. The convergence check fails if they differ. -->
+    <prometheus.version>1.10.0</prometheus.version>
     <msgpack.version>0.9.12</msgpack.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -547,6 +549,13 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+        <exclusions>
+          <!-- 2 MB for the Protobuf format. The node serves only the text format. -->
+          <exclusion>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-exposition-formats</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
