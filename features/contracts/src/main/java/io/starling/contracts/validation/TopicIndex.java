@@ -37,14 +37,42 @@ final class TopicIndex<V> {
     if (range.from == range.to) {
       return null;
     }
+    if (range.to - range.from == 1) {
+      return matches(patterns[range.from], range.offset, topic, start)
+          ? values.get(range.from)
+          : null;
+    }
     if (start > topic.length()) {
       return patterns[range.from].length() == range.offset ? values.get(range.from) : null;
     }
-    int dot = topic.indexOf('.', start);
-    int end = dot < 0 ? topic.length() : dot;
+    int end = componentEnd(topic, start);
     V found =
         end == start ? null : find(topic, end + 1, narrow(range, topic.substring(start, end)));
     return found != null ? found : find(topic, end + 1, narrow(range, ""));
+  }
+
+  /** Compares the rest of a topic with the only pattern that is left, which needs no search. */
+  private static boolean matches(String pattern, int offset, String topic, int start) {
+    int inPattern = offset;
+    int inTopic = start;
+    while (inTopic <= topic.length() && inPattern < pattern.length()) {
+      int length = pattern.indexOf('.', inPattern) - inPattern;
+      int end = componentEnd(topic, inTopic);
+      boolean isLiteral = length > 0;
+      if (isLiteral
+          && (end - inTopic != length
+              || !topic.regionMatches(inTopic, pattern, inPattern, length))) {
+        return false;
+      }
+      inPattern += length + 1;
+      inTopic = end + 1;
+    }
+    return inTopic > topic.length() && inPattern == pattern.length();
+  }
+
+  private static int componentEnd(String topic, int start) {
+    int dot = topic.indexOf('.', start);
+    return dot < 0 ? topic.length() : dot;
   }
 
   private Range narrow(Range range, String component) {
