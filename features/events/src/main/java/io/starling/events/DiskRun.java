@@ -3,16 +3,13 @@ package io.starling.events;
 import io.starling.kit.log.LocalLog;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.EventRun;
-import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Place.Mark;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.KeyIndex.Numbered;
 import io.starling.store.log.Redaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record DiskRun(
     long sequence,
-    boolean isOwn,
+    Source source,
     long from,
     long last,
     List<JournalEntry> entries,
@@ -35,11 +32,27 @@ record DiskRun(
     long lineage)
     implements EventRun {
 
+  /** The log that a run was read from. */
+  enum Source {
+    REPLICA(0),
+    ORIGIN(1),
+    /** A replica that {@linkplain LocalLog#startsLateAt starts late}, at the run's first event. */
+    LATE_REPLICA(5);
+
+    /** Identifies the source in the run's header. Older nodes read an unknown kind as a replica. */
+    private final byte kind;
+
+    Source(int kind) {
+      this.kind = (byte) kind;
+    }
+
+    private static Source of(byte kind) {
+      return kind == ORIGIN.kind ? ORIGIN : kind == LATE_REPLICA.kind ? LATE_REPLICA : REPLICA;
+    }
+  }
+
   private static final int HEADER = 3 * Long.BYTES + 1 + Integer.BYTES;
   private static final int ENTRY_HEADER = 2 * Long.BYTES + Integer.BYTES;
-
-  private static final byte COPY = 0;
-  private static final byte OWN = 1;
 
   /** A header of this kind precedes its run, and holds the previous event's id and time. */
   private static final byte MARK = 2;
@@ -52,28 +65,33 @@ record DiskRun(
 
   /** Returns a run that leaves out the events of other topics. */
   static DiskRun sparse(
-      long sequence, boolean isOwn, long from, long last, List<Numbered> events, long lineage) {
+      long sequence, Source source, long from, long last, List<Numbered> events, long lineage) {
     List<JournalEntry> entries = events.stream().map(Numbered::entry).toList();
     List<Long> numbers = events.stream().map(Numbered::number).toList();
-    return new DiskRun(sequence, isOwn, from, last, entries, numbers, null, lineage);
+    return new DiskRun(sequence, source, from, last, entries, numbers, null, lineage);
   }
 
   /** Returns the run of a replica that has no events left. */
   static DiskRun empty(long sequence, long from, long last) {
-    return new DiskRun(sequence, false, from, last, List.of(), List.of(), null, 0);
+    return new DiskRun(sequence, Source.REPLICA, from, last, List.of(), List.of(), null, 0);
   }
 
   DiskRun withPrevious(@Nullable Mark mark) {
-    return new DiskRun(sequence, isOwn, from, last, entries, numbers, mark, lineage);
+    return new DiskRun(sequence, source, from, last, entries, numbers, mark, lineage);
   }
 
   DiskRun redacted(Redaction redaction) {
     List<JournalEntry> shown = entries.stream().map(redaction::apply).toList();
-    return new DiskRun(sequence, isOwn, from, last, shown, numbers, previous, lineage);
+    return new DiskRun(sequence, source, from, last, shown, numbers, previous, lineage);
   }
 
   DiskRun withoutMarks() {
-    return new DiskRun(sequence, isOwn, from, last, entries, numbers, null, 0);
+    return new DiskRun(sequence, source, from, last, entries, numbers, null, 0);
+  }
+
+  @Override
+  public boolean isOwn() {
+    return source == Source.ORIGIN;
   }
 
   @Override
@@ -92,41 +110,8 @@ record DiskRun(
     return entries.stream().<@Nullable Entry>map(reader::read).toList();
   }
 
-  /**
-   * Leaves out runs that begin with damaged events, which another log has or may have.
-   *
-   * @param areAll whether no node is away that could have them
-   */
-  static List<EventRun> readable(List<DiskRun> runs, boolean areAll) {
-    return runs.stream()
-        .filter(run -> !run.isDamaged() || (areAll && runs.stream().noneMatch(run::yieldsTo)))
-        .map(EventRun.class::cast)
-        .toList();
-  }
-
-  /**
-   * Leaves out the sequences that a reader would begin in the middle of. A replica can start at any
-   * number, and only missing nodes may have the earlier events. A replica that has the event before
-   * the run has not determined the run's start.
-   */
-  static List<EventRun> withKnownStart(List<EventRun> runs, Place position) {
-    Set<Long> known = new HashSet<>(position.numbers().keySet());
-    runs.stream()
-        .filter(run -> run.isOwn() || run.from() == 1 || run.previous() != null)
-        .forEach(run -> known.add(run.sequence()));
-    return runs.stream().filter(run -> known.contains(run.sequence())).toList();
-  }
-
-  private boolean isDamaged() {
+  boolean isDamaged() {
     return !entries.isEmpty() && entries.getFirst().bytes().length == 0;
-  }
-
-  private boolean yieldsTo(DiskRun other) {
-    long firstIntact = from + entries.stream().takeWhile(LocalLog::isLost).count();
-    return other.sequence == sequence
-        && other.from < firstIntact
-        && !other.entries.isEmpty()
-        && !other.isDamaged();
   }
 
   /** Writes runs for another node. They have marks only if that node has asked for them. */
@@ -154,7 +139,7 @@ record DiskRun(
         out.put(MARK).putInt(0);
       }
       out.putLong(run.sequence).putLong(run.from).putLong(run.last);
-      out.put(run.isOwn ? OWN : COPY).putInt(run.entries.size());
+      out.put(run.source.kind).putInt(run.entries.size());
       for (JournalEntry entry : run.entries) {
         out.putLong(entry.id()).putLong(entry.millis());
         out.putInt(entry.bytes().length).put(entry.bytes());
@@ -195,7 +180,8 @@ record DiskRun(
         in.get(bytes);
         entries.add(new JournalEntry(id, millis, bytes));
       }
-      runs.add(new DiskRun(sequence, kind == OWN, from, last, entries, numbers, previous, lineage));
+      runs.add(
+          new DiskRun(sequence, Source.of(kind), from, last, entries, numbers, previous, lineage));
       numbers = List.of();
       previous = null;
       lineage = 0;

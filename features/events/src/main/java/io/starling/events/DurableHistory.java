@@ -6,7 +6,6 @@ import io.starling.kit.log.LocalLogs;
 import io.starling.kit.log.ReplicatedLog;
 import io.starling.router.history.api.CommitFeed;
 import io.starling.router.history.api.EventPage;
-import io.starling.router.history.api.EventRun;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.LogExtent;
 import io.starling.router.history.api.NumberedHistory;
@@ -208,16 +207,12 @@ final class DurableHistory implements NumberedHistory {
 
   @Override
   public EventPage next(PageRequest request, List<byte[]> others, int missing) {
-    boolean isWhole = missing == 0;
     List<DiskRun> runs = new ArrayList<>(runs(request));
     others.forEach(part -> runs.addAll(runsIn(part)));
-    List<EventRun> readable = DiskRun.readable(runs, isWhole || settings().copies() == 1);
-    if (missing >= settings().copies()) {
-      readable = DiskRun.withKnownStart(readable, request.place());
-    }
-    EventPage page = EventPage.of(request.place(), readable, isWhole);
+    List<DiskRun> usable = UsableRuns.of(runs, request.place(), missing, settings().copies());
+    EventPage page = EventPage.of(request.place(), List.copyOf(usable), missing == 0);
     // A log that was left out can have more events after its damaged ones.
-    return readable.size() == runs.size()
+    return usable.size() == runs.size()
         ? page
         : new EventPage(page.start(), page.events(), page.missed());
   }

@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import io.starling.events.DiskRun.Source;
 import io.starling.kit.log.LocalLog;
 import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.PageRequest;
@@ -64,7 +65,8 @@ record EventLog(LocalLog log) {
               ? List.of()
               : keys.search(log, request.topics(), shown, last, Integer.MAX_VALUE, request.bytes());
       if (!indexed.isEmpty()) {
-        return DiskRun.sparse(log.sequence(), isOwn, shown, last, indexed, log.lineage());
+        return DiskRun.sparse(
+            log.sequence(), source(isOwn, shown), shown, last, indexed, log.lineage());
       }
     }
     List<JournalEntry> events = log.page(from, request.bytes());
@@ -74,7 +76,18 @@ record EventLog(LocalLog log) {
       events = log.page(from, request.bytes());
     }
     return new DiskRun(
-        log.sequence(), isOwn, from, last, untilDamage(events), List.of(), null, log.lineage());
+        log.sequence(),
+        source(isOwn, from),
+        from,
+        last,
+        untilDamage(events),
+        List.of(),
+        null,
+        log.lineage());
+  }
+
+  private Source source(boolean isOwn, long from) {
+    return isOwn ? Source.ORIGIN : log.startsLateAt(from) ? Source.LATE_REPLICA : Source.REPLICA;
   }
 
   /** Ends a run before damage, so that another log can supply the damaged events. */

@@ -82,7 +82,7 @@ final class HistoryCommits implements CommitFeed {
     long from = batch.last() - batch.entries().size() + 1;
     return new DiskRun(
         batch.sequence(),
-        true,
+        DiskRun.Source.ORIGIN,
         from,
         batch.last(),
         batch.entries(),

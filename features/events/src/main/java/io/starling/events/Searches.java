@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import io.starling.events.DiskRun.Source;
 import io.starling.kit.log.LocalLog;
 import io.starling.kit.log.LocalLogs;
 import io.starling.router.history.api.EventHistory.Entry;
@@ -89,7 +90,8 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
         from = found.isEmpty() ? 0 : found.getFirst().number();
       }
       if (!found.isEmpty()) {
-        runs.add(DiskRun.sparse(log.sequence(), isOwn, from, oldest, found, log.lineage()));
+        Source source = isOwn ? Source.ORIGIN : Source.REPLICA;
+        runs.add(DiskRun.sparse(log.sequence(), source, from, oldest, found, log.lineage()));
       }
     }
     return runs;

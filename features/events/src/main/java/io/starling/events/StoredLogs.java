@@ -128,8 +128,7 @@ final class StoredLogs implements EventSource, Eraser.Target {
       runs.addAll(history.runsIn((byte[]) part));
     }
     return new Page(
-        DiskRun.readable(runs, true).stream()
-            .map(DiskRun.class::cast)
+        UsableRuns.withoutDamage(runs, true).stream()
             .map(run -> new Run(run.sequence(), run.from(), run.last(), run.entries()))
             .toList(),
         Boolean.TRUE.equals(others.args().getLast()));

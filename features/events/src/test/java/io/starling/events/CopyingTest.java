@@ -9,6 +9,7 @@ import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.NumberedHistory;
 import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
+import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.store.disk.FileFolder;
@@ -110,43 +111,83 @@ class CopyingTest {
 
   @Test
   void aNewReaderDoesNotStartAtALaterReplicaWhileTheEarlierOnesCanAllBeMissing() {
-    publisher.publish(1, 10);
-    assertThat(publisher.published()).isEmpty();
-    CopiedNode third = node(0);
-    other.leave();
-    publisher.publish(11, 20);
-    assertThat(publisher.published()).isEmpty();
+    CopiedNode third = laterReplica();
 
     EventPage ofLaterReplica = firstPage(third, 2);
 
     assertThat(ofLaterReplica.events()).isEmpty();
     assertThat(ofLaterReplica.start().numbers().values()).allMatch(number -> number == 0);
     assertThat(firstPage(other, 2).events()).hasSize(10);
-    assertThat(firstPage(third, 1).events()).as("the earlier events must have expired").hasSize(10);
   }
 
   @Test
-  void aReaderStartsAtTheEndOfALaterReplicaWhileTheEarlierOnesAreMissing() {
+  void aNewReaderWaitsForTheWriterIfTheEarlierReplicaIsLost() {
+    CopiedNode third = laterReplica();
+    publisher.leave();
+    other.loseDisk();
+    third.restart();
+
+    EventPage withoutWriter = firstPage(other, List.of(third), 1);
+    EventPage withWriter = pageAfter(withoutWriter.start(), other, List.of(third, publisher), 0);
+
+    assertThat(withoutWriter.events()).isEmpty();
+    assertThat(withWriter.events()).map(PlacedEvent::number).isEqualTo(ids(1, 20));
+  }
+
+  @Test
+  void aNewReaderStartsAtALaterReplicaIfNoMemberHasTheEarlierEvents() {
+    CopiedNode third = laterReplica();
+
+    assertThat(firstPage(third, 0).events()).map(PlacedEvent::number).isEqualTo(ids(11, 20));
+  }
+
+  @Test
+  void aNewReaderNeedsNoWriterForAReplicaThatStartsAtTheOldestEvent() {
+    publisher.publish(1, 10);
+    assertThat(publisher.published()).isEmpty();
+    publisher.history().clear();
+    CopiedNode third = node(0);
+    other.leave();
+    publisher.publish(11, 20);
+    assertThat(publisher.published()).isEmpty();
+
+    assertThat(firstPage(third, 1).events()).map(PlacedEvent::number).isEqualTo(ids(11, 20));
+  }
+
+  /** Returns a node that has the events 11 to 20, after the other one got 1 to 10 and left. */
+  private CopiedNode laterReplica() {
     publisher.publish(1, 10);
     assertThat(publisher.published()).isEmpty();
     CopiedNode third = node(0);
     other.leave();
     publisher.publish(11, 20);
     assertThat(publisher.published()).isEmpty();
+    return third;
+  }
 
-    EventPage atEnd = pageAfter(Place.at(Long.MAX_VALUE), third, 2);
+  @Test
+  void aReaderStartsAtTheEndOfALaterReplicaWhileTheEarlierOnesAreMissing() {
+    CopiedNode third = laterReplica();
+
+    EventPage atEnd = pageAfter(Place.at(Long.MAX_VALUE), third, List.of(), 2);
 
     assertThat(atEnd.start().numbers()).containsValue(20L);
   }
 
   private static EventPage firstPage(CopiedNode node, int missingMembers) {
-    return pageAfter(Place.START, node, missingMembers);
+    return firstPage(node, List.of(), missingMembers);
   }
 
-  private static EventPage pageAfter(Place start, CopiedNode node, int missingMembers) {
-    Place position = start.in(settings(0, MissingCopies.ACCEPT));
-    return ((NumberedHistory) node.history())
-        .next(new PageRequest(position, 1 << 20), List.of(), missingMembers);
+  private static EventPage firstPage(CopiedNode node, List<CopiedNode> asked, int missingMembers) {
+    return pageAfter(Place.START, node, asked, missingMembers);
+  }
+
+  private static EventPage pageAfter(
+      Place start, CopiedNode node, List<CopiedNode> asked, int missingMembers) {
+    PageRequest request = new PageRequest(start.in(settings(0, MissingCopies.ACCEPT)), 1 << 20);
+    List<byte[]> parts =
+        asked.stream().map(each -> ((NumberedHistory) each.history()).part(request)).toList();
+    return ((NumberedHistory) node.history()).next(request, parts, missingMembers);
   }
 
   @Test

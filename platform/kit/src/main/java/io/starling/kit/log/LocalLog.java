@@ -70,6 +70,7 @@ public final class LocalLog {
   private final long sequence;
   private final LogStarts starts;
   private final EarlySends earlySends;
+  private final LateStart lateStart;
   private final @Nullable KeyIndex index;
   private final List<Reservation> indexMemory = new ArrayList<>(0);
 
@@ -108,6 +109,7 @@ public final class LocalLog {
     this.sequence = isOwn ? journal.identity() : numbering.sequence;
     this.starts = isOwn ? LogStarts.begin(disk, journal, random) : LogStarts.UNKNOWN;
     this.earlySends = new EarlySends(disk);
+    this.lateStart = new LateStart(disk);
     LogFiles.Index wanted = files.index();
     this.index =
         wanted == null
@@ -235,6 +237,11 @@ public final class LocalLog {
   /** Returns whether replicas may have entries that this log lost in a crash or a revert. */
   public boolean isInDoubt() {
     return earlySends.isInDoubt();
+  }
+
+  /** Returns whether this replica began at a number, and other nodes have entries before it. */
+  public boolean startsLateAt(long number) {
+    return lateStart.isAt(number);
   }
 
   // --------------------------------------------------------------------------------- reading
@@ -431,6 +438,16 @@ public final class LocalLog {
     if (known >= 0 && known < entries.size()) {
       append(entries.subList((int) known, entries.size()));
     }
+  }
+
+  /** Stores a batch of this replica's origin, and evicts what the origin has evicted. */
+  void followOrigin(ReplicationBatch batch) throws IOException {
+    if (latest() < oldest() && oldest() > batch.oldest()) {
+      lateStart.record(oldest());
+    }
+    follow(batch.first(), batch.entries());
+    lateStart.evictedBefore(batch.oldest());
+    evictBefore(batch.oldest());
   }
 
   /**

@@ -50,8 +50,7 @@ final class ReplicaWriter {
       if (replica.differs(batch)) {
         return ReplicationBatch.DIVERGED;
       }
-      replica.follow(batch.first(), batch.entries());
-      replica.evictBefore(batch.oldest());
+      replica.followOrigin(batch);
       replica.setHold(retention.hold());
       replica.trim(local.policy(), 0); // Not by age: the origin has just said what has expired.
       return replica.latest();

@@ -1,0 +1,54 @@
+package io.starling.kit.log;
+
+import io.starling.store.disk.Disk;
+import io.starling.store.disk.Folder;
+import java.io.IOException;
+
+/**
+ * Records that a replica began after entries that its origin still had. A replica whose earlier
+ * entries were evicted looks the same otherwise, but a new reader can start at that one.
+ *
+ * <p>The record is an empty file whose name ends with the replica's first number.
+ *
+ * <p>Threads: one at a time writes; {@link #isAt} is safe for all.
+ */
+final class LateStart {
+
+  private static final String PREFIX = "late-start-";
+  private static final long NONE = 0;
+
+  private final Disk disk;
+  private volatile long first;
+
+  LateStart(Disk disk) throws IOException {
+    this.disk = disk;
+    this.first =
+        Folder.suffixes(PREFIX, disk.list()).stream()
+            .filter(number -> number.matches("[0-9]{1,18}"))
+            .mapToLong(Long::parseLong)
+            .max()
+            .orElse(NONE);
+  }
+
+  boolean isAt(long number) {
+    return first != NONE && number == first;
+  }
+
+  /** Must return before the replica's first entry is written. */
+  void record(long number) throws IOException {
+    if (!disk.list().contains(PREFIX + number)) {
+      disk.create(PREFIX + number).close();
+    }
+    disk.syncDirectory();
+    first = number;
+  }
+
+  /** Notes that the origin has evicted the entries before a number. */
+  void evictedBefore(long number) throws IOException {
+    long recorded = first;
+    if (recorded != NONE && number >= recorded) {
+      first = NONE;
+      disk.delete(PREFIX + recorded); // Without a sync, because the origin's next batch repeats it.
+    }
+  }
+}
