@@ -346,6 +346,19 @@ final class RefreshTokens {
     }
   }
 
+  /**
+   * Ends the family of a token that this node does not know, in case another node has just issued
+   * it. Any client can invent such tokens, so the record lasts only as long as an access token.
+   */
+  void revokeIfUnknown(Uri realm, String token) {
+    Matcher parts = TOKEN.matcher(token);
+    if (parts.lookingAt()
+        && !families.containsKey(parts.group(1))
+        && !revoked.contains(realm, parts.group(1))) {
+      revoked.revoke(realm, parts.group(1), clock.instant().plus(settings.accessToken()));
+    }
+  }
+
   /** Another node can still renew the family, so the record lasts as long as a refresh token. */
   private void revoke(SecretStore.Writing writing, Uri realm, String id) {
     writing.remove(realm, KIND, id);

@@ -155,7 +155,7 @@ public final class TokenIssuer {
         return verified.subject();
       }
     } catch (TokenException notGood) {
-      // That is no error: RFC 7009, section 2.2.
+      refreshTokens.revokeIfUnknown(realm, token); // It is not an error: RFC 7009, section 2.2.
     }
     return null;
   }

@@ -153,6 +153,22 @@ class RefreshTokensTest {
   }
 
   @Test
+  void aClientRevokesATokenBeforeItArrivesButNoKnownTokenOfAnotherClient() {
+    RefreshTokens tokens = at(START);
+    Login login = loginElsewhere("ann", START);
+    String known = tokens.issue(REALM, "bob", APP).token();
+
+    List.of(login.issued.token(), known, "nonsense")
+        .forEach(token -> tokens.revokeIfUnknown(REALM, token));
+    replicate(login.store, secrets, "refresh_token");
+    runLater();
+
+    assertThat(revoked()).containsExactly(login.issued.family().id());
+    assertThat(at(START.plus(Duration.ofDays(1))).find(REALM, login.issued.token(), APP)).isNull();
+    assertThat(tokens.find(REALM, known, APP)).isNotNull();
+  }
+
+  @Test
   void revokingAllEndsEarlierLoginsOnAnotherNodeEvenIfTheyWereRenewedSince() {
     Login login = loginElsewhere("ann", START);
     at(START.plusSeconds(1)).revokeAll(REALM, "ann");
