@@ -46,9 +46,10 @@ final class TicketRevocations {
   private static final Logger LOG = LoggerFactory.getLogger(Tickets.class);
 
   /**
-   * Tells all nodes to close a user's sessions whose tickets were replaced or have expired. Its
-   * value is a <i>generation</i>, which rises with each notice. Later tickets have it in their ids,
-   * so a notice that arrives late spares them.
+   * Tells all nodes to close a user's sessions whose tickets were replaced or have expired, and to
+   * revoke the tickets that had not been replicated. Its value is a <i>generation</i>: the time in
+   * milliseconds, raised if necessary above the last notice. Later tickets have it in their ids, so
+   * a notice that arrives late spares them.
    */
   private static final String ALL_REVOKED = SecretStore.UNARCHIVED + "ticket_generation";
 
@@ -179,6 +180,28 @@ final class TicketRevocations {
             !ticket.expires().isAfter(now)
                 || come.stream().anyMatch(other -> TicketTable.haveOneOwner(ticket, other)));
     tellRevoked(lost, records::addRemovalsLater);
+    for (Ticket ticket : come) {
+      Stream.of(ticket.realm(), ticket.issuer())
+          .distinct()
+          .flatMap(realm -> Stream.ofNullable(secrets.find(realm, ALL_REVOKED, ticket.authid())))
+          .forEach(this::endMissedBy);
+    }
+  }
+
+  /**
+   * Revokes the tickets that were issued before a notice, but had not reached its node. Times have
+   * whole seconds, and a ticket of the notice's own second stays.
+   */
+  private void endMissedBy(SecretStore.Entry notice) {
+    long generation = Long.parseLong(notice.value());
+    List<Ticket> missed =
+        valid.of(notice.realm(), notice.id()).stream()
+            .filter(ticket -> generationOf(ticket.id()) < generation)
+            .filter(ticket -> ticket.issued().plusSeconds(1).toEpochMilli() <= generation)
+            .toList();
+    if (!missed.isEmpty()) {
+      endLater(missed::stream, _ -> false);
+    }
   }
 
   private void tellRevoked(List<Ticket> tickets, BiConsumer<Uri, Set<String>> recorder) {
@@ -233,6 +256,7 @@ final class TicketRevocations {
   private void takeAllRevoked(SecretStore.Kept change) {
     SecretStore.Entry notice = change.after();
     if (notice != null) {
+      endMissedBy(notice);
       long generation = Long.parseLong(notice.value());
       for (Uri realm : realmsOfUser(notice.realm(), notice.id())) {
         records.addLater(realm, Stream.of(RevokedCredentials.USER + notice.id()), generation);

@@ -172,6 +172,55 @@ class TicketRevocationTest extends TicketsFixture {
   }
 
   @Test
+  void revokingAllEndsATicketThatArrivesLaterFromAnotherNode() {
+    Tickets.Issued unknown = issue("bob", TicketScope.LOCAL);
+    SecretStore.Entry inTransit = withhold(secrets.all("ticket").iterator().next());
+    clock.advance(Duration.ofSeconds(1));
+    assertThat(tickets.revokeAll(SHOP, "bob")).isZero();
+    Tickets.Issued later = tickets.issue(forDevice("bob", "phone"));
+
+    deliver(inTransit);
+
+    await().untilAsserted(() -> assertRefused(SHOP, unknown, "it was revoked"));
+    assertThat(tickets.of(SHOP, "bob")).containsExactly(later.ticket());
+  }
+
+  @Test
+  void aLateNoticeOfRevokeAllEndsTheTicketsThatWereIssuedBeforeIt() {
+    Tickets.Issued earlier = issue("ann", TicketScope.SSO);
+    SecretStore.Entry ticket = withhold(secrets.all("ticket").iterator().next());
+    clock.advance(Duration.ofSeconds(1));
+    tickets.revokeAll(BANK, "ann");
+    SecretStore.Entry notice = withhold(secrets.find(BANK, "unarchived_ticket_generation", "ann"));
+    deliver(ticket);
+    Tickets.Issued later =
+        tickets.issue(
+            new TicketRequest(SHOP, "ann", "wampcra", TicketScope.SSO, null, "phone", null));
+
+    deliver(notice);
+
+    await().untilAsserted(() -> assertRefused(SHOP, earlier, "it was revoked"));
+    assertThat(tickets.of(SHOP, "ann")).containsExactly(later.ticket());
+  }
+
+  /** Removes an entry, as if only another node had it. */
+  private SecretStore.Entry withhold(SecretStore.Entry entry) {
+    return secrets.change(
+        writing -> {
+          writing.remove(entry.realm(), entry.kind(), entry.id());
+          return entry;
+        });
+  }
+
+  private void deliver(SecretStore.Entry entry) {
+    secrets.change(
+        writing -> {
+          writing.put(entry);
+          return true;
+        });
+  }
+
+  @Test
   void aLateNoticeOfRevokeAllEndsOnlyOlderTickets() {
     for (Uri realm : List.of(SHOP, BANK, SSO)) { // The clock stands still.
       Tickets.Issued older = issue("ann", TicketScope.SSO);
@@ -181,17 +230,7 @@ class TicketRevocationTest extends TicketsFixture {
       AtomicBoolean isOlderClosed = watchSession(older);
       AtomicBoolean isNewerClosed = watchSession(newer);
 
-      SecretStore.Entry notice = secrets.find(realm, "unarchived_ticket_generation", "ann");
-      secrets.change(
-          writing -> {
-            writing.remove(realm, notice.kind(), notice.id());
-            return true;
-          });
-      secrets.change(
-          writing -> {
-            writing.put(notice);
-            return true;
-          });
+      deliver(withhold(secrets.find(realm, "unarchived_ticket_generation", "ann")));
 
       assertThat(isOlderClosed).isTrue();
       assertThat(isNewerClosed).isFalse();
