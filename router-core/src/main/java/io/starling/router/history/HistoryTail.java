@@ -92,6 +92,9 @@ public final class HistoryTail extends Timer {
     /** Whether a follower has asked for it. That follower may have subscribed after it began. */
     private boolean isRequested;
 
+    private boolean isFetching;
+    private Runnable withdrawFromMemory = () -> {};
+
     Reading(Query query, String user, long unpushedBefore) {
       this.unpushedBefore = unpushedBefore;
       this.user = user;
@@ -100,10 +103,34 @@ public final class HistoryTail extends Timer {
     }
 
     void begin() {
-      pages.memory().forPage(user, this::fetch, this::failed);
+      isFetching = false;
+      if (isNeeded()) {
+        withdrawFromMemory = pages.memory().forPage(user, this::fetch, this::failed);
+      }
+    }
+
+    private boolean isNeeded() {
+      return equals(readings.get(query));
+    }
+
+    /**
+     * Continues at the end of another page that has passed the resting followers. Otherwise each
+     * such page would leave a read behind that waits for memory, and then serves no follower.
+     */
+    private void skipTo(Place end) {
+      if (!isFetching && !isRequested) {
+        readings.remove(query);
+        withdrawFromMemory.run();
+        readSoon(RestingFollowers.shared(end), unpushedBefore);
+      }
     }
 
     private void fetch(Reservation memory) {
+      if (!isNeeded()) {
+        memory.close();
+        return;
+      }
+      isFetching = true;
       EventPage pushed =
           pushes == null || isRequested || unpushedBefore != unpushed
               ? null
@@ -154,6 +181,9 @@ public final class HistoryTail extends Timer {
       // Each follower has to hear of missed events, and to say where a new sequence begins for it.
       boolean isSeamless = page.start().equals(place);
       List<Place> passed = isSeamless ? resting.passedBy(place, page.events()) : List.of();
+      if (!page.events().isEmpty()) {
+        skipWaitingReads(passed, PageDelivery.positionAfter(page));
+      }
       List<Follower> others = new ArrayList<>();
       for (Follower woken :
           isSeamless ? resting.wakeFor(passed, page.events()) : resting.wakeAll(place)) {
@@ -243,11 +273,11 @@ public final class HistoryTail extends Timer {
     private void failed(Refusal refusal) {
       readings.remove(query, this);
       readers.retainAll(followers);
-      if (!hasFailed) {
+      readers.addAll(resting.wakeAll(place));
+      if (!hasFailed && !readers.isEmpty()) { // A deleted history has no followers.
         hasFailed = true;
         LOG.atError().addKeyValue("error", refusal.text()).log("a history cannot be read");
       }
-      readers.addAll(resting.wakeAll(place));
       readers.forEach(reader -> reader.waits(refusal.text()));
       waiting.addAll(readers);
       lookLater();
@@ -313,6 +343,16 @@ public final class HistoryTail extends Timer {
       loop.post(loop, reading::begin, 0);
     } else {
       present.unpushedBefore = Math.min(present.unpushedBefore, unpushedBefore);
+    }
+  }
+
+  private void skipWaitingReads(List<Place> passedGroups, Place end) {
+    for (Place group : passedGroups) {
+      Place from = resting.readFrom(group);
+      Reading overtaken = from == null ? null : readings.get(new Query(from, null));
+      if (overtaken != null) {
+        overtaken.skipTo(end);
+      }
     }
   }
 

@@ -41,10 +41,16 @@ public record ReadMemory(Loop loop, Uri realm) {
     forPage(UserTurns.NODE, then, otherwise);
   }
 
-  /** Reserves the memory for one page of a follower, in its user's turn. */
-  void forPage(String user, Consumer<Reservation> then, Consumer<Refusal> otherwise) {
-    whenGranted(
-        reserve(MemoryHolder.FOLLOWERS, user, FORMS_OF_PAGE * pageBytes()), then, otherwise);
+  /**
+   * Reserves the memory for one page of a follower, in its user's turn.
+   *
+   * @return withdraws the request, unless it has been granted
+   */
+  Runnable forPage(String user, Consumer<Reservation> then, Consumer<Refusal> otherwise) {
+    CompletableFuture<Reservation> granted =
+        reserve(MemoryHolder.FOLLOWERS, user, FORMS_OF_PAGE * pageBytes());
+    whenGranted(granted, then, otherwise);
+    return () -> granted.cancel(false);
   }
 
   /**

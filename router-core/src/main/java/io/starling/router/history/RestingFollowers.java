@@ -104,6 +104,12 @@ final class RestingFollowers {
     return group == null ? null : group.readFrom;
   }
 
+  /** Returns the position from which to read for the group at a position; null if there is none. */
+  @Nullable Place readFrom(Place position) {
+    Group group = groups.get(key(position));
+    return group == null ? null : group.readFrom;
+  }
+
   /** Drops the start time of a position, unless it decides which events follow. */
   static Place shared(Place position) {
     return position.withSince(position.newSequencesSince());

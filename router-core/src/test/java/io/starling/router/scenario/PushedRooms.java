@@ -112,6 +112,10 @@ final class PushedRooms implements AutoCloseable {
       }
     }
 
+    Place position() {
+      return position;
+    }
+
     Client follow(int followed) {
       room = followed;
       String after = events.isEmpty() ? "earliest" : position.text();

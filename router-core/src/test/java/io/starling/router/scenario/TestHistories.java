@@ -26,12 +26,10 @@ import org.jspecify.annotations.Nullable;
 /** The durable histories of a node as the core sees them, without disks. */
 final class TestHistories implements HistoryStorage {
 
-  /** How many events are read at once. */
-  private static final int AT_ONCE = 3;
-
   private final long node;
   private final List<List<EventRun>> told;
   private final List<Numbered> all = new ArrayList<>();
+  private int pageSize = 3;
   private long sequences;
   private long clockAhead;
   private boolean isRestarting;
@@ -86,6 +84,11 @@ final class TestHistories implements HistoryStorage {
   /** Returns how often other nodes have asked this one for events. */
   int parts() {
     return parts;
+  }
+
+  /** Sets how many events are read at once. */
+  void setPageSize(int events) {
+    pageSize = events;
   }
 
   /** Returns how many pages this node has put together from the logs. */
@@ -231,7 +234,7 @@ final class TestHistories implements HistoryStorage {
     private List<EventRun> runs(PageRequest request) {
       TopicPattern topics = request.topics();
       int from = (int) Math.max(firstAfter(request.place()), forgotten + 1);
-      int to = Math.min(events.size(), from - 1 + AT_ONCE);
+      int to = Math.min(events.size(), from - 1 + pageSize);
       List<Integer> numbers =
           IntStream.rangeClosed(from, to)
               .filter(
@@ -300,7 +303,7 @@ final class TestHistories implements HistoryStorage {
       int from = (int) Math.min(firstAfter(request.place()) - 1, events.size());
       List<Integer> numbers =
           IntStream.iterate(from, number -> number > forgotten, number -> number - 1)
-              .limit(Math.min(count, AT_ONCE))
+              .limit(Math.min(count, pageSize))
               .boxed()
               .toList();
       List<Entry> found = numbers.stream().map(number -> events.get(number - 1)).toList();
