@@ -267,8 +267,8 @@ def fill_depot(node: SampledNode) -> dict[str, object]:
         'name': 'labels', 'topic': 'depot.parcels', 'procedure': 'depot.label', 'start': 'earliest', 'attempts': 1, 'dead_letter': 'depot.failed'})
     queue_stops(node)
     with wire.Session(wire.RawSocket(node.address('raw-tcp')), DEPOT) as session:
+        session.publish('depot.parcels', [7])  # First, because the invocation could overtake the acknowledgement.
         session.register('depot.label')
-        session.publish('depot.parcels', [7])
         session.send(wire.ERROR, wire.INVOCATION, session.expect(wire.INVOCATION)[1], {}, 'depot.error.no_paper')
         polling.until(lambda: node.call('starling.consumer.dead_letter.list', DEPOT, 'labels')['args'][0], 'the parcel is a dead letter')
     for procedure, *arguments in (('connector.get', DEPOT, 'billing'), ('connector.reveal_keys', DEPOT, 'webhook-partner'), ('graphql.get', DEPOT, 'depot'),
