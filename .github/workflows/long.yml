@@ -64,8 +64,8 @@ jobs:
           name: reports-${{ matrix.part }}
           path: |
             target/long/*.txt
+            target/long/suite-*
             target/compatibility/*-reports
             target/fresh-machine
             **/target/surefire-reports
             **/target/failsafe-reports
-            dev/e2e/target/results

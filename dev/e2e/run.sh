@@ -7,7 +7,7 @@
 # STARLING_HOME   the packaged tree (default: distribution/target/starling)
 # CI=true         a skipped test or suite is a failure, unless .ci/allowed-skips.txt lists it
 #
-# Reports (JUnit XML) are left in dev/e2e/target/results.
+# Reports (JUnit XML) replace the folder STARLING_E2E_RESULTS, an absolute path (default: dev/e2e/target/results).
 # shellcheck disable=SC2317 # functions are called by traps and by name
 set -uo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -18,7 +18,7 @@ export STARLING_E2E_NODE_OPTS=${STARLING_E2E_NODE_OPTS-$(grep '^-' "$root/dev/ha
 # shellcheck disable=SC2016 # backquotes of Markdown
 STARLING_E2E_FEATURES=$(sed -n 's/^| `\([a-z_]*\)` | [a-z]* | works.*/\1/p' "$root/docs/protocol.md" | sort -u | tr '\n' ' ')
 export STARLING_E2E_FEATURES
-results=$here/target/results
+results=${STARLING_E2E_RESULTS:-$here/target/results}
 python=/usr/bin/python3 # the one that sees Debian's packages
 [[ -x $python ]] || python=python3
 

@@ -25,6 +25,8 @@ RELEASED_SUITES = {
     'compatibility-cluster': {'cluster': 10, 'faults': 10},
     'compatibility-examples': {'pages': 7, 'examples': 8, 'workspace': 6},
 }
+# Otherwise each suite would replace the reports of the one before it.
+KEEP_REPORTS = 'STARLING_E2E_RESULTS="$PWD/{work}"'
 JAVA_TAGS = {'volumes': 'long', 'sweeps': 'sweep'}
 # The step's empty folder is older than its reports, and newer than those of earlier runs.
 CHECK_SKIPS = "find . -name 'TEST-*-long.xml' -newer {work} -exec dev/e2e/report.py {} +"
@@ -42,7 +44,7 @@ def with_providers(steps: Iterable[Step]) -> list[Step]:
 def _parts() -> dict[str, list[Step]]:
     parts: dict[str, list[Step]] = {}
     for part, suites in SUITES.items():
-        parts[part] = [Step(f'suite-{suite}', f'dev/e2e/run.sh {suite}', minutes, [NODE]) for suite, minutes in suites.items()]
+        parts[part] = [Step(f'suite-{suite}', f'{KEEP_REPORTS} dev/e2e/run.sh {suite}', minutes, [NODE]) for suite, minutes in suites.items()]
     for part, suites in RELEASED_SUITES.items():
         parts[part] = [
             Step(f'released-{suite}', f'dev/run compatibility {LAST_RELEASE} {suite}', minutes, [NODE, RELEASE]) for suite, minutes in suites.items()]
