@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +104,8 @@ public record Description(
   public static @Nullable Object value(
       List<? extends @Nullable Object> args, Map<String, ? extends @Nullable Object> kwargs) {
     if (!kwargs.isEmpty()) {
-      return args.isEmpty() ? kwargs : Map.of("args", args, "kwargs", kwargs);
+      // Sorted, so that all nodes name the same part in a refusal.
+      return args.isEmpty() ? kwargs : new TreeMap<>(Map.of("args", args, "kwargs", kwargs));
     }
     return args.size() > 1 ? args : args.isEmpty() ? null : args.getFirst();
   }
