@@ -64,6 +64,7 @@ public final class Simulation {
   private final List<Ready> ready = new ArrayList<>();
   private final PriorityQueue<Timer> timers = new PriorityQueue<>();
   private final List<SimulatedProcess> processes = new ArrayList<>();
+  private final CurrentStep currentStep = new CurrentStep();
   private final RandomGenerator random;
   private final Consumer<String> log;
 
@@ -163,8 +164,8 @@ public final class Simulation {
       running = next.process;
       if (running.isFrozen()) {
         running.whenThawed(() -> ready.add(next));
-      } else {
-        next.continuation.run();
+      } else if (!currentStep.run(running, next.continuation)) {
+        fail(new AssertionError("a thread of " + running + " waits for a monitor of the JDK"));
       }
     }
     if (++steps > STEPS_MAX) {
@@ -263,6 +264,9 @@ public final class Simulation {
   }
 
   void makeReady(SimulatedProcess process, Runnable continuation) {
+    if (currentStep.takes(continuation)) {
+      return;
+    }
     Thread caller = Thread.currentThread();
     if (caller != carrier && !caller.isVirtual()) {
       fail(
