@@ -41,9 +41,14 @@ public final class Harmless {
   private static final Pattern USUAL_SEGMENT =
       Pattern.compile("|v\\d{1,2}|api|rest|graphql|mcp|ws|wamp|oauth2?|token|(web)?hooks?");
 
+  /** Random characters contain many such pairs, so only these count as words. */
+  private static final String SHORT_WORD = "As|At|By|Id|In|Is|Me|Of|On|Or|To|Up";
+
   private static final Pattern WORDS =
       Pattern.compile(
-          "(?:[-_.:~$@]|[A-Z]?[a-z]{2,20}+|(?<![A-Za-z\\d])v?\\d{1,4}+(?![A-Za-z\\d]))*+");
+          "(?:[-_.:~$@]|[A-Z]?[a-z]{2,20}+|"
+              + SHORT_WORD
+              + "|(?<![A-Za-z\\d])v?\\d{1,4}+(?![A-Za-z\\d]))*+");
 
   private static final Pattern AFTER_HOST =
       Pattern.compile("(?i)((?:https?|wss?)://[^/?#\\s]*+)([^\\s\"]++)");
