@@ -71,7 +71,7 @@ SERVICE = """
 import asyncio
 import sys
 
-from e2e.rabbitmq import shop
+import shop
 import starling_wamp
 
 
