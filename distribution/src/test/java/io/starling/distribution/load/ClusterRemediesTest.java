@@ -2,6 +2,7 @@ package io.starling.distribution.load;
 
 import static io.starling.distribution.load.Deployment.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.simulator.InVirtualTime;
 import io.starling.simulator.Simulation;
@@ -9,6 +10,7 @@ import io.starling.testing.LongTier;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,20 +92,26 @@ class ClusterRemediesTest extends AlarmScenarios {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void eitherOfTwoNodesWithDifferentIdsIsRestarted(int restarted) throws Exception {
-    start(2);
-    createRealm();
-    fleet.hosts.forEach(Host::stop);
+    // Nodes that have met once keep the same ids, so these two start apart.
     Simulation.current().cutNetwork("node-0", "node-1");
-    for (Host host : fleet.hosts) {
-      host.start();
-      join(host).subscribe(ORDERS, _ -> {}).join();
-    }
+    Host first = startWithSubscriber(0);
+    startWithSubscriber(1);
+    fleet.hosts.addFirst(first);
     Simulation.current().healNetwork();
     awaitAlarms("ids_differ");
 
     restart(fleet.hosts.get(restarted));
     join(fleet.hosts.get(restarted)).subscribe(ORDERS, _ -> {}).join();
     awaitHealth();
+  }
+
+  /** Starts an empty node as the only host of a new fleet. */
+  private Host startWithSubscriber(int number) throws Exception {
+    fleet = new Fleet(folder, 0, new Random());
+    Host host = fleet.start(Host.member(folder, number, 0).with("bootstrap: true"));
+    createRealm();
+    join(host).subscribe(ORDERS, _ -> {}).join();
+    return host;
   }
 
   @Test
@@ -119,10 +127,11 @@ class ClusterRemediesTest extends AlarmScenarios {
   @Test
   void aWrongSecretIsCorrected() throws Exception {
     Host host = start(2);
-    restart(host, "cluster.secret=the-secret-of-another-cluster");
+    assertThatThrownBy(() -> restart(host, "cluster.secret=the-secret-of-another-cluster"))
+        .hasMessageContaining("the secrets differ");
     fleet.awaitAlarm("node_refused .*secret.*");
 
-    restart(host);
+    host.configure().start();
     awaitHealth();
   }
 
