@@ -42,10 +42,7 @@ final class EarlySends {
   /** Must return before the first entry is sent early. */
   void record() throws IOException {
     if (!isRecorded) {
-      if (!disk.list().contains(FILE)) {
-        disk.create(FILE).close();
-      }
-      disk.syncDirectory();
+      Markers.add(disk, FILE);
       isRecorded = true;
     }
   }

@@ -36,10 +36,7 @@ final class LateStart {
 
   /** Must return before the replica's first entry is written. */
   void record(long number) throws IOException {
-    if (!disk.list().contains(PREFIX + number)) {
-      disk.create(PREFIX + number).close();
-    }
-    disk.syncDirectory();
+    Markers.add(disk, PREFIX + number);
     first = number;
   }
 

@@ -491,8 +491,7 @@ public final class LocalLog {
 
   /** Creates an empty file that stays with the entries, and returns when it is synced. */
   public void addMarker(String name) throws IOException {
-    disk.create(name).close();
-    disk.syncDirectory();
+    Markers.add(disk, name);
   }
 
   void removeMarker(String name) throws IOException {
