@@ -3,38 +3,25 @@ package io.starling.router.dealer;
 import io.starling.router.dealer.PendingCall.Chunk;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
-import io.starling.router.meta.MetaProcedures;
-import io.starling.router.policy.CallPolicies.Active;
 import io.starling.router.policy.RetryBudget.Cause;
-import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Fate;
-import io.starling.router.port.LimitExceeded;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Resource;
 import io.starling.router.port.SendResult;
-import io.starling.router.port.Span;
-import io.starling.router.port.Told;
-import io.starling.router.realm.Decision;
 import io.starling.router.realm.Errors;
-import io.starling.router.realm.ReservedUris;
 import io.starling.router.realm.Rules;
-import io.starling.wamp.message.Call;
-import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.Cancel;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.ErrorDetails;
 import io.starling.wamp.message.Feature;
-import io.starling.wamp.message.InvocationPolicy;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Payload;
-import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.Role;
 import io.starling.wamp.message.WampUris;
-import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
@@ -42,19 +29,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The caller's side of calls on one loop: CALL, CANCEL and the one final answer.
+ * The open calls of the callers on one loop, from their {@linkplain CallAdmission admission} to
+ * their one final answer.
  *
  * <p>Threads: belongs to one loop, that of the caller.
  */
 final class Calls {
 
-  static final String ROUTING_KEY_MISSING =
-      "CALL.Options.rkey is missing; this procedure's policy jump_consistent_hash requires it";
-
   private final Loop loop;
   private final Rules rules;
   private final Procedures procedures;
-  private final MetaProcedures meta;
   private final CallRerouting rerouting;
   private final CalleeMail callees;
   private final Offers offers;
@@ -80,7 +64,6 @@ final class Calls {
       Loop loop,
       Rules rules,
       Procedures procedures,
-      MetaProcedures meta,
       CalleeMail callees,
       PolicyLookup lookup,
       VacancyQuestions vacancies) {
@@ -89,7 +72,6 @@ final class Calls {
     this.loop = loop;
     this.rules = rules;
     this.procedures = procedures;
-    this.meta = meta;
     this.callees = callees;
     this.ended = new EndedCalls(loop, rules);
     this.timeouts = new CallTimeouts(loop, rules);
@@ -146,204 +128,6 @@ final class Calls {
 
   EndedCalls ended() {
     return ended;
-  }
-
-  // --------------------------------------------------------------------------------- calling
-
-  /** Handles CALL: a new one, or the next chunk of one that is open. */
-  void call(Participant caller, Call request) {
-    if (endsForOptions(caller.peer, request)) {
-      return;
-    }
-    PendingCall open = caller.call(request.request());
-    if (open != null) {
-      chunks.next(open, request);
-    } else if (!caller.hasEndedProgressive(request.request())) {
-      begin(caller, request);
-    }
-  }
-
-  private boolean endsForOptions(Peer caller, Call request) {
-    if (request.options().progress()
-        && !caller.has(Role.CALLER, Feature.PROGRESSIVE_CALL_INVOCATIONS)) {
-      caller.violate(
-          request,
-          "CALL.Options.progress: progressive_call_invocations was not announced in HELLO");
-      return true;
-    }
-    return rules.endsForPassthru(
-        caller, Role.CALLER, request.options().passthru(), request, "CALL.Options");
-  }
-
-  private void begin(Participant caller, Call request) {
-    Uri procedure = request.procedure();
-    if (!rules.isValid(procedure, MatchPolicy.EXACT)) {
-      refuse(caller, request, WampUris.INVALID_URI, "not a valid procedure: " + procedure);
-      return;
-    }
-    Uri denial = rules.refusal(caller.peer, Action.CALL, procedure, MatchPolicy.EXACT);
-    if (denial != null) {
-      refuse(caller, request, denial, Decision.message(denial, "call " + procedure));
-    } else if (request.options().discloseMe() && rules.forbidsDisclosure()) {
-      refuse(
-          caller,
-          request,
-          WampUris.OPTION_DISALLOWED_DISCLOSE_ME,
-          "this realm does not allow caller disclosure");
-    } else if (request.options().isPartitioned()
-        && request.options().routingKey() == null
-        && rules.hasBondyOptions()) {
-      refuse(
-          caller,
-          request,
-          WampUris.INVALID_ARGUMENT,
-          "CALL.Options.rkey is missing; runmode partition requires it");
-    } else {
-      enter(caller, request);
-    }
-  }
-
-  private void enter(Participant caller, Call request) {
-    int size = CallSize.of(request.procedure(), request.options());
-    LimitExceeded limitExceeded = caller.peer.enter(Resource.CALLS, caller.callCount(), size);
-    if (limitExceeded == null) {
-      route(caller, request);
-    } else {
-      loop.count(Counter.CALLS_REFUSED_PENDING);
-      refuse(caller, request, Errors.of(MessageType.CALL, request.request(), limitExceeded));
-    }
-  }
-
-  /**
-   * Handles a call of the router itself: no right is asked. Procedures of the router's own are not
-   * called that way, since they judge the sessions that call them.
-   */
-  void callFromInside(Participant caller, Call request) {
-    Uri procedure = request.procedure();
-    if (!caller.peer.runsTask()
-        && (meta.isOfTheCore(procedure) || meta.isInternalService(procedure))) {
-      answerItself(open(caller, request), request);
-    } else if (!rules.isOpenToClients(procedure, MatchPolicy.EXACT)) {
-      refuse(
-          caller,
-          request,
-          WampUris.NO_SUCH_PROCEDURE,
-          "there is no procedure " + procedure + "; the URI is reserved for the router");
-    } else {
-      route(caller, request);
-    }
-  }
-
-  private void route(Participant caller, Call request) {
-    Uri procedure = request.procedure();
-    boolean reserved = ReservedUris.contain(procedure);
-    Registration registration = reserved ? null : procedures.match(procedure);
-    if ((registration == null || registration.isLastResort) && meta.contain(procedure)) {
-      answerItself(open(caller, request), request);
-      return;
-    }
-    Active policy = reserved ? null : attempts.policyOf(caller.peer, request, registration);
-    if (forgesTask(caller.peer, lookup.detailsArg(procedure, policy), request.payload())) {
-      caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
-      refuse(
-          caller,
-          request,
-          WampUris.INVALID_ARGUMENT,
-          "only the router can set the keyword argument that the call policy names in details_arg");
-    } else if (policy != null) {
-      policies().begin(open(caller, request), policy, request.payload());
-    } else if (registration == null) {
-      caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
-      refuseUnknown(caller, request, reserved ? List.of() : loop.nodes().outOfReach());
-    } else if (registration.policy == InvocationPolicy.JUMP_CONSISTENT_HASH
-        && request.options().routingKey() == null) {
-      caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
-      refuse(caller, request, WampUris.INVALID_ARGUMENT, ROUTING_KEY_MISSING);
-    } else {
-      offers.offer(open(caller, request), registration, request.payload());
-    }
-  }
-
-  private boolean forgesTask(Peer caller, @Nullable String keyword, Payload arguments) {
-    try {
-      return keyword != null
-          && !caller.runsTask()
-          && loop.payloads().hasKeyword(arguments, keyword);
-    } catch (ProtocolViolation _) {
-      return true; // The callee's parser may be more lenient.
-    }
-  }
-
-  /** Nobody has registered a procedure, as far as this node can know. */
-  private void refuseUnknown(Participant caller, Call request, List<String> outOfReach) {
-    String text = "no callee has registered " + request.procedure();
-    if (outOfReach.isEmpty()) {
-      refuse(
-          caller,
-          request,
-          Errors.notDispatched(request.request(), WampUris.NO_SUCH_PROCEDURE, text));
-    } else {
-      String nodes = String.join(", ", outOfReach);
-      refuse(
-          caller,
-          request,
-          Errors.notDispatched(
-              request.request(),
-              WampUris.NETWORK_FAILURE,
-              text + " on a reachable node; unreachable nodes: " + nodes));
-    }
-  }
-
-  private PendingCall open(Participant caller, Call request) {
-    loop.count(Counter.CALLS);
-    CallOptions options = request.options();
-    Told told =
-        Told.of(
-            null,
-            rules.trustLevel(caller.peer),
-            options.passthru(),
-            caller.peer.runsTask() ? options.attributes() : rules.relayed(options.attributes()));
-    Span span = trace.call(request.procedure(), told);
-    PendingCall call =
-        new PendingCall(
-            this,
-            caller,
-            request,
-            told.after(span),
-            rules.discloses(
-                caller.peer,
-                Action.CALL,
-                request.procedure(),
-                rules.wantsDisclosure(options.discloseMe(), options.hidesMe())));
-    if (span.isRecorded()) {
-      call.extras().span = span;
-    }
-    attempts.setLimits(call);
-    caller.addCall(call);
-    if (loop.isObserved(realm())) {
-      loop.tell(
-          new Passage(realm(), call.procedure, request, call.from(), Party.ROUTER, Fate.RECEIVED));
-    }
-    return call;
-  }
-
-  /** A call of a procedure of the router's own, which may take its time. */
-  private void answerItself(PendingCall call, Call request) {
-    if (call.timeoutMillis() > 0) {
-      timeouts.start(call);
-    }
-    Call traced = CallTrace.within(call.span(), request);
-    meta.handle(call.caller.peer, traced, new MetaAnswers(this, call));
-  }
-
-  private void refuse(Participant caller, Call request, Uri error, String text) {
-    refuse(caller, request, Errors.of(MessageType.CALL, request.request(), error, text));
-  }
-
-  private void refuse(Participant caller, Call request, Error refusal) {
-    ended.addUntimed(caller, refusal.error());
-    caller.ended(request.request(), request.options());
-    caller.peer.refuse(realm(), request, refusal);
   }
 
   // ------------------------------------------------------------------------- ending early

@@ -35,6 +35,7 @@ public final class Dealer {
 
   private final Registrations registrations;
   private final Procedures procedures;
+  private final CallAdmission admission;
   private final Calls calls;
   private final Invocations invocations;
 
@@ -65,7 +66,8 @@ public final class Dealer {
     vacancies.addTo(meta);
     PolicyLookup lookup = new PolicyLookup(loop, rules, procedures, policies, written);
     this.calls =
-        new Calls(loop, rules, procedures, meta, new CalleeMail(loop, toNodes), lookup, vacancies);
+        new Calls(loop, rules, procedures, new CalleeMail(loop, toNodes), lookup, vacancies);
+    this.admission = new CallAdmission(calls, rules, procedures, meta, lookup);
     this.invocations = new Invocations(loop, rules, new CallerMail(loop, fromNodes));
     ProcedureMeta descriptions = new ProcedureMeta(rules, procedures, written);
     this.registrations =
@@ -150,12 +152,12 @@ public final class Dealer {
 
   /** Handles CALL. */
   public void call(Participant caller, Call request) {
-    calls.call(caller, request);
+    admission.call(caller, request);
   }
 
   /** Handles a call of the router itself, which needs no right. */
   public void callFromInside(Participant caller, Call request) {
-    calls.callFromInside(caller, request);
+    admission.callFromInside(caller, request);
   }
 
   /** Ends an open call because its next chunk is refused. */

@@ -120,7 +120,7 @@ final class PolicyOffers extends Timer {
   private boolean offer(PolicyCall state, Registration candidates, Callee callee, Payload payload) {
     if (candidates.policy == InvocationPolicy.JUMP_CONSISTENT_HASH
         && state.call.options.routingKey() == null) {
-      fail(state, WampUris.INVALID_ARGUMENT, Calls.ROUTING_KEY_MISSING);
+      fail(state, WampUris.INVALID_ARGUMENT, CallAdmission.ROUTING_KEY_MISSING);
       return true;
     }
     state.isIdempotent = lookup.isIdempotent(state, candidates);
