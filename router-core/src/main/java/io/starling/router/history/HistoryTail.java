@@ -348,7 +348,7 @@ public final class HistoryTail extends Timer {
 
   private void skipWaitingReads(List<Place> passedGroups, Place end) {
     for (Place group : passedGroups) {
-      Place from = resting.readFrom(group);
+      Place from = resting.readFromGroupAt(group);
       Reading overtaken = from == null ? null : readings.get(new Query(from, null));
       if (overtaken != null) {
         overtaken.skipTo(end);

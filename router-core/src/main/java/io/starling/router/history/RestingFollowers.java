@@ -105,7 +105,7 @@ final class RestingFollowers {
   }
 
   /** Returns the position from which to read for the group at a position; null if there is none. */
-  @Nullable Place readFrom(Place position) {
+  @Nullable Place readFromGroupAt(Place position) {
     Group group = groups.get(key(position));
     return group == null ? null : group.readFrom;
   }
