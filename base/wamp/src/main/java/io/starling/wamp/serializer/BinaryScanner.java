@@ -121,7 +121,7 @@ final class BinaryScanner implements Scanner {
     in.at = at;
   }
 
-  /** Checks a text of 8 to 32 bytes, in words that can overlap. */
+  /** Checks a string of 8 to 32 bytes, in words that can overlap. */
   private static boolean isAscii(byte[] bytes, int from, int to) {
     long words = Utf8.word(bytes, from) | Utf8.word(bytes, to - Long.BYTES);
     if (to - from > 2 * Long.BYTES) {

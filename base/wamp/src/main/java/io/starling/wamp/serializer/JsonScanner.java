@@ -16,7 +16,7 @@ final class JsonScanner implements Scanner {
 
   private static final int STOP = -1;
 
-  /** Longer texts are left to the reader, whose overhead then does not matter. */
+  /** Longer strings are left to the reader, whose overhead then does not matter. */
   private static final int TEXT_MAX = 8 * Long.BYTES;
 
   private static final int DIGITS_MAX = 3 * Long.BYTES;
