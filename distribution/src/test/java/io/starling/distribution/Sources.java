@@ -28,7 +28,7 @@ public final class Sources {
   }
 
   /** Returns the folders of the modules, relative to the root. */
-  static List<String> modules() {
+  public static List<String> modules() {
     return MODULE.matcher(read(ROOT.resolve("pom.xml"))).results().map(it -> it.group(1)).toList();
   }
 
