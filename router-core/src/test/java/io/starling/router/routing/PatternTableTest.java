@@ -201,6 +201,7 @@ class PatternTableTest {
 
   @Test
   @LongTier
+  @Timeout(300)
   void holdsAMillionEntries() {
     fillAndEmpty(1_000_000);
   }
