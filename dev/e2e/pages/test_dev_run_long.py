@@ -84,12 +84,13 @@ def test_a_missing_prerequisite_fails_only_in_ci(execute, monkeypatch, ci, expec
     assert output.endswith(f'\n0 passed, {counts}\n')
 
 
-@pytest.mark.parametrize('reason,expected', [('io_uring is not available', 0), ('no broker', 1)])
-def test_a_java_step_fails_on_an_unlisted_skip(execute, tmp_path, monkeypatch, reason, expected):
+@pytest.mark.parametrize('outcome,expected', [
+    ('<skipped message="io_uring is not available"/>', 0), ('<skipped message="no broker"/>', 1), ('<failure/>', 1), ('<error/>', 1)])
+def test_a_java_step_fails_on_a_failed_test_or_an_unlisted_skip(execute, tmp_path, monkeypatch, outcome, expected):
     monkeypatch.setenv('CI', 'true')
     (tmp_path / 'dev').symlink_to(ROOT / 'dev')
     (tmp_path / 'TEST-Earlier-long.xml').write_text('<testcase><failure/></testcase>')
-    (tmp_path / 'TEST-New-long.xml').write_text(f'<testcase classname="io.starling.transport.New"><skipped message="{reason}"/></testcase>')
+    (tmp_path / 'TEST-New-long.xml').write_text(f'<testcase classname="io.starling.transport.New">{outcome}</testcase>')
     (tmp_path / 'mvnw').write_text('#!/bin/sh\ntouch -d tomorrow TEST-New-long.xml\n')
     (tmp_path / 'mvnw').chmod(0o755)
     assert execute(STEPS['volumes'])[0] == expected
@@ -113,7 +114,7 @@ def test_a_terminated_run_stops_its_step(tmp_path, read_pipe):
     (tmp_path / 'mvnw').write_text('#!/bin/sh\nexec >pipe\necho "$@"\nsleep 100\n')
     (tmp_path / 'mvnw').chmod(0o755)
     with subprocess.Popen([shutil.copy(ROOT / 'dev/run', tmp_path / 'dev'), 'long', '--step', 'sweeps']) as run:
-        assert read_pipe() == b'-B -Plong verify --fail-at-end -Dgroups=sweep\n'
+        assert read_pipe() == b'-B -Plong verify -Dmaven.test.failure.ignore -Dgroups=sweep\n'
         run.terminate()
         assert read_pipe() == b''
     assert run.returncode == 143

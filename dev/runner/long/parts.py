@@ -28,8 +28,9 @@ RELEASED_SUITES = {
 # Otherwise each suite would replace the reports of the one before it.
 KEEP_REPORTS = 'STARLING_E2E_RESULTS="$PWD/{work}"'
 JAVA_TAGS = {'volumes': 'long', 'sweeps': 'sweep'}
+# The reports decide, because Maven would skip all modules that depend on one with a failed test.
 # The step's empty folder is older than its reports, and newer than those of earlier runs.
-CHECK_SKIPS = "find . -name 'TEST-*-long.xml' -newer {work} -exec dev/e2e/report.py {} +"
+CHECK_REPORTS = "find . -name 'TEST-*-long.xml' -newer {work} -exec dev/e2e/report.py {} +"
 
 
 def with_providers(steps: Iterable[Step]) -> list[Step]:
@@ -51,7 +52,7 @@ def _parts() -> dict[str, list[Step]]:
     for tool in TOOLS.values():
         parts.setdefault(tool.smallest.part, []).append(tool.smallest.step(tool.name))
     for part, tag in JAVA_TAGS.items():
-        parts[part] = [Step(part, f'./mvnw -B -Plong verify --fail-at-end -Dgroups={tag} && {CHECK_SKIPS}', 25)]
+        parts[part] = [Step(part, f'./mvnw -B -Plong verify -Dmaven.test.failure.ignore -Dgroups={tag} && {CHECK_REPORTS}', 25)]
     return {part: with_providers(steps) for part, steps in parts.items()}
 
 
