@@ -9,7 +9,7 @@ import shutil
 
 import pytest
 from e2e.containers.kubernetes import Kubernetes
-from e2e.containers.podman import ROOT, starling_command
+from e2e.containers.podman import DEADLINE, ROOT, starling_command
 
 CHART = ROOT / 'distribution/helm/starling'
 HELM = shutil.which('helm') or ROOT / 'dev/e2e/target/helm/bin/helm'
@@ -29,7 +29,7 @@ def cluster(image):
 
 def helm(kubernetes, verb, *arguments):
     """Returns when all nodes are ready."""
-    kubernetes.run(HELM, verb, 'prod', CHART, '--wait', '--timeout=110s', *arguments)
+    kubernetes.run(HELM, verb, 'prod', CHART, '--wait', f'--timeout={DEADLINE}s', *arguments)
 
 
 def starling(kubernetes, pod, *arguments):
@@ -58,7 +58,7 @@ def test_a_change_restarts_the_nodes_and_keeps_what_they_know(cluster):
     starling(cluster, 'prod-0', 'realm', 'create', 'com.kept')
 
     helm(cluster, 'upgrade', '--reuse-values', '--set=config.log.level=warn')
-    cluster.kubectl('rollout', 'status', 'statefulset/prod', '--timeout=110s')
+    cluster.kubectl('rollout', 'status', 'statefulset/prod', f'--timeout={DEADLINE}s')
 
     assert members(cluster, 'prod-2') == before
     assert 'com.kept' in starling(cluster, 'prod-2', 'realm', 'list')
