@@ -53,9 +53,9 @@ final class UsableRuns {
 
   /**
    * Returns whether only a missing member may have the first events of a sequence. A replica can
-   * start at any number. It knows that it started late only if it has followed the origin, and is
-   * not of an older release. Otherwise the earlier events count as evicted, unless all of their
-   * replicas can be missing.
+   * start at any number. It knows that it started late, unless an older release has created it.
+   * Without that record, the earlier events count as evicted, unless all of their replicas can be
+   * missing.
    */
   private static boolean mayStartEarlier(Collection<DiskRun> runs, boolean canAllBeMissing) {
     if (runs.stream().anyMatch(run -> run.isOwn() || run.from() == 1 || run.previous() != null)) {

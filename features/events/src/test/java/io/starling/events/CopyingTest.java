@@ -15,6 +15,7 @@ import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.store.disk.FileFolder;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -132,6 +133,41 @@ class CopyingTest {
 
     assertThat(withoutWriter.events()).isEmpty();
     assertThat(withWriter.events()).map(PlacedEvent::number).isEqualTo(ids(1, 20));
+  }
+
+  @Test
+  void aNewReaderAlsoWaitsIfTheLaterReplicaHasMovedToOtherNodes() throws IOException {
+    CopiedNode holder = replace(replace(laterReplica()));
+    publisher.leave();
+    other.loseDisk();
+    holder.restart();
+
+    EventPage withoutWriter = firstPage(other, List.of(holder), 1);
+    EventPage withWriter = pageAfter(withoutWriter.start(), other, List.of(holder, publisher), 0);
+
+    assertThat(withoutWriter.events()).isEmpty();
+    assertThat(withWriter.events()).map(PlacedEvent::number).isEqualTo(ids(1, 20));
+  }
+
+  @Test
+  void aNewReaderNeedsNoWriterForAMovedReplicaThatStartsAtTheOldestEvent() throws IOException {
+    publisher.publish(1, 10);
+    assertThat(publisher.published()).isEmpty();
+    publisher.history().clear();
+    publisher.publish(11, 20);
+    assertThat(publisher.published()).isEmpty();
+
+    CopiedNode holder = replace(other);
+
+    assertThat(firstPage(holder, 1).events()).map(PlacedEvent::number).isEqualTo(ids(11, 20));
+  }
+
+  /** Returns a new node, to which a node has handed its replicas before it left. */
+  private CopiedNode replace(CopiedNode leaving) throws IOException {
+    CopiedNode successor = node(0);
+    leaving.storage().handOver();
+    leaving.leave();
+    return successor;
   }
 
   @Test

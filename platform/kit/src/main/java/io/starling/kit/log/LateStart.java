@@ -5,7 +5,7 @@ import io.starling.store.disk.Folder;
 import java.io.IOException;
 
 /**
- * Records that a replica began after entries that its origin still had. A replica whose earlier
+ * Records that a replica began after entries that another node still had. A replica whose earlier
  * entries were evicted looks the same otherwise, but a new reader can start at that one.
  *
  * <p>The record is an empty file whose name ends with the replica's first number.

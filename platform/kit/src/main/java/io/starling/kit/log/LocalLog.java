@@ -440,11 +440,16 @@ public final class LocalLog {
     }
   }
 
-  /** Stores a batch of this replica's origin, and evicts what the origin has evicted. */
-  void followOrigin(ReplicationBatch batch) throws IOException {
-    if (latest() < oldest() && oldest() > batch.oldest()) {
+  /** Must return before the entries of a batch are stored in this replica. */
+  void recordLateStart(ReplicationBatch batch) throws IOException {
+    if (latest() < oldest() && batch.knowsEntriesBefore(oldest())) {
       lateStart.record(oldest());
     }
+  }
+
+  /** Stores a batch of this replica's origin, and evicts what the origin has evicted. */
+  void followOrigin(ReplicationBatch batch) throws IOException {
+    recordLateStart(batch);
     follow(batch.first(), batch.entries());
     lateStart.evictedBefore(batch.oldest());
     evictBefore(batch.oldest());

@@ -225,11 +225,21 @@ final class RepairPass {
           onShortage == null ? 0 : page.stream().mapToLong(it -> it.bytes().length).sum();
       return first < rest.log().oldest()
           ? CompletableFuture.completedFuture(true)
-          : send(to, ReplicationBatch.ofRepair(rest.log().sequence(), first, page))
+          : send(to, batchOf(rest.log(), first, page))
               .thenCombine(context.host().throttle(throttled), (answer, _) -> answer.last >= first);
     } catch (IOException unreadable) {
       return CompletableFuture.failedFuture(unreadable);
     }
+  }
+
+  private ReplicationBatch batchOf(LocalLog log, long first, List<JournalEntry> page)
+      throws IOException {
+    boolean hasEarlier =
+        log.startsLateAt(first)
+            || log.firstUnexpired(context.local().expiredBeforeMillis()) < first;
+    return hasEarlier
+        ? ReplicationBatch.ofLaterRepair(log.sequence(), first, page)
+        : ReplicationBatch.ofRepair(log.sequence(), first, page);
   }
 
   /** Asks the known holders of an entry, and then all other nodes unless enough holders have it. */

@@ -92,6 +92,7 @@ final class ReplicaWriter {
       keep(batch.sequence());
       LocalLog replica = local.repairedFor(batch, ofGeneration);
       synchronized (replica) {
+        replica.recordLateStart(batch);
         replica.follow(batch.first(), batch.entries().subList(0, count));
         return replica.latest();
       }

@@ -14,9 +14,12 @@ import java.util.List;
  *
  *   sender     oldest   latest             without entries, it asks
  *   origin     1..      its last number    for the replica's last number
- *   repair     0        0                  how far the receiver has entries from first on
+ *   repair     0        0 or -1            how far the receiver has entries from first on
  *   scrubber   0        the range's end    for replacements of damaged entries
  * </pre>
+ *
+ * <p>A repair sends -1 if its sender knows of unexpired entries before the batch. Older nodes read
+ * that as 0.
  *
  * @param oldest the number of the origin's oldest entry
  * @param latest the number of the origin's last synced entry
@@ -35,6 +38,8 @@ public record ReplicationBatch(
   /** The answer to an origin's question from a node that knows of a number after its latest. */
   static final long AHEAD = -5;
 
+  private static final long HAS_EARLIER = -1;
+
   private static final int HEADER = 4 * Long.BYTES;
   private static final int ENTRY_HEADER = 2 * Long.BYTES + Integer.BYTES;
 
@@ -44,6 +49,11 @@ public record ReplicationBatch(
 
   static ReplicationBatch ofRepair(long sequence, long first, List<JournalEntry> entries) {
     return new ReplicationBatch(sequence, 0, 0, first, entries);
+  }
+
+  /** Returns a repair of entries that are not the first unexpired ones of their sequence. */
+  static ReplicationBatch ofLaterRepair(long sequence, long first, List<JournalEntry> entries) {
+    return new ReplicationBatch(sequence, 0, HAS_EARLIER, first, entries);
   }
 
   static ReplicationBatch ofDamage(long sequence, Ranges.Range damaged) {
@@ -57,6 +67,11 @@ public record ReplicationBatch(
   /** Returns whether the origin has sent it, so that it has the origin's numbers. */
   public boolean isFromOrigin() {
     return oldest != 0;
+  }
+
+  /** Returns whether its sender knows of entries before a number, where a replica starts. */
+  boolean knowsEntriesBefore(long number) {
+    return isFromOrigin() ? oldest < number : latest == HAS_EARLIER;
   }
 
   /** Returns whether it asks for replacements of damaged entries, or contains them. */
