@@ -15,7 +15,14 @@ public final class CheckBudget {
   /** Of the check that a thread is at. */
   private static final ScopedValue<CheckBudget> PRESENT = ScopedValue.newInstance();
 
+  /**
+   * The work of applying one schema, where a memory limit is the only limit of work. At the usual
+   * price, a check would create several times that limit in garbage before it is refused.
+   */
+  private static final int SCHEMA_WORK_IN_BYTES = 32;
+
   private final Supplier<RuntimeException> end;
+  private final int schemaWork;
   private long left;
   private long workLeft;
 
@@ -31,6 +38,11 @@ public final class CheckBudget {
 
   /** Creates a budget with separate limits for memory and work. */
   public CheckBudget(long size, long work, Supplier<RuntimeException> end) {
+    this(size, work, Evaluation.STEP, end);
+  }
+
+  private CheckBudget(long size, long work, int schemaWork, Supplier<RuntimeException> end) {
+    this.schemaWork = schemaWork;
     this.left = size;
     this.workLeft = work;
     this.end = end;
@@ -45,6 +57,8 @@ public final class CheckBudget {
   public static CheckBudget of(long size, String key, Runnable reached) {
     return new CheckBudget(
         size,
+        size,
+        SCHEMA_WORK_IN_BYTES,
         () -> {
           reached.run();
           return new IllegalArgumentException(
@@ -79,6 +93,11 @@ public final class CheckBudget {
   /** Returns memory that was taken. */
   void release(long size) {
     left += size;
+  }
+
+  /** Counts the work of applying a schema that has a number of assertions. */
+  void spendOnSchema(int assertions) {
+    spend(schemaWork + assertions);
   }
 
   /** Counts work that keeps no memory, and throws if there is too much. */

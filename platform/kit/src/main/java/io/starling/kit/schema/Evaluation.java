@@ -85,7 +85,7 @@ final class Evaluation {
 
   private @Nullable Failure checkOwn(
       CompiledSchema schema, @Nullable Object value, ValueType type) {
-    budget.spend(STEP + schema.assertions.length);
+    budget.spendOnSchema(schema.assertions.length);
     if (schema.isFalse
         || !(schema.types.contains(type) || (isJson && schema.types.contains(type.inJson())))) {
       return Failure.of(schema, schema.isFalse ? Failure.NOTHING : "type", type);

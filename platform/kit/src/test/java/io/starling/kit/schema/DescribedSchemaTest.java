@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -178,6 +180,19 @@ class DescribedSchemaTest {
         .singleElement()
         .asString()
         .contains("agents.check-size");
+  }
+
+  /** Applying a schema keeps no memory, but it creates garbage on a thread that realms share. */
+  @Test
+  void aMebibyteAllowsTensOfThousandsOfSchemasButNotAHundredThousand() {
+    WampSchema schema = CheckBudget.forSchemas().run(() -> WampSchema.read(Map.of("items", TEXT)));
+    IntFunction<List<String>> faultsOfItems =
+        count ->
+            CheckBudget.of(1 << 20, "agents.check-size", () -> {})
+                .run(() -> schema.faults(Collections.nCopies(count, "a")));
+
+    assertThat(faultsOfItems.apply(25_000)).isEmpty();
+    assertThat(faultsOfItems.apply(100_000)).singleElement().asString().contains("check-size");
   }
 
   @Test
