@@ -26,5 +26,6 @@ TOOLS: list[Tool] = [
         Smallest('maintenance', '{work}/site', minutes=4, needs=[NPM])),
     Script(
         'scripts/release', 'Builds all files of a release, and tries each of them',
-        Smallest('release', '{work}', minutes=25, needs=[NPM, PYTHON_CLIENT, program('pydoctor'), program('podman')])),
+        Smallest('release', '{work}', minutes=25, variables='CONTAINERS_CONF="$PWD/dev/e2e/containers/containers.conf"',
+                 needs=[NPM, PYTHON_CLIENT, program('pydoctor'), program('podman')])),
 ]
