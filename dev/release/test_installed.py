@@ -1,6 +1,7 @@
 """Installs each file of a release in a clean place, and runs the quick start there. dev/run release starts these tests."""
 
 import contextlib
+import gzip
 import json
 import os
 import pathlib
@@ -139,9 +140,12 @@ def test_maven_artifacts(url, tmp_path):
 
 
 @needs_podman
-def test_image():
+def test_image(tmp_path):
+    """Unpacks the archive first, because the Podman of Debian 12 cannot load any gzipped image."""
     image = f'localhost/starling:{VERSION}'
-    run('podman', 'load', '--input', file(f'starling-{VERSION}-image-*.tar.gz'))
+    with gzip.open(file(f'starling-{VERSION}-image-*.tar.gz')) as packed, (tmp_path / 'image.tar').open('wb') as unpacked:
+        shutil.copyfileobj(packed, unpacked)
+    run('podman', 'load', '--input', tmp_path / 'image.tar')
     try:
         with container('--read-only', '--cap-drop=all', image) as inside:
             await_success(*inside, 'starling', 'health')
