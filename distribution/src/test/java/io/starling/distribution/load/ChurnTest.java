@@ -4,6 +4,7 @@ import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
 import io.starling.testing.Seeds;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ class ChurnTest {
 
   @Test
   @LongTier
+  @Tag("churn")
   void aThousandCyclesCostWhatAHundredDo(@TempDir Path folder) throws Exception {
     Sweeps.runOnce(Churn.class, folder, "100 to 1000", Seeds.first());
   }
