@@ -70,6 +70,11 @@ class DetoursSimulationTest {
     Seeds.sweep(SEEDS, seed -> trouble(seed));
   }
 
+  @Test
+  void aCarrierBehindAnUnnoticedCutIsNotTheOnlyOneTried() {
+    trouble(3018110604L);
+  }
+
   private static void trouble(long seed) {
     Simulation simulation = new Simulation(seed);
     int size = 3 + simulation.random().nextInt(NODES_MAX - 2);
@@ -102,9 +107,7 @@ class DetoursSimulationTest {
     for (SimulatedNode one : simulation.running()) {
       for (SimulatedNode other : simulation.running()) {
         boolean haveNeighbour =
-            simulation.running().stream()
-                .anyMatch(
-                    by -> network.isLinkedStraight(one, by) && network.isLinkedStraight(by, other));
+            simulation.running().stream().anyMatch(by -> network.canCarry(one, other, by));
         if (one != other && haveNeighbour) {
           assertThat(network.isLinked(one, other)).as("%s and %s are linked", one, other).isTrue();
           assertThat(MembersProgram.of(one).table().get(one.identity().id()).missing())

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -334,11 +335,19 @@ public final class Network {
     return links.containsKey(new Pair(one, other)) || links.containsKey(new Pair(other, one));
   }
 
+  /**
+   * Returns whether a handshake can pass through a carrier. Its links are not enough, because a cut
+   * of an idle link can go unnoticed for minutes.
+   */
+  public boolean canCarry(SimulatedNode one, SimulatedNode other, SimulatedNode by) {
+    return Stream.of(one, other)
+        .allMatch(end -> isLinkedStraight(end, by) && !isCut(end, by) && !isCut(by, end));
+  }
+
   /** A node asks another one to carry a link to a third one. */
   public void carry(SimulatedNode from, SimulatedNode to, SimulatedNode by) {
     probe(to, from.identity().id());
-    if (isLinkedStraight(from, by)
-        && isLinkedStraight(by, to)
+    if (canCarry(from, to, by)
         && !isLinked(from, to.identity().id())
         && !isLinked(to, from.identity().id())
         && to.isRunning()
