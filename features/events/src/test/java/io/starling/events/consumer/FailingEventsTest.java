@@ -100,9 +100,6 @@ class FailingEventsTest {
   void eventsInFlightDuringACrashAreNotDeadLetteredWithItsCause() {
     shop.create("attempts", 1, "dead_letter", DEAD_LETTERS, "window", 3);
     List<Map<String, ?>> letters = shop.deadLetters();
-    for (long number = 1; number <= 3; number++) {
-      shop.history.publish(number, Map.of("number", number));
-    }
     Set<Object> inFlight = ConcurrentHashMap.newKeySet();
     try (WampClient worker = shop.join()) {
       worker
@@ -113,6 +110,10 @@ class FailingEventsTest {
                 return new CompletableFuture<>();
               })
           .join();
+      // If one call came before the registration, its retry would wait for the other two.
+      for (long number = 1; number <= 3; number++) {
+        shop.history.publish(number, Map.of("number", number));
+      }
       await().until(() -> inFlight.size() == 3);
       kill(worker);
     }
