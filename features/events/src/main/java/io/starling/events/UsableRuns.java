@@ -53,8 +53,8 @@ final class UsableRuns {
 
   /**
    * Returns whether only a missing member may have the first events of a sequence. A replica can
-   * start at any number. It knows that it started late, unless an older release has created it.
-   * Without that record, the earlier events count as evicted, unless all of their replicas can be
+   * start at any number. It reports that it started late, unless its node runs an older release.
+   * Without that report, the earlier events count as evicted, unless all of their replicas can be
    * missing.
    */
   private static boolean mayStartEarlier(Collection<DiskRun> runs, boolean canAllBeMissing) {

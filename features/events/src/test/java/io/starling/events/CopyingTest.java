@@ -16,11 +16,14 @@ import io.starling.store.disk.FileFolder;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -160,6 +163,62 @@ class CopyingTest {
     CopiedNode holder = replace(other);
 
     assertThat(firstPage(holder, 1).events()).map(PlacedEvent::number).isEqualTo(ids(11, 20));
+  }
+
+  @Test
+  void aLaterReplicaOfAnOlderReleaseLearnsOfTheEarlierEventsFromItsWriter() {
+    CopiedNode third = laterReplica();
+    third.restart(CopyingTest::deleteLateStarts);
+
+    publisher.publish(21, 30);
+    assertThat(publisher.published()).isEmpty();
+    publisher.leave();
+    other.loseDisk();
+    third.restart();
+
+    EventPage withoutWriter = firstPage(other, List.of(third), 1);
+    EventPage withWriter = pageAfter(withoutWriter.start(), other, List.of(third, publisher), 0);
+    assertThat(withoutWriter.events()).isEmpty();
+    assertThat(withWriter.events()).map(PlacedEvent::number).isEqualTo(ids(1, 30));
+  }
+
+  @Test
+  void aLaterReplicaOfAnOlderReleaseNeedsNoNewEventToLearnOfTheEarlierOnes() {
+    CopiedNode third = laterReplica();
+    third.restart(CopyingTest::deleteLateStarts);
+
+    publisher.restart();
+    other.comeBack();
+
+    await().untilAsserted(() -> assertThat(firstPage(third, 1).events()).isEmpty());
+  }
+
+  @Test
+  void aReplicaOfAnOlderReleaseThatStartsAtTheOldestEventNeedsNoWriter() {
+    publisher.publish(1, 10);
+    assertThat(publisher.published()).isEmpty();
+    publisher.history().clear();
+    publisher.publish(11, 15);
+    assertThat(publisher.published()).isEmpty();
+    other.restart(CopyingTest::deleteLateStarts);
+
+    publisher.publish(16, 20);
+    assertThat(publisher.published()).isEmpty();
+
+    assertThat(firstPage(other, 1).events()).map(PlacedEvent::number).isEqualTo(ids(11, 20));
+  }
+
+  /** Leaves a node's replicas as older releases wrote them. */
+  private static void deleteLateStarts(Path data) {
+    try (Stream<Path> files = Files.walk(data)) {
+      for (Path file : files.toList()) {
+        if (file.getFileName().toString().startsWith("late-start-")) {
+          Files.delete(file);
+        }
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   /** Returns a new node, to which a node has handed its replicas before it left. */

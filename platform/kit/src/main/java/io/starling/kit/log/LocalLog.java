@@ -442,8 +442,24 @@ public final class LocalLog {
 
   /** Must return before the entries of a batch are stored in this replica. */
   void recordLateStart(ReplicationBatch batch) throws IOException {
-    if (latest() < oldest() && batch.knowsEntriesBefore(oldest())) {
+    if (has(oldest())) {
+      recoverLateStart(batch);
+    } else if (batch.knowsEntriesBefore(oldest())) {
       lateStart.record(oldest());
+    } else {
+      lateStart.recordNone();
+    }
+  }
+
+  /** Learns from any batch of its sequence whether a replica without that record began late. */
+  void recoverLateStart(ReplicationBatch batch) throws IOException {
+    if (lateStart.isRecorded() || !has(oldest())) {
+      return;
+    }
+    if (batch.knowsEntriesBefore(oldest())) {
+      lateStart.record(oldest());
+    } else if (batch.isFromOrigin()) { // Any other sender may lack the earlier entries too.
+      lateStart.recordNone();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.starling.kit.log;
 
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,7 @@ final class ReplicaWriter {
       if (repaired.differs(batch)) {
         return ReplicationBatch.DIVERGED;
       }
+      recoverLateStart(repaired, batch);
     }
     LocalLog replica = local.replicaFor(batch, ofGeneration);
     if (replica == null) {
@@ -63,16 +65,30 @@ final class ReplicaWriter {
     if (mine.sequence() == batch.sequence()) {
       return answerAsOrigin(mine, batch);
     }
+    List<LocalLog> replicas =
+        local.replicas().stream().filter(it -> it.sequence() == batch.sequence()).toList();
+    for (LocalLog replica : replicas) {
+      recoverLateStart(replica, batch);
+    }
     long missing = batch.entries().size();
-    for (LocalLog replica : local.replicas()) {
-      if (replica.sequence() == batch.sequence() && replica.has(batch.first())) {
+    for (LocalLog replica : replicas) {
+      if (replica.has(batch.first())) {
         return replica.latest();
       }
-      if (replica.sequence() == batch.sequence() && replica.oldest() > batch.first()) {
+      if (replica.oldest() > batch.first()) {
         missing = Math.min(missing, replica.oldest() - batch.first());
       }
     }
     return missing == 0 ? batch.first() - 1 : storeApart(batch, (int) missing, ofGeneration);
+  }
+
+  private static void recoverLateStart(LocalLog replica, ReplicationBatch batch)
+      throws IOException {
+    synchronized (replica) {
+      if (!replica.isClosed()) {
+        replica.recoverLateStart(batch);
+      }
+    }
   }
 
   /** An origin vouches for no entry that it has lost, or has sent but not yet written. */

@@ -71,7 +71,10 @@ public record ReplicationBatch(
 
   /** Returns whether its sender knows of entries before a number, where a replica starts. */
   boolean knowsEntriesBefore(long number) {
-    return isFromOrigin() ? oldest < number : latest == HAS_EARLIER;
+    if (isFromOrigin()) {
+      return oldest < number;
+    }
+    return first < number || (first == number && latest == HAS_EARLIER);
   }
 
   /** Returns whether it asks for replacements of damaged entries, or contains them. */
