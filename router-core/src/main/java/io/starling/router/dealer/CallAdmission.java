@@ -42,6 +42,8 @@ final class CallAdmission {
 
   static final String ROUTING_KEY_MISSING =
       "CALL.Options.rkey is missing; this procedure's policy jump_consistent_hash requires it";
+  private static final String FORGED_TASK =
+      "only the router can set the keyword argument that the call policy names in details_arg";
 
   private final Calls calls;
   private final Loop loop;
@@ -154,21 +156,15 @@ final class CallAdmission {
     }
     Active policy = reserved ? null : calls.attempts().policyOf(caller.peer, request, registration);
     if (forgesTask(caller.peer, lookup.detailsArg(procedure, policy), request.payload())) {
-      caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
-      refuse(
-          caller,
-          request,
-          WampUris.INVALID_ARGUMENT,
-          "only the router can set the keyword argument that the call policy names in details_arg");
+      releaseAndRefuse(caller, request, invalidArgument(request, FORGED_TASK));
     } else if (policy != null) {
       calls.policies().begin(open(caller, request), policy, request.payload());
     } else if (registration == null) {
-      caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
-      refuseUnknown(caller, request, reserved ? List.of() : loop.nodes().outOfReach());
+      List<String> outOfReach = reserved ? List.of() : loop.nodes().outOfReach();
+      releaseAndRefuse(caller, request, unregistered(request, outOfReach));
     } else if (registration.policy == InvocationPolicy.JUMP_CONSISTENT_HASH
         && request.options().routingKey() == null) {
-      caller.peer.leave(Resource.CALLS, CallSize.of(procedure, request.options()));
-      refuse(caller, request, WampUris.INVALID_ARGUMENT, ROUTING_KEY_MISSING);
+      releaseAndRefuse(caller, request, invalidArgument(request, ROUTING_KEY_MISSING));
     } else {
       calls.offers().offer(open(caller, request), registration, request.payload());
     }
@@ -184,24 +180,20 @@ final class CallAdmission {
     }
   }
 
-  /** Refuses a call for which this node knows no registration. */
-  private void refuseUnknown(Participant caller, Call request, List<String> outOfReach) {
+  /** Returns the error for a call for which this node knows no registration. */
+  private static Error unregistered(Call request, List<String> outOfReach) {
     String text = "no callee has registered " + request.procedure();
     if (outOfReach.isEmpty()) {
-      refuse(
-          caller,
-          request,
-          Errors.notDispatched(request.request(), WampUris.NO_SUCH_PROCEDURE, text));
-    } else {
-      String nodes = String.join(", ", outOfReach);
-      refuse(
-          caller,
-          request,
-          Errors.notDispatched(
-              request.request(),
-              WampUris.NETWORK_FAILURE,
-              text + " on a reachable node; unreachable nodes: " + nodes));
+      return Errors.notDispatched(request.request(), WampUris.NO_SUCH_PROCEDURE, text);
     }
+    return Errors.notDispatched(
+        request.request(),
+        WampUris.NETWORK_FAILURE,
+        text + " on a reachable node; unreachable nodes: " + String.join(", ", outOfReach));
+  }
+
+  private static Error invalidArgument(Call request, String text) {
+    return Errors.of(MessageType.CALL, request.request(), WampUris.INVALID_ARGUMENT, text);
   }
 
   private PendingCall open(Participant caller, Call request) {
@@ -245,6 +237,12 @@ final class CallAdmission {
     }
     Call traced = CallTrace.within(call.span(), request);
     meta.handle(call.caller.peer, traced, new MetaAnswers(calls, call));
+  }
+
+  /** Refuses a call that already counts against its caller's limits. */
+  private void releaseAndRefuse(Participant caller, Call request, Error refusal) {
+    caller.peer.leave(Resource.CALLS, CallSize.of(request.procedure(), request.options()));
+    refuse(caller, request, refusal);
   }
 
   private void refuse(Participant caller, Call request, Uri error, String text) {
