@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -258,14 +259,28 @@ public final class Membership implements Plane<MemberMessage> {
     for (Member member : news.members()) {
       UUID id = member.id();
       if (before.get(id) == null && !id.equals(self) && !linked.contains(id)) {
-        expect(id, now + PATIENCE_AT_FIRST, out);
+        expectFirstLink(id, now, out);
       }
     }
+    recordMissing();
     tellOwn(out);
     relay(news, before, out);
     long members = table.members().size();
     nextRound = now + Math.min(members * members * PAUSE_PER_PAIR, PAUSE_MAX);
     isRoundWanted = false;
+  }
+
+  /**
+   * Waits for the first link to a member, unless all linked nodes miss that member. While this node
+   * waits, the link counts as present, so every node would take a dead member to be up.
+   */
+  private void expectFirstLink(UUID node, long now, Effects<MemberMessage> out) {
+    List<Member> witnesses = linked.stream().map(table::get).filter(Objects::nonNull).toList();
+    if (!witnesses.isEmpty() && witnesses.stream().allMatch(it -> it.missing().contains(node))) {
+      missing.add(node);
+    } else {
+      expect(node, now + PATIENCE_AT_FIRST, out);
+    }
   }
 
   /** Sends records to the nodes that their origins cannot reach, and removals to all nodes. */
@@ -355,7 +370,11 @@ public final class Membership implements Plane<MemberMessage> {
       surpass(before, own.life());
     }
     missing.removeAll(table.forgotten());
-    if (!missing.equals(own().missing())) {
+    recordMissing();
+  }
+
+  private void recordMissing() {
+    if (!isForgotten() && !missing.equals(own().missing())) {
       change(own().withMissing(missing));
     }
   }

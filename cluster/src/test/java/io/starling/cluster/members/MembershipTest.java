@@ -68,6 +68,29 @@ class MembershipTest implements Effects<MemberMessage> {
         .allMatch(record -> record.missing().isEmpty());
   }
 
+  /** A dead member's record cannot miss a node that joined later, so only that node can say so. */
+  @Test
+  void aNewNodeDoesNotMakeADeadMemberLookAlive() {
+    Member dead = record(NODES - 1, 1, 1, 0);
+    MemberTable cluster =
+        MemberTable.of(List.of(record(0, 1, 2, 1), record(2, 1, 2, 1), dead), List.of());
+    Membership joining =
+        new Membership(record(3, 1, 1, 0), MemberTable.EMPTY, new SplittableRandom(1));
+    joining.linked(ORIGIN, now, this);
+    sentToOrigin.clear();
+
+    joining.received(ORIGIN, new Told(cluster, true), now, this);
+
+    assertThat(joining.up()).containsExactly(ORIGIN, id(2), id(3));
+    assertThat(sentToOrigin)
+        .filteredOn(record -> record.id().equals(id(3)))
+        .isNotEmpty()
+        .allSatisfy(record -> assertThat(record.missing()).containsExactly(dead.id()));
+
+    joining.linked(dead.id(), now + Duration.ofSeconds(1).toNanos(), this);
+    assertThat(joining.up()).contains(dead.id());
+  }
+
   /** Returns the nodes that the record is relayed to. */
   private List<UUID> receive(Member record) {
     informed.clear();
