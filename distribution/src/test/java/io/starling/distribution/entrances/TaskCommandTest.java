@@ -48,7 +48,8 @@ class TaskCommandTest extends TaskCluster {
     assertThat(run("task list shop --state failed"))
         .contains(id, "jobs.error.paper")
         .hasLineCount(2);
-    assertThat(run("why task shop " + id)).contains("has failed with jobs.error.paper");
+    assertThat(run("why task shop " + id))
+        .contains("has failed with jobs.error.paper", "starling task inspect");
     assertThat(run("task get shop " + id))
         .contains("failed")
         .doesNotContain("letter", "out of paper");
@@ -69,6 +70,19 @@ class TaskCommandTest extends TaskCluster {
             """);
     assertThat(run("task cancel shop " + id))
         .isEqualTo("1 starling: the task has already completed\n");
+  }
+
+  @Test
+  void whyNamesTheErrorOfARetriedTaskWithoutItsMessage() throws InterruptedException {
+    BlockingQueue<Attempt> attempts = work("jobs.open.scan");
+    String id = start("jobs.open.scan");
+    attempts.take().fail("starling.error.retry");
+    Attempt second = attempts.take();
+
+    assertThat(run("why task shop " + id))
+        .contains("the last attempt failed with starling.error.retry", "starling task inspect")
+        .doesNotContain("out of paper");
+    second.result().complete("scanned");
   }
 
   @Test

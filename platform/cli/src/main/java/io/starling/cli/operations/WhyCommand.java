@@ -159,6 +159,12 @@ public final class WhyCommand {
       if (task.get("waiting") instanceof Map<?, ?> waiting) {
         terminal.print("  " + waiting.get("reason") + ": " + Table.text(waiting.get("message")));
       }
+      if (task.get("last_error") instanceof Map<?, ?> error) {
+        terminal.print("  the last attempt failed with " + Table.text(error.get("uri")));
+      }
+      if (task.containsKey("last_error") || "failed".equals(task.get("state"))) {
+        terminal.print("  'starling task inspect' shows the error's message");
+      }
       return ExitCode.DONE;
     }
   }
