@@ -149,7 +149,12 @@ public final class RetainedWrites {
       }
       if (given < revision(publication.topic())) {
         return new Failure(
-            WampUris.STALE_REVISION, publication.topic() + " has a higher revision than " + given);
+            WampUris.STALE_REVISION,
+            publication.topic()
+                + " has a higher revision than "
+                + given
+                + "; if the writer's database was restored, use 'starling retained delete'"
+                + " with --reset-revisions");
       }
     }
     if (!isStored(options)) {
