@@ -31,6 +31,16 @@ public record Census(
   /** How long clients have to read an error before it needs an operator. */
   private static final long UNREAD_MILLIS = 10_000;
 
+  /** A task that has failed this often suggests more than a brief fault. */
+  private static final int REPEATED_FAILURES = 3;
+
+  /** How long a completed task shows that its procedure works. */
+  private static final long PROGRESS_MILLIS = 60_000;
+
+  private static final String KEEPS_FAILING =
+      "attempts keep failing, and no task has completed in the last minute; 'starling task inspect'"
+          + " shows a waiting task's last error";
+
   /** The tasks of one procedure. */
   public static final class Row {
 
@@ -38,6 +48,8 @@ public record Census(
     private String problem = "";
     private long blockedMillis;
     private boolean isHeld;
+    private boolean hasRepeatedFailures;
+    private boolean hasProgress;
     private long unread;
     private @Nullable TaskState firstUnread;
 
@@ -47,7 +59,7 @@ public record Census(
 
     /** Returns why tasks are blocked; empty if none is. */
     public String problem() {
-      return problem;
+      return problem.isEmpty() && hasRepeatedFailures && !hasProgress ? KEEPS_FAILING : problem;
     }
 
     /** Returns how long the oldest blocked task has been due. */
@@ -77,7 +89,7 @@ public record Census(
       if (isHeld) {
         return Status.State.PAUSED;
       }
-      if (!problem.isEmpty()) {
+      if (!problem().isEmpty()) {
         return Status.State.BLOCKED;
       }
       return count(Phase.WAITING) + count(Phase.RUNNING) > 0
@@ -93,8 +105,8 @@ public record Census(
         view.put(phase.label(), count(phase));
       }
       view.put("node", node);
-      if (!problem.isEmpty()) {
-        view.put("problem", problem);
+      if (!problem().isEmpty()) {
+        view.put("problem", problem());
       }
       return view;
     }
@@ -117,6 +129,10 @@ public record Census(
       Phase phase = dispatcher.phaseOf(task);
       Row row = rows.computeIfAbsent(task.procedure().text(), _ -> new Row());
       row.counts.merge(phase, 1L, Long::sum);
+      row.hasRepeatedFailures |= phase == Phase.WAITING && state.failures() >= REPEATED_FAILURES;
+      row.hasProgress |=
+          phase == Phase.RUNNING
+              || (phase == Phase.COMPLETED && now - state.updated() < PROGRESS_MILLIS);
       if (state.isUnreadFailure() && now - state.updated() >= UNREAD_MILLIS) {
         row.addUnread(state, context.application());
       }

@@ -5,10 +5,13 @@ import static io.starling.tasks.run.SimulatedCluster.KEPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.kit.attempt.Verdict.Cause;
+import io.starling.kit.report.Status.State;
 import io.starling.router.policy.TaskPolicy;
 import io.starling.tasks.state.Caller;
+import io.starling.tasks.state.Phase;
 import io.starling.wamp.message.WampUris;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +63,39 @@ class FailedAttemptsTest {
     cluster.time.advance(1_000);
     assertThat(get(poison)).contains("attempts_exhausted");
     assertThat(get(healthy)).contains("state=running");
+  }
+
+  @Test
+  void aProcedureIsBlockedWhileItsAttemptsKeepFailingAndNoTaskCompletes() {
+    application.policies.put(KEPT, new TaskPolicy(100, DAY, null, 4, DAY, null));
+    cluster.startNodes(1);
+    application.worker =
+        call -> call.end(Signal.Failed.of(Cause.ERROR, WampUris.TIMEOUT, "no answer"));
+    start();
+    cluster.time.advance(2_000);
+    assertThat(status().state()).isEqualTo(State.FLOWING);
+
+    cluster.time.advance(20_000);
+    assertThat(status().state()).isEqualTo(State.BLOCKED);
+    assertThat(status().problem()).contains("attempts keep failing");
+
+    Consumer<SimulatedApplication.Call> failing = application.worker;
+    application.worker =
+        call -> {
+          application.worker = failing;
+          call.complete("sent");
+        };
+    start();
+    cluster.time.advance(20_000);
+    assertThat(status().count(Phase.WAITING)).isEqualTo(1);
+    assertThat(status().state()).isEqualTo(State.FLOWING);
+
+    cluster.time.advance(60_000);
+    assertThat(status().state()).isEqualTo(State.BLOCKED);
+  }
+
+  private Census.Row status() {
+    return cluster.runner().tasks().census().procedures().get(KEPT);
   }
 
   private UUID start() {
