@@ -44,6 +44,12 @@ expensiveTest('a TypeScript project serves its page, and follows edits of its se
   writeFileSync(join(folder, 'service/main.ts'), read(folder, 'service/main.ts').replace('is ready', 'has changed'))
   await terminal.expect('The service has changed.')
 
+  writeFileSync(join(folder, 'web/.env'), 'VITE_TITLE=Chat\n')
+  await terminal.expect('server restarted')
+  await fetch(`${url}main.tsx`)
+  writeFileSync(join(folder, 'service/main.ts'), read(folder, 'service/main.ts').replace('has changed', 'is still watched'))
+  await terminal.expect('The service is still watched.')
+
   const contract = read(folder, 'contract.yaml')
   writeFileSync(join(folder, 'contract.yaml'), contract.replace('topics:', 'topcs:'))
   await terminal.expect('Fix contract.yaml, and save it again.')

@@ -1,7 +1,7 @@
 // `npm start`: runs the node, the service and the page until Ctrl-C.
 import { watchFile, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { createServer } from 'vite'
+import { createServer, type ViteDevServer } from 'vite'
 import { port, startBackend } from './backend'
 
 const consolePort = port + 100
@@ -10,25 +10,30 @@ const portAdvice = `To use other ports, run: PORT=${port + 1} npm start`
 const { node, loadContract, restartService, stop } = await startBackend('data', consolePort).catch(
   (error) => {
     console.error(error.message)
-    if (/in use/i.test(error.message)) console.error(portAdvice)
+    if (/listener .*in use/.test(error.message)) console.error(portAdvice)
     process.exit(1)
   },
 )
 writeFileSync('data/url', `ws://127.0.0.1:${consolePort}/ws\n`) // Commands such as `starling status` read it.
 
+// Vite calls this again when it restarts, because it then has a new watcher.
+function watchService({ watcher }: ViteDevServer) {
+  watcher.add([resolve('service'), resolve('api.ts')]).on('change', (file) => {
+    const isServiceCode = file.startsWith(resolve('service')) && /\.(ts|py)$/.test(file)
+    if (isServiceCode || file === resolve('api.ts')) restartService()
+  })
+}
+
 const web = await createServer({
   root: 'web',
   clearScreen: false,
+  plugins: [{ name: 'watch-service', configureServer: watchService }],
   server: {
     port,
     strictPort: true,
     proxy: { '/ws': { target: new URL(node.url).origin, ws: true } },
     fs: { allow: ['.', '../api.ts', '../node_modules'] }, // The folder data contains secrets.
   },
-})
-web.watcher.add([resolve('service'), resolve('api.ts')]).on('change', (file) => {
-  const isServiceCode = file.startsWith(resolve('service')) && /\.(ts|py)$/.test(file)
-  if (isServiceCode || file === resolve('api.ts')) restartService()
 })
 
 // Loads run one after another, so the last save wins. Polling also notices a file that is replaced.
