@@ -25,6 +25,11 @@ policies:
   - name: mail
     uri: app.send_mail
     durable: true
-    tasks: {retry_errors: true, attempts: 10, backoff: [1s, 10s, 1m, 10m]}
+    tasks:
+      retry_errors: true
+      attempts: 10
+      backoff: [1s, 10s, 1m, 10m]
+      timeout: 2m # Retries an attempt that hangs.
+      keep: 7d # A mail that fails on Friday can still be retried on Monday.
 validations:
   - {mode: enforce}
