@@ -5,25 +5,32 @@ CREATE TABLE IF NOT EXISTS messages (
   author text NOT NULL,
   text text NOT NULL,
   mailed boolean NOT NULL DEFAULT false,
+  mail_key uuid NOT NULL DEFAULT gen_random_uuid(), -- Starling keeps one task for each key.
   UNIQUE (author, request)
 );
 
 -- A revision keeps an older version of a row from replacing a newer one in the live list.
 CREATE SEQUENCE IF NOT EXISTS revisions;
 
+-- A row's key in the live list. To give each team its own list, put the team before the id.
+CREATE OR REPLACE FUNCTION topic_of(message messages) RETURNS text LANGUAGE sql AS $$
+  SELECT 'app.messages.' || message.id
+$$;
+
 -- Starling sees the outbox's rows only if the transaction commits.
 CREATE OR REPLACE FUNCTION publish_message() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-  IF TG_OP = 'DELETE' THEN
+  IF TG_OP = 'DELETE' OR (TG_OP = 'UPDATE' AND topic_of(OLD) <> topic_of(NEW)) THEN
     INSERT INTO starling_outbox (action, topic, revision)
-    VALUES ('remove', 'app.messages.' || OLD.id, nextval('revisions'));
-  ELSE
+    VALUES ('remove', topic_of(OLD), nextval('revisions'));
+  END IF;
+  IF TG_OP <> 'DELETE' THEN
     INSERT INTO starling_outbox (action, topic, revision, args)
-    VALUES ('set', 'app.messages.' || NEW.id, nextval('revisions'), json_build_array(
+    VALUES ('set', topic_of(NEW), nextval('revisions'), json_build_array(
       json_build_object('id', NEW.id, 'author', NEW.author, 'text', NEW.text, 'mailed', NEW.mailed)));
   END IF;
   IF TG_OP = 'INSERT' THEN
-    INSERT INTO starling_outbox (action, topic, kwargs)
-    VALUES ('task', 'app.send_mail', json_build_object('id', NEW.id));
+    INSERT INTO starling_outbox (action, topic, key, kwargs)
+    VALUES ('task', 'app.send_mail', NEW.mail_key, json_build_object('id', NEW.id));
   END IF;
   RETURN NULL;
 END $$;
@@ -31,9 +38,19 @@ END $$;
 CREATE OR REPLACE TRIGGER publish AFTER INSERT OR UPDATE OR DELETE ON messages
 FOR EACH ROW EXECUTE FUNCTION publish_message();
 
--- Refills the live list and restarts the unsent mails, after Starling's data was deleted or restored.
+-- TRUNCATE fires no row trigger, so it would leave the rows in the live list.
+CREATE OR REPLACE FUNCTION remove_messages() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+  INSERT INTO starling_outbox (action, topic, revision)
+  SELECT 'remove', topic_of(messages), nextval('revisions') FROM messages;
+  RETURN NULL;
+END $$;
+
+CREATE OR REPLACE TRIGGER remove BEFORE TRUNCATE ON messages EXECUTE FUNCTION remove_messages();
+
+-- Refills the live list and starts the missing mail tasks. After you restore Starling or this database,
+-- first empty the list: starling retained delete app app.messages. --match prefix --reset-revisions
 CREATE OR REPLACE PROCEDURE republish() LANGUAGE sql AS $$
   UPDATE messages SET text = text;
-  INSERT INTO starling_outbox (action, topic, kwargs)
-  SELECT 'task', 'app.send_mail', json_build_object('id', id) FROM messages WHERE NOT mailed;
+  INSERT INTO starling_outbox (action, topic, key, kwargs)
+  SELECT 'task', 'app.send_mail', mail_key, json_build_object('id', id) FROM messages WHERE NOT mailed;
 $$;

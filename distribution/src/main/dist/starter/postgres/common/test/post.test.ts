@@ -25,13 +25,20 @@ test('a message is stored once, listed and mailed', { timeout: 300_000 }, async 
   await database.execute(`ALTER TABLE messages DISABLE TRIGGER publish;
     INSERT INTO messages (author, text) VALUES ('bob', 'Missed');
     ALTER TABLE messages ENABLE TRIGGER publish;
+    CALL republish();
     CALL republish()`)
   await until(() => [...list.values.values()].some(({ author, mailed }) => author === 'bob' && mailed))
 
-  await database.execute('DELETE FROM messages')
+  // A row whose topic changes leaves its old topic.
+  await database.execute('UPDATE messages SET id = DEFAULT WHERE id = 1')
+  await until(() => !list.get('app.messages.1') && list.values.size === 2)
+
+  await database.execute("DELETE FROM messages WHERE author = 'bob'; TRUNCATE messages")
   await until(() => list.values.size === 0)
+  const tasks = await node.run('task', 'list', 'app')
+  assert.equal(tasks.stdout.match(/app\.send_mail/g)?.length, 2, 'each message has one mail task')
 
   // The service logs the database's error, but the caller does not learn it.
-  await database.execute('DROP TABLE messages')
+  await database.execute('DROP TABLE messages CASCADE')
   await assert.rejects(post.call(ada, { id: '2', text: 'Hi' }), { args: ['Something went wrong.'] })
 })

@@ -25,7 +25,7 @@ async def send_mail(request: api.SendMailArguments, call: Call[object]) -> None:
     author = await db.fetchval('SELECT author FROM messages WHERE id = $1 AND NOT mailed', request['id'])
     if author is None:
         return
-    # Send your mail here. A task can run twice, so give your provider the id as an idempotency key.
+    # Send your mail here. A task can run twice, so give your provider mail_key as an idempotency key.
     print(f'Mail: {author} has posted message {request["id"]}.')
     await db.execute('UPDATE messages SET mailed = true WHERE id = $1', request['id'])
 

@@ -21,7 +21,7 @@ await sendMail.register(
   async ({ id }) => {
     const { rows } = await db.query('SELECT author FROM messages WHERE id = $1 AND NOT mailed', [id])
     if (rows.length === 0) return
-    // Send your mail here. A task can run twice, so give your provider the id as an idempotency key.
+    // Send your mail here. A task can run twice, so give your provider mail_key as an idempotency key.
     console.log(`Mail: ${rows[0].author} has posted message ${id}.`)
     await db.query('UPDATE messages SET mailed = true WHERE id = $1', [id])
   },
