@@ -9,6 +9,8 @@ listeners:
     trusted-proxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16]
     forwarded-header: x-forwarded-for
   raw-tcp: {enabled: false}
+limits:
+  drain-timeout: 20s # On a busy machine, clients need this long to leave a stopping node without a failed call.
 store:
   backups: /var/backups/starling
   backup-schedule: {every: 24h, offset: 3h, keep: 7}
