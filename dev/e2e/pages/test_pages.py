@@ -162,7 +162,7 @@ def test_teams_are_kept_apart(terminal):
     *_, explained = terminal.type(find('docs/security.md', 'sh').text)
     assert 'not_granted' in explained
     printed = terminal.run(javascript(terminal, find('docs/security.md', 'js').text))
-    assert printed.splitlines() == ['opened by ada', 'wamp.error.not_authorized']
+    assert printed.splitlines() == ['opened by ada', 'app.error.not_in_team']
 
 
 def test_logins(terminal):
