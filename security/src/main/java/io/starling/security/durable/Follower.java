@@ -165,12 +165,13 @@ final class Follower implements Listener {
   }
 
   private void take(Commit commit) {
+    Map<String, Map<Key, Commit.Change>> realms = new LinkedHashMap<>();
     for (Write write : commit.writes()) {
       if (write instanceof Write.OfDrop drop) {
-        following.drop(Uri.of(drop.realm()));
+        // The store decides. Two nodes can delete one realm, and its name can be in use again.
+        realms.put(drop.realm(), new LinkedHashMap<>());
       }
     }
-    Map<String, Map<Key, Commit.Change>> realms = new LinkedHashMap<>();
     for (Commit.Change change : commit.changes()) {
       if (EntryForms.isObject(change.key())) {
         realms

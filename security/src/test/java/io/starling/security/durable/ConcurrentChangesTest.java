@@ -2,6 +2,7 @@ package io.starling.security.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.security.directory.Change;
 import io.starling.security.directory.Findings;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.model.AuthMethod;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +40,23 @@ class ConcurrentChangesTest extends TwoNodesFixture {
 
   private static void change(Node node, UnaryOperator<User> change) {
     node.durable.run(draft -> draft.putUser(SHOP, change.apply(node.user("ann"))));
+  }
+
+  @Test
+  void aLateDeletionOfARealmLeavesItsSuccessorAlone() {
+    addShop(User.of("ann"));
+    there.durable.run(draft -> draft.remove(SHOP));
+    here.durable.run(draft -> draft.remove(SHOP));
+    here.durable.run(draft -> draft.define(RealmDefinition.of(SHOP)));
+    here.durable.run(draft -> draft.putUser(SHOP, User.of("bob")));
+    List<Change> changes = new CopyOnWriteArrayList<>();
+    here.directory.onChange(changes::add);
+
+    exchange();
+
+    assertThat(changes).isEmpty();
+    assertThat(here.shop().users()).containsExactly(User.of("bob"));
+    assertThat(there.shop().users()).containsExactly(User.of("bob"));
   }
 
   @Test
