@@ -154,7 +154,7 @@ public final class RetainedWrites {
                 + " has a higher revision than "
                 + given
                 + "; if the writer's database was restored, use 'starling retained delete'"
-                + " with --reset-revisions");
+                + " with --reset-revisions, and write the values again");
       }
     }
     if (!isStored(options)) {
