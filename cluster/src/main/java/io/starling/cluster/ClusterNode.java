@@ -243,6 +243,15 @@ public final class ClusterNode implements AutoCloseable {
     return others().stream().anyMatch(replicator::hasCaughtUpWith);
   }
 
+  /** Returns whether this node has fetched the stores of all members, except released ones. */
+  public boolean hasCaughtUpWithAll() {
+    Mesh present = mesh;
+    Set<UUID> others = others();
+    return present != null
+        && present.nodes().size() <= others.size() // A new node is linked before it is a member.
+        && others.stream().allMatch(replicator::hasCaughtUpWith);
+  }
+
   /** Returns whether a linked node may have retained events that this node has yet to fetch. */
   public boolean lacksRetainedEvents() {
     return !started().nodes().stream().allMatch(RemoteNode::isCaughtUpWith);

@@ -89,6 +89,12 @@ class ReplacementTest {
     run("cut off");
   }
 
+  /** With this seed, the MQTT sessions reach the empty node before the original user does. */
+  @Test
+  void aUserWhoWasAlsoCreatedOnAnEmptyNodeKeepsTheirSession() throws Exception {
+    Sweeps.runOnce(Replacement.class, folder, "cut off", 3914089574L);
+  }
+
   @Test
   void twoEmptyNodesThatListOnlyEachOtherBecomeReady() {
     run("each other");

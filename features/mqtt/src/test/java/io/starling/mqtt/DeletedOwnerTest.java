@@ -85,6 +85,35 @@ class DeletedOwnerTest {
   }
 
   @Test
+  void sessionSurvivesWhileThisNodeKnowsOnlyADuplicateOfItsUser() {
+    sleepWithOneMessage("ann", "a", "a", "x");
+    broker.store().doubtDeletions(true);
+    broker.store().deleteUser("ann");
+    passSeconds(3);
+    assertThat(resume("ann").received()).doesNotContain("CONNACK", PRESENT, "a q1: x");
+
+    broker.store().expireDeletion("ann");
+    broker.store().doubtDeletions(false);
+    passSeconds(3);
+
+    assertThat(resume("ann").received()).containsExactly(PRESENT, "a q1: x");
+    assertThat(broker.store().losses()).isEmpty();
+  }
+
+  @Test
+  void sessionEndsOnceItsUsersDeletionIsCertain() {
+    sleepWithOneMessage("ann", "a", "a", "x");
+    broker.store().doubtDeletions(true);
+    broker.store().deleteUser("ann");
+    passSeconds(3);
+
+    broker.store().doubtDeletions(false);
+    passSeconds(3);
+
+    assertThat(broker.store().losses()).isEqualTo(Map.of(Loss.SESSION_ENDED, 1L));
+  }
+
+  @Test
   void sessionSurvivesWhenTheRecordOfAnEarlierUsersDeletionExpires() {
     broker.store().deleteUser("ann");
     broker.advance(Duration.ofDays(29));

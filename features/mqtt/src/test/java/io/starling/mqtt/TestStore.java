@@ -49,6 +49,7 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   private int incarnation;
   private boolean hasPower = true;
   private boolean isStalled;
+  private boolean doubtsDeletions;
   private boolean isClusterComplete = true;
 
   TestStore(
@@ -133,6 +134,16 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   @Override
   public boolean isUserDeleted(Owner owner) {
     return owner.user() != null && createdMillis(owner.user()) > owner.userCreatedMillis();
+  }
+
+  /** Sets whether another node's store may still disprove the deletions of users. */
+  void doubtDeletions(boolean doubts) {
+    doubtsDeletions = doubts;
+  }
+
+  @Override
+  public boolean isUserCertainlyDeleted(Owner owner) {
+    return !doubtsDeletions && isUserDeleted(owner);
   }
 
   /** Sets which messages are queued for filtered subscriptions. */

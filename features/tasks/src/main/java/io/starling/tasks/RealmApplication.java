@@ -2,6 +2,7 @@ package io.starling.tasks;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.starling.kit.ClusterNodes;
 import io.starling.kit.RealmStore;
 import io.starling.kit.delivery.LastKeyword;
 import io.starling.kit.report.LossCause;
@@ -55,6 +56,7 @@ final class RealmApplication implements Application {
   private final Uri realm;
   private final TaskSettings settings;
   private final RealmStore realms;
+  private final ClusterNodes cluster;
   private final Tickets tickets;
   private final Router router;
   private final CallPolicies policies;
@@ -81,6 +83,7 @@ final class RealmApplication implements Application {
       Uri clusterName,
       TaskSettings settings,
       RealmStore realms,
+      ClusterNodes cluster,
       Tickets tickets,
       Router router,
       CallPolicies policies,
@@ -89,6 +92,7 @@ final class RealmApplication implements Application {
     this.realm = ClusterNames.realm(clusterName);
     this.settings = settings;
     this.realms = realms;
+    this.cluster = cluster;
     this.tickets = tickets;
     this.router = router;
     this.policies = policies;
@@ -195,7 +199,7 @@ final class RealmApplication implements Application {
     Realm present = realms.directory().realm(realm);
     if (caller.grantee().kind() == Caller.Kind.USER && present != null) {
       if (realms.directory().isDeleted(realm, caller.authid(), caller.createdMillis())) {
-        return Standing.USER_DELETED;
+        return isCertainlyDeleted(caller) ? Standing.USER_DELETED : Standing.FORBIDDEN;
       }
       if (present.user(caller.grantee().subject()) == null) {
         return Standing.FORBIDDEN; // A task can reach this node before its user does.
@@ -208,6 +212,12 @@ final class RealmApplication implements Application {
       return Standing.FORBIDDEN;
     }
     return unconfirmed.getIfPresent(mandate) == null ? Standing.ALLOWED : Standing.UNCONFIRMED;
+  }
+
+  private boolean isCertainlyDeleted(Caller user) {
+    return realms
+        .directory()
+        .isCertainlyDeleted(realm, user.authid(), user.createdMillis(), cluster.hasAllChanges());
   }
 
   @Override

@@ -256,7 +256,7 @@ final class TaskStorage implements StoredData {
             settings,
             started.of(name),
             new RealmApplication(
-                name, settings, realmStore, tickets, started.router(), policies(), holds),
+                name, settings, realmStore, cluster, tickets, started.router(), policies(), holds),
             resources);
     realms.put(name, tasks);
     resources.thread().execute(() -> started.router().takeUp(realm, System.nanoTime()));

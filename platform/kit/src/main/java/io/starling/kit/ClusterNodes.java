@@ -41,6 +41,12 @@ public interface ClusterNodes {
   /** Returns whether any member is down, even one that the cluster no longer waits for. */
   boolean hasDownMember();
 
+  /**
+   * Returns whether this node is linked to all awaited members, and has the administrative changes
+   * that each had when its link opened. It does not block.
+   */
+  boolean hasAllChanges();
+
   /** Returns whether a node that started empty has met its cluster. It does not block. */
   ClusterContact clusterContact();
 

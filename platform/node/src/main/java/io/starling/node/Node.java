@@ -163,6 +163,7 @@ public final class Node {
             reports,
             storedData,
             this::clusterContact,
+            this::hasAllChanges,
             operatorFeed,
             features,
             new HashMap<>());
@@ -290,6 +291,10 @@ public final class Node {
 
   private boolean isLinkedTo(UUID member) {
     return cluster != null && cluster.isLinkedTo(member);
+  }
+
+  private boolean hasAllChanges() {
+    return cluster == null || cluster.hasCaughtUpWithAll();
   }
 
   private ClusterContact clusterContact() {

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
@@ -80,6 +81,7 @@ record NodeContext(
     NodeReports reports,
     ClusterData storedData,
     Supplier<ClusterContact> contact,
+    BooleanSupplier isStoreCurrent,
     OperatorEvents operatorEvents,
     Features features,
     Map<FeatureProvider<?>, Feature> opened)
@@ -205,6 +207,11 @@ record NodeContext(
   @Override
   public ClusterContact clusterContact() {
     return contact.get();
+  }
+
+  @Override
+  public boolean hasAllChanges() {
+    return isStoreCurrent.getAsBoolean();
   }
 
   @Override

@@ -56,6 +56,7 @@ public final class SecurityDirectory implements RealmDirectory {
   private final EditRules editRules = new EditRules(this::realm);
   private final @Nullable Draft draft;
   private volatile ToLongBiFunction<Uri, String> creationTimes = (_, _) -> 0;
+  private volatile ToLongBiFunction<Uri, String> deletionTimes = (_, _) -> 0;
   private boolean isFollowing;
   private long lastVersion;
 
@@ -87,6 +88,19 @@ public final class SecurityDirectory implements RealmDirectory {
   /** Returns whether the user who had a name and this {@link #createdMillis} has been deleted. */
   public boolean isDeleted(Uri realm, String username, long createdMillis) {
     return createdMillis(realm, username) > createdMillis;
+  }
+
+  /**
+   * Like {@link #isDeleted}, for a caller that discards the user's data. Without a record of the
+   * deletion, this node's newer user can be a duplicate from a network partition, which loses to
+   * the original when the stores merge.
+   *
+   * @param hasAllChanges whether this node has fetched the stores of all other members
+   */
+  public boolean isCertainlyDeleted(
+      Uri realm, String username, long createdMillis, boolean hasAllChanges) {
+    return deletionTimes.applyAsLong(realm, username) > createdMillis
+        || (hasAllChanges && isDeleted(realm, username, createdMillis));
   }
 
   /** Returns the realms, in no order. */
@@ -390,6 +404,11 @@ public final class SecurityDirectory implements RealmDirectory {
     /** Sets the source of {@link SecurityDirectory#createdMillis}. */
     public void readCreationTimesFrom(ToLongBiFunction<Uri, String> source) {
       directory.creationTimes = source;
+    }
+
+    /** Sets the source of the time at which a name's last user was deleted; 0 if unknown. */
+    public void readDeletionTimesFrom(ToLongBiFunction<Uri, String> source) {
+      directory.deletionTimes = source;
     }
 
     /** Takes that there is no such realm. */

@@ -89,6 +89,8 @@ final class Follower implements Listener {
     this.consequences = consequences;
     this.overtaken = overtaken;
     following.readCreationTimesFrom(this::createdMillis);
+    following.readDeletionTimesFrom(
+        (realm, username) -> DeletedUsers.deletedMillis(store.view(), realm, username));
     directory.onChange(
         change -> {
           if (Thread.holdsLock(this)) { // Others change users who are not kept.

@@ -43,6 +43,18 @@ class ConcurrentChangesTest extends TwoNodesFixture {
   }
 
   @Test
+  void aNewerUserOfTheSameNameProvesADeletionOnlyWithAllChanges() {
+    addShop(User.of("ann"));
+    long earlier = here.directory.createdMillis(SHOP, "ann") - 1;
+
+    assertThat(here.directory.isCertainlyDeleted(SHOP, "ann", earlier, false)).isFalse();
+    assertThat(here.directory.isCertainlyDeleted(SHOP, "ann", earlier, true)).isTrue();
+
+    here.durable.run(draft -> draft.removeUser(SHOP, "ann"));
+    assertThat(here.directory.isCertainlyDeleted(SHOP, "ann", earlier, false)).isTrue();
+  }
+
+  @Test
   void aLateDeletionOfARealmLeavesItsSuccessorAlone() {
     addShop(User.of("ann"));
     there.durable.run(draft -> draft.remove(SHOP));

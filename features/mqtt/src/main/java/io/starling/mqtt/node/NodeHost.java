@@ -256,6 +256,16 @@ final class NodeHost implements Host {
   }
 
   @Override
+  public boolean isUserCertainlyDeleted(Owner owner) {
+    String user = owner.user();
+    return user != null
+        && realms
+            .directory()
+            .isCertainlyDeleted(
+                Uri.of(owner.realm()), user, owner.userCreatedMillis(), cluster.hasAllChanges());
+  }
+
+  @Override
   public boolean hasAccount(Owner owner) {
     Realm realm = realms.directory().realm(Uri.of(owner.realm()));
     String user = owner.user();

@@ -155,13 +155,23 @@ public final class Connections {
     } else if (earlier == null && request.expirySeconds() == 0) {
       admit(attachment, Client.Welcome.CLEAN);
     } else if (replica.failure() != null
-        || (stored != null && !stored.owner().isSameClient(request.owner()))) {
+        || (stored != null && !stored.owner().isSameClient(request.owner()))
+        || (earlier != null && mayOutliveLogin(earlier.owner(), request.owner()))) {
       evict(attachment, Client.Eviction.UNAVAILABLE);
     } else if (earlier != null && isResumed(earlier, request) && !isDue(earlier.willMillis())) {
       store(attachment, request, earlier);
     } else {
       replace(attachment, request, earlier);
     }
+  }
+
+  /**
+   * The login's user can be a duplicate from a network partition, which the stored one replaces.
+   */
+  private boolean mayOutliveLogin(Owner stored, Owner login) {
+    return stored.user() != null
+        && stored.userCreatedMillis() < login.userCreatedMillis()
+        && !host.isUserCertainlyDeleted(stored);
   }
 
   private boolean isResumed(SessionRecord earlier, Attachment.Request request) {

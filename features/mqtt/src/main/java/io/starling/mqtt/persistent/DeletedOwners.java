@@ -114,7 +114,9 @@ public final class DeletedOwners {
     Mailbox mailbox = replica.table().find(id);
     SessionRecord record = mailbox == null ? null : mailbox.session();
     if (record != null && isDeleted(record.owner())) {
-      if (!replica.peers().stewards().isLocal(id)) {
+      boolean isCertain =
+          isRealmDeleted(record.owner()) || host.isUserCertainlyDeleted(record.owner());
+      if (!isCertain || !replica.peers().stewards().isLocal(id)) {
         return;
       }
       end(id, record);

@@ -44,6 +44,9 @@ public interface Host extends Environment {
   /** Returns whether an owner's user was deleted, even if the name is in use again. */
   boolean isUserDeleted(Owner owner);
 
+  /** Like {@link #isUserDeleted}, but false while another node's store may still disprove it. */
+  boolean isUserCertainlyDeleted(Owner owner);
+
   /** Returns whether an owner's user is stored in its realm. */
   boolean hasAccount(Owner owner);
 

@@ -4,6 +4,7 @@ import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Change;
 import io.starling.mqtt.persistent.state.DelayedWill;
 import io.starling.mqtt.persistent.state.Mailbox;
+import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.Progress;
 import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.StoredMessage;
@@ -138,7 +139,7 @@ final class Housekeeping {
             && !replica.peers().isLive(record.version().writer());
     if (due > now && !isOrphan) {
       visitAt(due);
-    } else if (!host.knowsRealmOf(record.owner()) || !isResponsible(id) || isBusy(id, record)) {
+    } else if (!knowsOwner(record.owner()) || !isResponsible(id) || isBusy(id, record)) {
       visitSoon();
     } else {
       SessionRecord.Version next = record.version().by(host.origin());
@@ -169,6 +170,12 @@ final class Housekeeping {
     long since = dueSinceMillis.getOrDefault(id, host.uptimeMillis());
     stillDueSinceMillis.put(id, since);
     return host.uptimeMillis() - since >= PURGE_MILLIS;
+  }
+
+  /** Returns false while this node lacks the changes that decide whether an owner exists. */
+  private boolean knowsOwner(Owner owner) {
+    return host.knowsRealmOf(owner)
+        && (!host.isUserDeleted(owner) || host.isUserCertainlyDeleted(owner));
   }
 
   private boolean isBusy(long id, SessionRecord record) {

@@ -142,6 +142,11 @@ public class SimulatedHost implements Host {
   }
 
   @Override
+  public boolean isUserCertainlyDeleted(Owner owner) {
+    return isUserDeleted(owner);
+  }
+
+  @Override
   public boolean isUserDeleted(Owner owner) {
     return false;
   }

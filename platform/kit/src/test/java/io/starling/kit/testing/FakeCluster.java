@@ -66,6 +66,11 @@ public final class FakeCluster implements ClusterNodes {
   }
 
   @Override
+  public boolean hasAllChanges() {
+    return true;
+  }
+
+  @Override
   public boolean hasDownMember() {
     return false;
   }
