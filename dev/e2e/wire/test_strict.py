@@ -12,6 +12,7 @@ from harness.wire import (
 CONFIG = """
 listeners:
   http: {{type: http, bind: "127.0.0.1:0"}}
+  admin-http: {{bind: "127.0.0.1:0"}}
   raw-tcp: {{type: raw-tcp, bind: "127.0.0.1:0"}}
   raw-unix: {{type: raw-unix, bind: "{directory}/raw.sock"}}
 realms:

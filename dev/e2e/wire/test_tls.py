@@ -13,6 +13,7 @@ TRANSPORT = 'tls'
 CONFIG = """
 listeners:
   http: {{type: http, bind: "127.0.0.1:0"}}
+  admin-http: {{bind: "127.0.0.1:0"}}
   https: {{type: http, bind: "127.0.0.1:0", tls: {{development-certificate: true}}}}
   raw-tcp: {{type: raw-tcp, bind: "127.0.0.1:0"}}
   raw-tls: {{type: raw-tcp, bind: "127.0.0.1:0", tls: {{development-certificate: true}}}}
