@@ -37,6 +37,9 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
   /** What a connection is for; it may change while it is open. */
   interface Owner {
 
+    /** TCP is established. */
+    default void connected() {}
+
     /** TLS is established. */
     void opened();
 
@@ -201,6 +204,13 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
   }
 
   // From the channel.
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    if (!closed) {
+      owner.connected();
+    }
+  }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {

@@ -177,6 +177,14 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
 
   // From the connection.
 
+  /** A connection that was dialled during a partition can open just before its time limit. */
+  @Override
+  public void connected() {
+    if (side == Side.DIALER) {
+      awaitNextStep();
+    }
+  }
+
   @Override
   public void opened() {
     awaitNextStep();
