@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Has other nodes carry the links to members that this node cannot connect to, as long as it
@@ -50,11 +51,18 @@ final class Bypass {
             .filter(peer -> peer.versions().carryLinks())
             .map(peer -> peer.node().id())
             .collect(Collectors.toSet());
-    detours.due(members.table(), carriers, now).forEach(this::take);
+    detours.due(members.table(), carriers, opening(), now).forEach(this::take);
     links.all().stream()
         .filter(link -> link.isUp() && link.shortcut().isDue(now))
         .filter(link -> link.peer().versions().carryLinks())
         .forEach(this::straighten);
+  }
+
+  /** Includes links that are up, because the member table shows them only after its next round. */
+  private Set<UUID> opening() {
+    return Stream.concat(pendingConnections.peers(), links.all().stream().map(NodeLink::peer))
+        .map(peer -> peer.node().id())
+        .collect(Collectors.toSet());
   }
 
   private void straighten(NodeLink link) {

@@ -134,6 +134,11 @@ final class PendingConnection implements FrameChannel.Owner, Handshake.Judge {
     return Objects.requireNonNull(introduced);
   }
 
+  /** Returns who the other end claims to be; null until it has introduced itself. */
+  @Nullable Hello peer() {
+    return peer;
+  }
+
   NodePath way() {
     return nodePath;
   }

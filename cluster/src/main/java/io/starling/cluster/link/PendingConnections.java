@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +88,13 @@ final class PendingConnections implements PendingConnection.Home {
       introductions.remove(visit);
       throw notOpened;
     }
+  }
+
+  /** Returns the nodes that have begun a handshake. A stranger's claim to be one is ignored. */
+  Stream<Hello> peers() {
+    return introductions.stream()
+        .filter(guest -> guest.isCounted() || neighbours.isWhereANodeIs(guest))
+        .flatMap(guest -> Stream.ofNullable(guest.peer()));
   }
 
   void close() {

@@ -68,14 +68,19 @@ public final class Detours {
    * Returns the detours to try now.
    *
    * @param carriers the members that this node is linked to and that may be asked
+   * @param opening the members whose links are being opened. They are slow, not unreachable, and a
+   *     tunnel's handshakes would slow them further
    */
-  public List<Detour> due(MemberTable table, Set<UUID> carriers, long now) {
+  public List<Detour> due(MemberTable table, Set<UUID> carriers, Set<UUID> opening, long now) {
     Member own = table.get(self);
     Set<UUID> up = own == null || own.missing().isEmpty() ? Set.of() : table.reachedFrom(self);
     SortedSet<UUID> present = missed(table, self, up);
     members.keySet().retainAll(present);
     List<Detour> due = new ArrayList<>();
     for (UUID member : present) {
+      if (opening.contains(member)) {
+        continue;
+      }
       CutOff search =
           members.computeIfAbsent(
               member,

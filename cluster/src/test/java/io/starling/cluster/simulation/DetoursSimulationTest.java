@@ -54,7 +54,8 @@ class DetoursSimulationTest {
                 .filter(other -> simulation.network().isLinkedStraight(node, other))
                 .map(other -> other.identity().id())
                 .collect(Collectors.toSet());
-        for (Detour detour : detours.due(membership().table(), carriers, simulation.now())) {
+        for (Detour detour :
+            detours.due(membership().table(), carriers, Set.of(), simulation.now())) {
           if (running.containsKey(detour.to())) {
             simulation.network().carry(node, running.get(detour.to()), running.get(detour.by()));
           }
