@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.mqtt.persistent.Loss;
+import io.starling.security.directory.NameHistory;
 import io.starling.store.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,6 +20,10 @@ class DeletedOwnerTest {
   private static final String PRESENT = "CONNACK 0x100";
 
   private TestBroker broker = new TestBroker();
+  private final long start = broker.store().latestMillis();
+  private final NameHistory earlierUser = new NameHistory(start - 1, 0, start - 1);
+  private final NameHistory laterUser = new NameHistory(start, 0, start);
+  private final NameHistory merged = new NameHistory(start - 1, 0, start);
 
   @AfterEach
   void close() {
@@ -84,33 +89,83 @@ class DeletedOwnerTest {
     assertThat(resume("ann").received()).containsExactly(PRESENT, "b q1: new");
   }
 
+  /** Sets what this node's store records about ann, and lets the node react. */
+  private void storeKnows(NameHistory history, boolean hasAllChanges) {
+    broker.store().setHasAllChanges(hasAllChanges);
+    broker.store().setHistory("ann", history);
+    passSeconds(3);
+  }
+
   @Test
   void sessionSurvivesWhileThisNodeKnowsOnlyADuplicateOfItsUser() {
+    storeKnows(earlierUser, true);
     sleepWithOneMessage("ann", "a", "a", "x");
-    broker.store().doubtDeletions(true);
-    broker.store().deleteUser("ann");
-    passSeconds(3);
+    storeKnows(laterUser, false);
     assertThat(resume("ann").received()).doesNotContain("CONNACK", PRESENT, "a q1: x");
 
-    broker.store().expireDeletion("ann");
-    broker.store().doubtDeletions(false);
-    passSeconds(3);
+    storeKnows(merged, true);
 
     assertThat(resume("ann").received()).containsExactly(PRESENT, "a q1: x");
     assertThat(broker.store().losses()).isEmpty();
   }
 
   @Test
-  void sessionEndsOnceItsUsersDeletionIsCertain() {
-    sleepWithOneMessage("ann", "a", "a", "x");
-    broker.store().doubtDeletions(true);
-    broker.store().deleteUser("ann");
-    passSeconds(3);
+  void delayedWillWaitsWhileThisNodeKnowsOnlyADuplicateOfItsUser() {
+    storeKnows(earlierUser, true);
+    TestClient watcher = broker.client(5).subscribe("state", 0);
+    broker
+        .open(5)
+        .connect(
+            Wire.WILL | Wire.USER | Wire.PASSWORD,
+            Wire.sized(Wire.SESSION_EXPIRY, 100L),
+            "device",
+            Wire.sized(Wire.WILL_DELAY, 1L),
+            "state",
+            "off",
+            "ann",
+            "secret")
+        .drop();
+    storeKnows(laterUser, false);
+    assertThat(watcher.received()).isEmpty();
 
-    broker.store().doubtDeletions(false);
+    storeKnows(merged, true);
+
+    assertThat(watcher.received()).containsExactly("state q0: off");
+  }
+
+  @Test
+  void sessionEndsOnceItsUsersDeletionIsCertain() {
+    storeKnows(earlierUser, true);
+    sleepWithOneMessage("ann", "a", "a", "x");
+    storeKnows(laterUser, false);
+
+    broker.store().setHasAllChanges(true);
     passSeconds(3);
 
     assertThat(broker.store().losses()).isEqualTo(Map.of(Loss.SESSION_ENDED, 1L));
+  }
+
+  @Test
+  void sessionOfADuplicateUserSurvivesTheMerge() {
+    storeKnows(laterUser, false);
+    sleepWithOneMessage("ann", "a", "a", "x");
+
+    storeKnows(merged, true);
+
+    assertThat(resume("ann").received()).containsExactly(PRESENT, "a q1: x");
+    assertThat(broker.store().losses()).isEmpty();
+  }
+
+  @Test
+  void deletedUserOnALaggingNodeNeitherReadsNorEndsTheirSuccessorsSession() {
+    storeKnows(laterUser, true);
+    sleepWithOneMessage("ann", "a", "a", "x");
+    storeKnows(earlierUser, false);
+    assertThat(resume("ann").received()).doesNotContain("CONNACK", PRESENT, "a q1: x");
+
+    storeKnows(laterUser, true);
+
+    assertThat(resume("ann").received()).containsExactly(PRESENT, "a q1: x");
   }
 
   @Test

@@ -11,6 +11,8 @@ import io.starling.mqtt.session.SessionCounterpart;
 import io.starling.router.Router;
 import io.starling.router.port.Principal;
 import io.starling.router.port.SessionPeers;
+import io.starling.security.directory.NameHistory;
+import io.starling.security.directory.UserStatus;
 import io.starling.security.model.Resource;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.wamp.uri.MatchPolicy;
@@ -42,14 +44,14 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   private final Executor tasks;
   private final Queue<Consumer<SessionStore>> commands = new ArrayDeque<>();
   private SessionPeers.@Nullable Services router;
-  private final Map<String, Long> deletedMillis = new HashMap<>();
+  private final Map<String, NameHistory> names = new HashMap<>();
   private BiPredicate<Principal.Rights, Resource> mayRead = (_, _) -> true;
   private long rightsVersion;
   private List<String> olderMembers = List.of();
   private int incarnation;
   private boolean hasPower = true;
   private boolean isStalled;
-  private boolean doubtsDeletions;
+  private boolean hasAllChanges = true;
   private boolean isClusterComplete = true;
 
   TestStore(
@@ -109,16 +111,24 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
 
   /** Deletes a user. The name can log in again at once, as a new user. */
   void deleteUser(String user) {
-    deletedMillis.put(user, latestMillis());
+    setHistory(user, new NameHistory(0, latestMillis(), 0));
+  }
+
+  void setHistory(String user, NameHistory history) {
+    names.put(user, history);
     execute(running -> running.deletedOwners().userDeleted(user));
   }
 
   void expireDeletion(String user) {
-    deletedMillis.remove(user);
+    names.remove(user);
   }
 
   long createdMillis(String user) {
-    return deletedMillis.getOrDefault(user, 0L);
+    return historyOf(user).heldSinceMillis();
+  }
+
+  private NameHistory historyOf(String user) {
+    return names.getOrDefault(user, new NameHistory(0, 0, 0));
   }
 
   /** Deletes the realm, and creates it again. The router keeps the old one open. */
@@ -136,14 +146,14 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
     return owner.user() != null && createdMillis(owner.user()) > owner.userCreatedMillis();
   }
 
-  /** Sets whether another node's store may still disprove the deletions of users. */
-  void doubtDeletions(boolean doubts) {
-    doubtsDeletions = doubts;
+  /** Sets whether this node has fetched the other nodes' stores. */
+  void setHasAllChanges(boolean hasAll) {
+    hasAllChanges = hasAll;
   }
 
   @Override
-  public boolean isUserCertainlyDeleted(Owner owner) {
-    return !doubtsDeletions && isUserDeleted(owner);
+  public UserStatus userStatus(Owner owner) {
+    return historyOf(owner.user()).statusOf(owner.userCreatedMillis(), hasAllChanges);
   }
 
   /** Sets which messages are queued for filtered subscriptions. */

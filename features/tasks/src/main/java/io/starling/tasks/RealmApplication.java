@@ -21,7 +21,9 @@ import io.starling.router.port.TaskCall;
 import io.starling.router.port.TaskUris;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.Roles;
+import io.starling.security.directory.NameHistory;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.UserStatus;
 import io.starling.security.ticket.Tickets;
 import io.starling.tasks.run.Application;
 import io.starling.tasks.run.Signal;
@@ -215,9 +217,8 @@ final class RealmApplication implements Application {
   }
 
   private boolean isCertainlyDeleted(Caller user) {
-    return realms
-        .directory()
-        .isCertainlyDeleted(realm, user.authid(), user.createdMillis(), cluster.hasAllChanges());
+    NameHistory name = realms.directory().historyOf(realm, user.authid());
+    return name.statusOf(user.createdMillis(), cluster.hasAllChanges()) == UserStatus.DELETED;
   }
 
   @Override

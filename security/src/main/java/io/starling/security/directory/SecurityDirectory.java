@@ -21,8 +21,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +55,7 @@ public final class SecurityDirectory implements RealmDirectory {
   private final List<Consumer<Change>> listeners = new CopyOnWriteArrayList<>();
   private final EditRules editRules = new EditRules(this::realm);
   private final @Nullable Draft draft;
-  private volatile ToLongBiFunction<Uri, String> creationTimes = (_, _) -> 0;
-  private volatile ToLongBiFunction<Uri, String> deletionTimes = (_, _) -> 0;
+  private volatile BiFunction<Uri, String, NameHistory> names = (_, _) -> NameHistory.NONE;
   private boolean isFollowing;
   private long lastVersion;
 
@@ -82,7 +81,7 @@ public final class SecurityDirectory implements RealmDirectory {
    * later of the user's creation and an earlier user's deletion. Returns 0 if neither is recorded.
    */
   public long createdMillis(Uri realm, String username) {
-    return creationTimes.applyAsLong(realm, username);
+    return historyOf(realm, username).heldSinceMillis();
   }
 
   /** Returns whether the user who had a name and this {@link #createdMillis} has been deleted. */
@@ -90,17 +89,9 @@ public final class SecurityDirectory implements RealmDirectory {
     return createdMillis(realm, username) > createdMillis;
   }
 
-  /**
-   * Like {@link #isDeleted}, for a caller that discards the user's data. Without a record of the
-   * deletion, this node's newer user can be a duplicate from a network partition, which loses to
-   * the original when the stores merge.
-   *
-   * @param hasAllChanges whether this node has fetched the stores of all other members
-   */
-  public boolean isCertainlyDeleted(
-      Uri realm, String username, long createdMillis, boolean hasAllChanges) {
-    return deletionTimes.applyAsLong(realm, username) > createdMillis
-        || (hasAllChanges && isDeleted(realm, username, createdMillis));
+  /** Returns the facts that decide whether a user's data is discarded, kept or taken over. */
+  public NameHistory historyOf(Uri realm, String username) {
+    return names.apply(realm, username);
   }
 
   /** Returns the realms, in no order. */
@@ -401,14 +392,9 @@ public final class SecurityDirectory implements RealmDirectory {
       directory.take(update);
     }
 
-    /** Sets the source of {@link SecurityDirectory#createdMillis}. */
-    public void readCreationTimesFrom(ToLongBiFunction<Uri, String> source) {
-      directory.creationTimes = source;
-    }
-
-    /** Sets the source of the time at which a name's last user was deleted; 0 if unknown. */
-    public void readDeletionTimesFrom(ToLongBiFunction<Uri, String> source) {
-      directory.deletionTimes = source;
+    /** Sets the source of {@link SecurityDirectory#historyOf}. */
+    public void readNamesFrom(BiFunction<Uri, String, NameHistory> source) {
+      directory.names = source;
     }
 
     /** Takes that there is no such realm. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.starling.router.port.HistoryList;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Changer;
+import io.starling.security.directory.NameHistory;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.RealmUpdate;
 import io.starling.security.directory.SecurityDirectory;
@@ -14,6 +15,7 @@ import io.starling.store.Cell;
 import io.starling.store.Commit;
 import io.starling.store.Dot;
 import io.starling.store.Entry;
+import io.starling.store.Hlc;
 import io.starling.store.Key;
 import io.starling.store.Listener;
 import io.starling.store.Store;
@@ -88,9 +90,7 @@ final class Follower implements Listener {
     this.isKept = isKept;
     this.consequences = consequences;
     this.overtaken = overtaken;
-    following.readCreationTimesFrom(this::createdMillis);
-    following.readDeletionTimesFrom(
-        (realm, username) -> DeletedUsers.deletedMillis(store.view(), realm, username));
+    following.readNamesFrom(this::historyOf);
     directory.onChange(
         change -> {
           if (Thread.holdsLock(this)) { // Others change users who are not kept.
@@ -99,11 +99,15 @@ final class Follower implements Listener {
         });
   }
 
-  private long createdMillis(Uri realm, String username) {
+  private NameHistory historyOf(Uri realm, String username) {
     View view = store.view();
     Entry user = view.get(EntryForms.userKey(realm, username));
-    long created = user == null ? 0 : Incarnation.createdMillis(user.value(Cell.WHOLE));
-    return Math.max(created, DeletedUsers.deletedMillis(view, realm, username));
+    long deleted = DeletedUsers.deletedMillis(view, realm, username);
+    if (user == null) {
+      return new NameHistory(0, deleted, 0);
+    }
+    long written = user.cells().stream().mapToLong(it -> Hlc.millis(it.hlc())).max().orElse(0);
+    return new NameHistory(Incarnation.createdMillis(user.value(Cell.WHOLE)), deleted, written);
   }
 
   /** Takes all that there is, and each change from then on. */

@@ -19,6 +19,7 @@ import io.starling.router.port.Principal;
 import io.starling.router.port.RealmRights;
 import io.starling.security.authentication.Logins.Client;
 import io.starling.security.authorization.DirectoryAuthorizer;
+import io.starling.security.directory.NameHistory;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.DynamicAuthenticator;
 import io.starling.security.model.Grant;
@@ -136,7 +137,10 @@ class DynamicLoginsTest {
 
   @Test
   void aDynamicIdentityIsDatedAfterADeletedUserOfItsName() {
-    logins.directory.follow().readCreationTimesFrom((_, name) -> name.equals("ann") ? 1234 : 0);
+    logins
+        .directory
+        .follow()
+        .readNamesFrom((_, name) -> new NameHistory(name.equals("ann") ? 1234 : 0, 0, 0));
 
     Principal principal = accepted(login(Client.of("ann", "ticket"), returns("staff")));
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Findings;
+import io.starling.security.directory.UserStatus;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Grant;
@@ -47,11 +48,30 @@ class ConcurrentChangesTest extends TwoNodesFixture {
     addShop(User.of("ann"));
     long earlier = here.directory.createdMillis(SHOP, "ann") - 1;
 
-    assertThat(here.directory.isCertainlyDeleted(SHOP, "ann", earlier, false)).isFalse();
-    assertThat(here.directory.isCertainlyDeleted(SHOP, "ann", earlier, true)).isTrue();
+    assertThat(statusOfAnn(earlier, false)).isEqualTo(UserStatus.POSSIBLY_DELETED);
+    assertThat(statusOfAnn(earlier, true)).isEqualTo(UserStatus.DELETED);
 
     here.durable.run(draft -> draft.removeUser(SHOP, "ann"));
-    assertThat(here.directory.isCertainlyDeleted(SHOP, "ann", earlier, false)).isTrue();
+    assertThat(statusOfAnn(earlier, false)).isEqualTo(UserStatus.DELETED);
+  }
+
+  @Test
+  void theHistoryOfANameIncludesTheWriteOfADuplicateUser() {
+    addShop();
+    here.durable.run(draft -> draft.putUser(SHOP, User.of("ann")));
+    there.durable.run(draft -> draft.putUser(SHOP, User.of("ann")));
+    long later = there.directory.historyOf(SHOP, "ann").writtenMillis();
+    assertThat(statusOfAnn(later, true)).isEqualTo(UserStatus.UNKNOWN);
+
+    exchange();
+    assertThat(statusOfAnn(later, true)).isEqualTo(UserStatus.MERGED);
+
+    change(here, _ -> withAliases("ann", "annie"));
+    assertThat(statusOfAnn(later, true)).isEqualTo(UserStatus.MERGED);
+  }
+
+  private UserStatus statusOfAnn(long sinceMillis, boolean hasAllChanges) {
+    return here.directory.historyOf(SHOP, "ann").statusOf(sinceMillis, hasAllChanges);
   }
 
   @Test

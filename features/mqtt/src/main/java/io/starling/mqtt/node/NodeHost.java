@@ -24,6 +24,7 @@ import io.starling.router.port.RealmRights;
 import io.starling.router.port.SessionPeers;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.directory.Realm;
+import io.starling.security.directory.UserStatus;
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.FileDisk;
 import io.starling.store.log.Journal;
@@ -256,13 +257,14 @@ final class NodeHost implements Host {
   }
 
   @Override
-  public boolean isUserCertainlyDeleted(Owner owner) {
+  public UserStatus userStatus(Owner owner) {
     String user = owner.user();
-    return user != null
-        && realms
+    return user == null
+        ? UserStatus.CURRENT
+        : realms
             .directory()
-            .isCertainlyDeleted(
-                Uri.of(owner.realm()), user, owner.userCreatedMillis(), cluster.hasAllChanges());
+            .historyOf(Uri.of(owner.realm()), user)
+            .statusOf(owner.userCreatedMillis(), cluster.hasAllChanges());
   }
 
   @Override

@@ -150,35 +150,27 @@ public final class Connections {
     Mailbox mailbox = replica.table().find(attachment.id);
     SessionRecord stored = mailbox == null ? null : mailbox.record();
     SessionRecord earlier = mailbox == null ? null : mailbox.session();
+    UserMatch user = earlier == null ? null : UserMatch.of(host, earlier.owner(), request.owner());
     if (stored != null && stored.version().epoch() >= attachment.stamp) {
       claim(attachment, request);
     } else if (earlier == null && request.expirySeconds() == 0) {
       admit(attachment, Client.Welcome.CLEAN);
     } else if (replica.failure() != null
         || (stored != null && !stored.owner().isSameClient(request.owner()))
-        || (earlier != null && mayOutliveLogin(earlier.owner(), request.owner()))) {
+        || user == UserMatch.UNDECIDED) {
       evict(attachment, Client.Eviction.UNAVAILABLE);
-    } else if (earlier != null && isResumed(earlier, request) && !isDue(earlier.willMillis())) {
+    } else if (earlier != null && user == UserMatch.SAME && isResumed(earlier, request)) {
       store(attachment, request, earlier);
     } else {
       replace(attachment, request, earlier);
     }
   }
 
-  /**
-   * The login's user can be a duplicate from a network partition, which the stored one replaces.
-   */
-  private boolean mayOutliveLogin(Owner stored, Owner login) {
-    return stored.user() != null
-        && stored.userCreatedMillis() < login.userCreatedMillis()
-        && !host.isUserCertainlyDeleted(stored);
-  }
-
   private boolean isResumed(SessionRecord earlier, Attachment.Request request) {
     return !request.isCleanStart()
         && earlier.expirySeconds() > 0
         && !isDue(earlier.expiresMillis())
-        && DeletedOwners.isSameUser(earlier.owner(), request.owner(), host.latestMillis());
+        && !isDue(earlier.willMillis());
   }
 
   private boolean isDue(long millis) {

@@ -4,7 +4,7 @@ import io.starling.mqtt.persistent.replica.Replica;
 import io.starling.mqtt.persistent.state.Mailbox;
 import io.starling.mqtt.persistent.state.Owner;
 import io.starling.mqtt.persistent.state.SessionRecord;
-import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.directory.UserStatus;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,17 +38,6 @@ public final class DeletedOwners {
     this.host = host;
     this.replica = replica;
     this.connections = connections;
-  }
-
-  /**
-   * Returns whether a stored session belongs to the user who connects now. A user's creation time
-   * can fall, once the record of an earlier user's deletion has expired.
-   */
-  static boolean isSameUser(Owner stored, Owner connecting, long nowMillis) {
-    long created = stored.userCreatedMillis();
-    return created == connecting.userCreatedMillis()
-        || (created > connecting.userCreatedMillis()
-            && nowMillis - created >= SecurityDirectory.DELETED_USER_KEPT.toMillis());
   }
 
   /** A user of this name was deleted in some realm. */
@@ -115,7 +104,7 @@ public final class DeletedOwners {
     SessionRecord record = mailbox == null ? null : mailbox.session();
     if (record != null && isDeleted(record.owner())) {
       boolean isCertain =
-          isRealmDeleted(record.owner()) || host.isUserCertainlyDeleted(record.owner());
+          isRealmDeleted(record.owner()) || host.userStatus(record.owner()) == UserStatus.DELETED;
       if (!isCertain || !replica.peers().stewards().isLocal(id)) {
         return;
       }

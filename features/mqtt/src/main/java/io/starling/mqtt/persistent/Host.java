@@ -8,6 +8,7 @@ import io.starling.mqtt.persistent.state.Owner;
 import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.Principal;
+import io.starling.security.directory.UserStatus;
 import io.starling.store.log.Journal;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -44,8 +45,8 @@ public interface Host extends Environment {
   /** Returns whether an owner's user was deleted, even if the name is in use again. */
   boolean isUserDeleted(Owner owner);
 
-  /** Like {@link #isUserDeleted}, but false while another node's store may still disprove it. */
-  boolean isUserCertainlyDeleted(Owner owner);
+  /** Returns what has become of an owner's user. An owner without a user is current. */
+  UserStatus userStatus(Owner owner);
 
   /** Returns whether an owner's user is stored in its realm. */
   boolean hasAccount(Owner owner);

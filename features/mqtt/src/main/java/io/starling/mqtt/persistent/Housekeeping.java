@@ -10,6 +10,7 @@ import io.starling.mqtt.persistent.state.SessionRecord;
 import io.starling.mqtt.persistent.state.StoredMessage;
 import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.persistent.state.VersionVector;
+import io.starling.security.directory.UserStatus;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -174,8 +175,7 @@ final class Housekeeping {
 
   /** Returns false while this node lacks the changes that decide whether an owner exists. */
   private boolean knowsOwner(Owner owner) {
-    return host.knowsRealmOf(owner)
-        && (!host.isUserDeleted(owner) || host.isUserCertainlyDeleted(owner));
+    return host.knowsRealmOf(owner) && host.userStatus(owner) != UserStatus.POSSIBLY_DELETED;
   }
 
   private boolean isBusy(long id, SessionRecord record) {

@@ -8,6 +8,7 @@ import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Principal;
+import io.starling.security.directory.UserStatus;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.log.Journal;
 import io.starling.store.log.JournalSettings;
@@ -142,8 +143,8 @@ public class SimulatedHost implements Host {
   }
 
   @Override
-  public boolean isUserCertainlyDeleted(Owner owner) {
-    return isUserDeleted(owner);
+  public UserStatus userStatus(Owner owner) {
+    return isUserDeleted(owner) ? UserStatus.DELETED : UserStatus.CURRENT;
   }
 
   @Override
