@@ -48,7 +48,7 @@ public record Census(
     private String problem = "";
     private long blockedMillis;
     private boolean isHeld;
-    private boolean hasRepeatedFailures;
+    private long failingRepeatedly;
     private boolean hasProgress;
     private long unread;
     private @Nullable TaskState firstUnread;
@@ -59,7 +59,12 @@ public record Census(
 
     /** Returns why tasks are blocked; empty if none is. */
     public String problem() {
-      return problem.isEmpty() && hasRepeatedFailures && !hasProgress ? KEEPS_FAILING : problem;
+      return problem.isEmpty() && keepsFailing() ? KEEPS_FAILING : problem;
+    }
+
+    /** A running attempt may be long or may hang, so it outweighs only one failing task. */
+    private boolean keepsFailing() {
+      return !hasProgress && failingRepeatedly > count(Phase.RUNNING);
     }
 
     /** Returns how long the oldest blocked task has been due. */
@@ -129,10 +134,10 @@ public record Census(
       Phase phase = dispatcher.phaseOf(task);
       Row row = rows.computeIfAbsent(task.procedure().text(), _ -> new Row());
       row.counts.merge(phase, 1L, Long::sum);
-      row.hasRepeatedFailures |= phase == Phase.WAITING && state.failures() >= REPEATED_FAILURES;
-      row.hasProgress |=
-          phase == Phase.RUNNING
-              || (phase == Phase.COMPLETED && now - state.updated() < PROGRESS_MILLIS);
+      if (phase == Phase.WAITING && state.failures() >= REPEATED_FAILURES) {
+        row.failingRepeatedly++;
+      }
+      row.hasProgress |= phase == Phase.COMPLETED && now - state.updated() < PROGRESS_MILLIS;
       if (state.isUnreadFailure() && now - state.updated() >= UNREAD_MILLIS) {
         row.addUnread(state, context.application());
       }

@@ -94,6 +94,26 @@ class FailedAttemptsTest {
     assertThat(status().state()).isEqualTo(State.BLOCKED);
   }
 
+  @Test
+  void aHangingAttemptDoesNotHideThatMostTasksKeepFailing() {
+    application.policies.put(KEPT, new TaskPolicy(100, DAY, null, 4, DAY, null));
+    cluster.startNodes(1);
+    application.worker = _ -> {};
+    start();
+    cluster.time.advance(1_000);
+    application.worker =
+        call -> call.end(Signal.Failed.of(Cause.ERROR, WampUris.TIMEOUT, "no answer"));
+    start();
+    cluster.time.advance(20_000);
+    assertThat(status().state()).isEqualTo(State.FLOWING);
+
+    start();
+    cluster.time.advance(20_000);
+
+    assertThat(status().count(Phase.RUNNING)).isEqualTo(1);
+    assertThat(status().state()).isEqualTo(State.BLOCKED);
+  }
+
   private Census.Row status() {
     return cluster.runner().tasks().census().procedures().get(KEPT);
   }
