@@ -22,6 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +46,7 @@ final class Relay implements Job {
   /** What an outbox has done on this node. It outlives edits and pauses. */
   static final class Totals {
     final LongAdder published = new LongAdder();
-    final LongAdder superseded = new LongAdder();
+    final SupersededRows superseded = new SupersededRows();
     final LongAdder setAside = new LongAdder();
     volatile boolean hasRead;
   }
@@ -256,7 +258,7 @@ final class Relay implements Job {
     isIdle = ownership.check(table) instanceof Access.Granted;
     table.commit();
     nextCount = System.nanoTime() + COUNT_PERIOD.toNanos();
-    report(Status.State.IDLE, connection.warning());
+    report(Status.State.IDLE, warnings());
   }
 
   /** Dead rows that cannot be vacuumed make even an empty table slow to search. */
@@ -296,7 +298,7 @@ final class Relay implements Job {
       return blocked(batch.refusal);
     }
     retries.reset();
-    report(batch.hasProgress() ? Status.State.FLOWING : Status.State.IDLE, connection.warning());
+    report(batch.hasProgress() ? Status.State.FLOWING : Status.State.IDLE, warnings());
     if (batch.hasProgress()) {
       return batch.refusal == null ? Duration.ZERO : retries.next();
     }
@@ -310,7 +312,7 @@ final class Relay implements Job {
     table.setAside(batch.errors);
     countAndCommit(table);
     totals.published.add(batch.done.size() - batch.superseded);
-    totals.superseded.add(batch.superseded);
+    totals.superseded.add(batch.superseded, System.nanoTime());
     totals.setAside.add(batch.errors.size());
   }
 
@@ -320,6 +322,12 @@ final class Relay implements Job {
       nextCount = System.nanoTime() + COUNT_PERIOD.toNanos();
     }
     table.commit();
+  }
+
+  private String warnings() {
+    return Stream.of(totals.superseded.warning(System.nanoTime()), connection.warning())
+        .filter(warning -> !warning.isEmpty())
+        .collect(Collectors.joining("; "));
   }
 
   private Duration blocked(String problem) {

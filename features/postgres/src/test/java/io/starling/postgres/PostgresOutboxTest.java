@@ -290,6 +290,7 @@ class PostgresOutboxTest {
     load("");
 
     awaitStatus("superseded", 2L);
+    await().untilAsserted(() -> assertThat(status().toString()).contains("--reset-revisions"));
     var values =
         ann.watchMap(
             SubscribeRequest.to("com.").withMatch(MatchPolicy.PREFIX),
