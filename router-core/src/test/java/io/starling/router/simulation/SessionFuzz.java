@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 
 /**
  * The fuzz target {@code session}: the bytes of the input are what four clients do to a router of
@@ -34,6 +35,7 @@ public final class SessionFuzz {
 
   private static final int CLIENTS = 4;
   private static final int ACTS_MAX = 150;
+  private static final int WARM_UP_INPUTS = 20;
   private static final String[] URIS = {
     "com.a", "com.a.b", "com.a.c", "com..b", "", "wamp.session.count", "com.a b", "a..", "com."
   };
@@ -108,6 +110,19 @@ public final class SessionFuzz {
                         List.of(
                             strict ? RealmSettings.strict(realm) : RealmSettings.lenient(realm))))),
             1);
+  }
+
+  /**
+   * Loads the router's classes before the time limit per input applies. Jazzer instruments each
+   * class as it loads, which can take longer than that limit.
+   */
+  public static void fuzzerInitialize() {
+    Random random = new Random(1);
+    for (int i = 0; i < WARM_UP_INPUTS; i++) {
+      byte[] input = new byte[4 * ACTS_MAX];
+      random.nextBytes(input);
+      fuzzerTestOneInput(input);
+    }
   }
 
   /** Checks one input. */
