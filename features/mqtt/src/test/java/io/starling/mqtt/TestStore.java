@@ -12,7 +12,6 @@ import io.starling.router.Router;
 import io.starling.router.port.Principal;
 import io.starling.router.port.SessionPeers;
 import io.starling.security.directory.NameHistory;
-import io.starling.security.directory.UserStatus;
 import io.starling.security.model.Resource;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.wamp.uri.MatchPolicy;
@@ -128,7 +127,7 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   }
 
   private NameHistory historyOf(String user) {
-    return names.getOrDefault(user, new NameHistory(0, 0, 0));
+    return names.getOrDefault(user, NameHistory.NONE);
   }
 
   /** Deletes the realm, and creates it again. The router keeps the old one open. */
@@ -141,19 +140,19 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
     return incarnation;
   }
 
-  @Override
-  public boolean isUserDeleted(Owner owner) {
-    return owner.user() != null && createdMillis(owner.user()) > owner.userCreatedMillis();
-  }
-
   /** Sets whether this node has fetched the other nodes' stores. */
   void setHasAllChanges(boolean hasAll) {
     hasAllChanges = hasAll;
   }
 
   @Override
-  public UserStatus userStatus(Owner owner) {
-    return historyOf(owner.user()).statusOf(owner.userCreatedMillis(), hasAllChanges);
+  public NameHistory historyOf(String realm, String user) {
+    return historyOf(user);
+  }
+
+  @Override
+  public boolean hasAllChanges() {
+    return hasAllChanges;
   }
 
   /** Sets which messages are queued for filtered subscriptions. */

@@ -9,11 +9,17 @@ package io.starling.security.directory;
  */
 public record NameHistory(long createdMillis, long deletedMillis, long writtenMillis) {
 
-  static final NameHistory NONE = new NameHistory(0, 0, 0);
+  /** The history of a name that the store does not know. */
+  public static final NameHistory NONE = new NameHistory(0, 0, 0);
 
   /** Returns since when the name has belonged to its holder. */
   public long heldSinceMillis() {
     return Math.max(createdMillis, deletedMillis);
+  }
+
+  /** Returns whether the name has changed hands, or was given up, after the given time. */
+  public boolean isNewerThan(long sinceMillis) {
+    return heldSinceMillis() > sinceMillis;
   }
 
   /**
@@ -25,7 +31,7 @@ public record NameHistory(long createdMillis, long deletedMillis, long writtenMi
     if (sinceMillis == heldSinceMillis()) {
       return UserStatus.CURRENT;
     }
-    if (sinceMillis < heldSinceMillis()) {
+    if (isNewerThan(sinceMillis)) {
       boolean isCertain = hasAllChanges || deletedMillis > sinceMillis;
       return isCertain ? UserStatus.DELETED : UserStatus.POSSIBLY_DELETED;
     }

@@ -86,7 +86,7 @@ public final class SecurityDirectory implements RealmDirectory {
 
   /** Returns whether the user who had a name and this {@link #createdMillis} has been deleted. */
   public boolean isDeleted(Uri realm, String username, long createdMillis) {
-    return createdMillis(realm, username) > createdMillis;
+    return historyOf(realm, username).isNewerThan(createdMillis);
   }
 
   /** Returns the facts that decide whether a user's data is discarded, kept or taken over. */

@@ -23,8 +23,8 @@ import io.starling.router.port.Principal;
 import io.starling.router.port.RealmRights;
 import io.starling.router.port.SessionPeers;
 import io.starling.security.authorization.DirectoryAuthorizer;
+import io.starling.security.directory.NameHistory;
 import io.starling.security.directory.Realm;
-import io.starling.security.directory.UserStatus;
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.FileDisk;
 import io.starling.store.log.Journal;
@@ -250,21 +250,13 @@ final class NodeHost implements Host {
   }
 
   @Override
-  public boolean isUserDeleted(Owner owner) {
-    String user = owner.user();
-    return user != null
-        && realms.directory().isDeleted(Uri.of(owner.realm()), user, owner.userCreatedMillis());
+  public NameHistory historyOf(String realm, String user) {
+    return realms.directory().historyOf(Uri.of(realm), user);
   }
 
   @Override
-  public UserStatus userStatus(Owner owner) {
-    String user = owner.user();
-    return user == null
-        ? UserStatus.CURRENT
-        : realms
-            .directory()
-            .historyOf(Uri.of(owner.realm()), user)
-            .statusOf(owner.userCreatedMillis(), cluster.hasAllChanges());
+  public boolean hasAllChanges() {
+    return cluster.hasAllChanges();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.starling.mqtt.persistent.state.Owner;
 import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.Principal;
+import io.starling.security.directory.NameHistory;
 import io.starling.security.directory.UserStatus;
 import io.starling.store.log.Journal;
 import io.starling.wamp.uri.MatchPolicy;
@@ -42,11 +43,25 @@ public interface Host extends Environment {
     return List.of();
   }
 
+  /** Returns what this node's store records about a user name. */
+  NameHistory historyOf(String realm, String user);
+
+  /** Returns whether this node has fetched the stores of all other members. */
+  boolean hasAllChanges();
+
   /** Returns whether an owner's user was deleted, even if the name is in use again. */
-  boolean isUserDeleted(Owner owner);
+  default boolean isUserDeleted(Owner owner) {
+    String user = owner.user();
+    return user != null && historyOf(owner.realm(), user).isNewerThan(owner.userCreatedMillis());
+  }
 
   /** Returns what has become of an owner's user. An owner without a user is current. */
-  UserStatus userStatus(Owner owner);
+  default UserStatus userStatus(Owner owner) {
+    String user = owner.user();
+    return user == null
+        ? UserStatus.CURRENT
+        : historyOf(owner.realm(), user).statusOf(owner.userCreatedMillis(), hasAllChanges());
+  }
 
   /** Returns whether an owner's user is stored in its realm. */
   boolean hasAccount(Owner owner);

@@ -6,6 +6,7 @@ import io.starling.kit.data.ClusterContact;
 import io.starling.mqtt.TestSettings;
 import io.starling.mqtt.persistent.replica.OlderFormat;
 import io.starling.mqtt.persistent.replica.Placement;
+import io.starling.security.directory.NameHistory;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.log.Journal;
 import io.starling.store.log.JournalSettings;
@@ -211,11 +212,13 @@ final class SimulatedCluster {
   final class Node {
     private final String name;
     private final Map<Node, Pipe> links = new HashMap<>();
+    private final Map<String, NameHistory> users = new HashMap<>();
     private SimulatedDisk disk = new SimulatedDisk(random);
     private @Nullable Process process;
     private boolean isFrozen;
     private boolean isOlder;
     private boolean isFenced;
+    private boolean hasAllChanges = true;
     private @Nullable SimulatedDisk earlyDisk;
     private ClusterContact contact = ClusterContact.SETTLED;
 
@@ -240,6 +243,13 @@ final class SimulatedCluster {
         earlyDisk = new SimulatedDisk(random);
       }
       return earlyDisk;
+    }
+
+    /** Sets what the node's store records about a user. */
+    void learn(String user, NameHistory history, boolean hasAll) {
+      users.put(user, history);
+      hasAllChanges = hasAll;
+      Objects.requireNonNull(process).execute(store -> store.deletedOwners().userDeleted(user));
     }
 
     void setFenced(boolean fenced) {
@@ -436,6 +446,16 @@ final class SimulatedCluster {
     @Override
     public boolean isFenced() {
       return node.isFenced;
+    }
+
+    @Override
+    public NameHistory historyOf(String realm, String user) {
+      return node.users.getOrDefault(user, NameHistory.NONE);
+    }
+
+    @Override
+    public boolean hasAllChanges() {
+      return node.hasAllChanges;
     }
 
     @Override

@@ -64,8 +64,12 @@ final class SimulatedDevice {
   private long connections;
 
   SimulatedDevice(SimulatedCluster cluster, String clientId, String filter, int qos) {
+    this(cluster, new Owner(REALM, 0, null, clientId, 0, "anonymous"), filter, qos);
+  }
+
+  SimulatedDevice(SimulatedCluster cluster, Owner owner, String filter, int qos) {
     this.cluster = cluster;
-    this.owner = new Owner(REALM, 0, null, clientId, 0, "anonymous");
+    this.owner = owner;
     Packet.SubscriptionOptions options =
         new Packet.SubscriptionOptions(qos, false, false, Packet.RetainHandling.NEVER, 0);
     this.subscription = new Subscription(filter, false, options);

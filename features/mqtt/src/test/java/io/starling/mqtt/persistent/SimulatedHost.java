@@ -8,7 +8,7 @@ import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Principal;
-import io.starling.security.directory.UserStatus;
+import io.starling.security.directory.NameHistory;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.log.Journal;
 import io.starling.store.log.JournalSettings;
@@ -143,13 +143,13 @@ public class SimulatedHost implements Host {
   }
 
   @Override
-  public UserStatus userStatus(Owner owner) {
-    return isUserDeleted(owner) ? UserStatus.DELETED : UserStatus.CURRENT;
+  public NameHistory historyOf(String realm, String user) {
+    return NameHistory.NONE;
   }
 
   @Override
-  public boolean isUserDeleted(Owner owner) {
-    return false;
+  public boolean hasAllChanges() {
+    return true;
   }
 
   @Override
