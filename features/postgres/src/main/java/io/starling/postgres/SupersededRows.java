@@ -33,7 +33,7 @@ final class SupersededRows {
         : "rows were ignored in the last "
             + RECENT.toMinutes()
             + " minutes, because their topics have higher revisions; if the database was restored,"
-            + " run 'starling retained delete --reset-revisions' for those topics, and write their"
-            + " values again";
+            + " run 'starling retained delete REALM PREFIX --match prefix --reset-revisions' for"
+            + " the outbox's topics, and write their values again";
   }
 }
