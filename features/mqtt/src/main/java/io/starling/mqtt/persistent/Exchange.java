@@ -79,6 +79,7 @@ final class Exchange {
   private final DeliveryMemory memory;
   private final DeliveryMemory.Receiver receiver;
   private final Mailbox mailbox;
+  private final EarlierUser earlierUser;
   private final long epoch;
   private final int openMax;
   private final Inbox inbox;
@@ -113,6 +114,7 @@ final class Exchange {
     this.memory = memory;
     this.receiver = attachment.receiver();
     this.mailbox = replica.table().mailbox(attachment.id);
+    this.earlierUser = EarlierUser.of(host, Objects.requireNonNull(mailbox.record()));
     this.epoch = attachment.stamp;
     this.openMax = Math.min(openMax, SPAN_MAX);
     this.inbox = new Inbox(replica, mailbox.progress().receipts());
@@ -225,7 +227,7 @@ final class Exchange {
   private void repeat(Sent sent) {
     sent.isRepeated = true;
     Content content = sent.message.content();
-    if (content == null) {
+    if (content == null || dropIfInherited(sent.message)) {
       skip(sent.packetId);
       return;
     }
@@ -385,7 +387,7 @@ final class Exchange {
 
   /** Returns null if the message is not to be delivered. */
   private @Nullable Delivery deliveryOf(StoredMessage message, @Nullable Content content) {
-    if (content == null) {
+    if (content == null || dropIfInherited(message)) {
       return null; // Its loss is already counted.
     }
     if (Expiry.hasPassed(content.message(), ageOf(message))) {
@@ -393,6 +395,14 @@ final class Exchange {
       return null;
     }
     return duplicates.isReplaced(content) ? null : matcher().deliveryOf(content);
+  }
+
+  private boolean dropIfInherited(StoredMessage message) {
+    boolean isInherited = earlierUser.owns(message);
+    if (isInherited) {
+      lost(Loss.SESSION_ENDED);
+    }
+    return isInherited;
   }
 
   private void lost(Loss cause) {

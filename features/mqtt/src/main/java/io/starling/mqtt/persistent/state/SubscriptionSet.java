@@ -107,6 +107,14 @@ public record SubscriptionSet(
         later);
   }
 
+  /**
+   * Returns the stamp of the earliest change that the set remembers, or the limit if it is lower.
+   */
+  public long earliestStamp(long limit) {
+    return Stream.concat(stamps.stream(), removals.values().stream())
+        .reduce(horizon == 0 ? limit : Math.min(horizon, limit), Math::min);
+  }
+
   /** Returns the stamp of the latest change. */
   public long latestStamp() {
     return Stream.concat(stamps.stream(), removals.values().stream()).reduce(horizon, Math::max);
