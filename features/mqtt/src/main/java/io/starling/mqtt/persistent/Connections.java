@@ -153,6 +153,8 @@ public final class Connections {
     UserMatch user = earlier == null ? null : UserMatch.of(host, earlier.owner(), request.owner());
     if (stored != null && stored.version().epoch() >= attachment.stamp) {
       claim(attachment, request);
+    } else if (replica.table().displaced().contains(attachment.id)) {
+      evict(attachment, Client.Eviction.UNAVAILABLE);
     } else if (earlier == null && request.expirySeconds() == 0) {
       admit(attachment, Client.Welcome.CLEAN);
     } else if (replica.failure() != null
@@ -412,6 +414,9 @@ public final class Connections {
     Mailbox mailbox = replica.table().mailbox(id);
     long discarded = mailbox.size();
     replica.write(new Change.Update(id, record.ended(version, host.latestMillis())));
+    if (replica.table().displaced().contains(id)) {
+      return 0;
+    }
     clear(mailbox, version.epoch());
     return discarded;
   }

@@ -51,6 +51,7 @@ public final class SessionStore implements Closeable {
   private final QueueTrimmer trimmer;
   private final Housekeeping housekeeping;
   private final DeletedOwners deletedOwners;
+  private final DisplacedSessions displaced;
   private long secondMillis;
   private boolean hasCopiedSessions;
   private volatile boolean isCopyingSessions;
@@ -84,6 +85,7 @@ public final class SessionStore implements Closeable {
     this.trimmer = new QueueTrimmer(settings, host, replica, connections, groups);
     this.housekeeping = new Housekeeping(host, replica, connections, claims);
     this.deletedOwners = new DeletedOwners(host, replica, connections);
+    this.displaced = new DisplacedSessions(host, replica, connections);
     table.listen(events);
   }
 
@@ -109,6 +111,7 @@ public final class SessionStore implements Closeable {
   /** Handles a message from another node. */
   public void received(String node, byte[] message) {
     replica.received(node, message);
+    displaced.settle(); // The next publication must find the restored subscriptions.
   }
 
   /** Starts a turn. */
@@ -119,6 +122,7 @@ public final class SessionStore implements Closeable {
 
   /** Ends a turn, and returns whether another one is needed at once. */
   public boolean endTurn() {
+    displaced.settle();
     connections.overwrites().evict();
     intake.endTurn();
     if (host.uptimeMillis() - secondMillis >= SECOND_MILLIS) {
@@ -129,6 +133,7 @@ public final class SessionStore implements Closeable {
       memory.obstructing().forEach(this::reportObstruction);
       connections.exchanges().tick();
       groups.tick();
+      displaced.tick();
       deletedOwners.tick();
       housekeeping.tick();
       lacksCopies = replica.lacksCopies();
@@ -343,6 +348,11 @@ public final class SessionStore implements Closeable {
       if (before != null) {
         groups.updated(before);
       }
+    }
+
+    @Override
+    public void displaced(Mailbox mailbox) {
+      displaced.add(mailbox.id());
     }
 
     @Override

@@ -147,6 +147,12 @@ public record SessionRecord(
         null);
   }
 
+  /** Returns whether another record of this client is by an earlier user of the same name. */
+  boolean hasNewerUserThan(SessionRecord other) {
+    return owner.userCreatedMillis() > other.owner.userCreatedMillis()
+        && owner.isSameClient(other.owner);
+  }
+
   /** Returns the record with the higher version, and with the subscriptions of both. */
   SessionRecord merge(SessionRecord other) {
     boolean isOlder = other.version.isAfter(version);

@@ -34,6 +34,9 @@ public final class SessionTable {
     /** A session has a new record. */
     void updated(Mailbox mailbox, @Nullable SessionRecord before);
 
+    /** A record has lost to a record by an earlier user of the same name. */
+    default void displaced(Mailbox mailbox) {}
+
     /** A queue has a new message. */
     void enqueued(Mailbox mailbox);
   }
@@ -46,6 +49,7 @@ public final class SessionTable {
   private final Map<String, RealmSessions> realms = new ConcurrentHashMap<>();
   private final Usage total;
   private final ChangeHistory history = new ChangeHistory();
+  private final DisplacedRecords displaced = new DisplacedRecords();
   private long absentBytes;
   private VersionVector seen = VersionVector.EMPTY;
   private VersionVector highestFloor = VersionVector.EMPTY;
@@ -114,6 +118,11 @@ public final class SessionTable {
   public RealmSessions realm(String uri) {
     return realms.computeIfAbsent(
         uri, _ -> new RealmSessions(new Routes(), new Usage(total, _ -> {})));
+  }
+
+  /** Returns the records that may have lost to a deleted user. */
+  public DisplacedRecords displaced() {
+    return displaced;
   }
 
   /** Returns the table's recent past. */
@@ -269,8 +278,13 @@ public final class SessionTable {
   private boolean update(Mailbox mailbox, SessionRecord incoming) {
     SessionRecord before = mailbox.record();
     SessionRecord record = before == null ? incoming : before.merge(incoming);
+    boolean isDisplaced =
+        before != null && displaced.merged(mailbox.id(), before, incoming, record);
+    if (isDisplaced) {
+      listener.displaced(mailbox);
+    }
     if (record.equals(before)) {
-      return false;
+      return isDisplaced; // The journal must keep the conflict for the next start.
     }
     mailbox.setRecord(record);
     realm(record.owner().realm()).usage().count(record, 1);
@@ -330,9 +344,11 @@ public final class SessionTable {
     }
   }
 
-  /** Returns whether a mailbox belongs to a session or a group that exists. */
+  /** Returns whether a mailbox belongs to a session or a group that may exist. */
   public boolean isInUse(Mailbox mailbox) {
-    return mailbox.session() != null || groups.containsKey(mailbox.id());
+    return mailbox.session() != null
+        || groups.containsKey(mailbox.id())
+        || displaced.contains(mailbox.id());
   }
 
   /** Removes an unused mailbox from this node only. */

@@ -110,17 +110,23 @@ public final class Snapshot {
     List<Change> changes = new ArrayList<>();
     for (long bytes = 0; bytes < PAGE_BYTES && mailboxes.hasNext(); ) {
       Mailbox mailbox = mailboxes.next();
-      SessionRecord record = mailbox.record();
-      if (record != null) {
-        changes.add(new Change.Update(mailbox.id(), record));
-        bytes += record.memory();
-      }
+      bytes += addUpdate(mailbox.id(), mailbox.record(), changes);
+      bytes += addUpdate(mailbox.id(), table.displaced().find(mailbox.id()), changes);
       VersionVector done = mailbox.done(floor, table.seen());
       changes.add(new Change.Advance(mailbox.id(), done, mailbox.progress()));
       bytes += (long) POSITION_BYTES * done.size();
       bytes += FLIGHT_BYTES * (1L + mailbox.progress().flights().size());
     }
     return new Batch(changes, common, VersionVector.EMPTY);
+  }
+
+  /** Returns the record's size. */
+  private static long addUpdate(long id, @Nullable SessionRecord record, List<Change> changes) {
+    if (record == null) {
+      return 0;
+    }
+    changes.add(new Change.Update(id, record));
+    return record.memory();
   }
 
   private @Nullable Batch nextMessages(Loader loader) {
