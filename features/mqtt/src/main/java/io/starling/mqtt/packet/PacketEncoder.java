@@ -85,7 +85,7 @@ public record PacketEncoder(Version version, int sizeMax, boolean explainsAcks) 
 
   /** Appends a CONNACK that refuses the client, unless its version has no code for the reason. */
   public void refuse(ByteBuf out, ReasonCode reason, String text) {
-    int code = isV5() ? reason.code() : reason.returnCode();
+    int code = isV5() ? reason.inConnack().code() : reason.returnCode();
     if (code > 0) {
       writeExplained(out, PacketType.CONNACK, new byte[] {0, (byte) code}, text, NO_BYTES);
     }

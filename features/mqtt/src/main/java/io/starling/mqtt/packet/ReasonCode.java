@@ -64,6 +64,25 @@ public enum ReasonCode {
     return name().toLowerCase(Locale.ROOT);
   }
 
+  /** Returns the closest code that MQTT 5 allows in CONNACK. Clients can crash on any other. */
+  ReasonCode inConnack() {
+    return switch (this) {
+      case SERVER_SHUTTING_DOWN -> SERVER_UNAVAILABLE;
+      case MESSAGE_RATE_TOO_HIGH -> QUOTA_EXCEEDED;
+      case KEEP_ALIVE_TIMEOUT,
+          SESSION_TAKEN_OVER,
+          TOPIC_FILTER_INVALID,
+          PACKET_IDENTIFIER_NOT_FOUND,
+          RECEIVE_MAXIMUM_EXCEEDED,
+          TOPIC_ALIAS_INVALID,
+          ADMINISTRATIVE_ACTION,
+          SHARED_SUBSCRIPTIONS_NOT_SUPPORTED,
+          MAXIMUM_CONNECT_TIME ->
+          UNSPECIFIED_ERROR;
+      default -> this;
+    };
+  }
+
   /** Returns the CONNACK return code of MQTT 3, or -1 if the server must close without one. */
   int returnCode() {
     return switch (this) {
