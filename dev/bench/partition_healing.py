@@ -43,7 +43,8 @@ def cluster() -> Iterator[tuple[Network, list[Any]]]:
         for host in hosts:
             stack.callback(host.remove)
             host.settings['realms'] = json.dumps([MASTER_REALM, *({'uri': uri, 'security_enabled': False} for uri in (REALM, 'realm1'))])
-            host.java_options = '-Xmx192m'  # The JIT compiler competes for the share.
+            # The JIT compiler competes for the share, so the test suites' options do not apply.
+            host.java_options = f"-Xmx192m {os.environ.get('STARLING_JAVA_OPTS', '')}"
         with concurrent.futures.ThreadPoolExecutor() as pool:
             list(pool.map(Host.start, hosts))
         yield network, hosts
@@ -83,12 +84,16 @@ def heal(network: Network, hosts: list[Any], name: str, partition_seconds: int) 
             serve(stack.enter_context(client(hosts[node])), change)
         time.sleep(max(0, end - time.monotonic()))
 
-        network.repair()
-        began = time.monotonic()
-        for root, session in zip(roots, clients, strict=True):
+        def await_agreement(root: Any, session: Any) -> None:
             await_all_up(root, hosts)
             while not all(has_user(root, change) and can_call(session, change) for change in changes.values()):
                 time.sleep(POLL_SECONDS)
+
+        network.repair()
+        began = time.monotonic()
+        # A throttled node needs about a second to answer these requests. Asking in turn would add up those seconds.
+        with concurrent.futures.ThreadPoolExecutor(len(hosts)) as pool:
+            list(pool.map(await_agreement, roots, clients))
         return time.monotonic() - began
 
 
