@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The stored sessions of deleted users and realms. */
 class DeletedOwnerTest {
@@ -156,11 +158,12 @@ class DeletedOwnerTest {
     assertThat(broker.store().losses()).isEmpty();
   }
 
-  @Test
-  void deletedUserOnALaggingNodeNeitherReadsNorEndsTheirSuccessorsSession() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void deletedUserOnALaggingNodeNeitherReadsNorEndsTheirSuccessorsSession(boolean wasCaughtUp) {
     storeKnows(laterUser, true);
     sleepWithOneMessage("ann", "a", "a", "x");
-    storeKnows(earlierUser, false);
+    storeKnows(earlierUser, wasCaughtUp);
     assertThat(resume("ann").received()).doesNotContain("CONNACK", PRESENT, "a q1: x");
 
     storeKnows(laterUser, true);

@@ -35,11 +35,10 @@ public record NameHistory(long createdMillis, long deletedMillis, long writtenMi
       boolean isCertain = hasAllChanges || deletedMillis > sinceMillis;
       return isCertain ? UserStatus.DELETED : UserStatus.POSSIBLY_DELETED;
     }
-    if (!hasAllChanges) {
+    if (!hasAllChanges || writtenMillis < sinceMillis) {
       return UserStatus.AWAITED;
     }
     // The holder has outlasted the newer user's creation, so that user was not a successor.
-    boolean hasOutlasted = createdMillis > deletedMillis && writtenMillis >= sinceMillis;
-    return hasOutlasted ? UserStatus.MERGED : UserStatus.UNKNOWN;
+    return createdMillis > deletedMillis ? UserStatus.MERGED : UserStatus.OVERRULED;
   }
 }

@@ -16,6 +16,6 @@ public enum UserStatus {
   POSSIBLY_DELETED,
   /** The user is newer than the name's holder, and another node's store may explain why. */
   AWAITED,
-  /** The user is newer than the name's holder, and no store explains why. */
-  UNKNOWN
+  /** The user has lost to a holder who was deleted concurrently, or has no creation time. */
+  OVERRULED
 }

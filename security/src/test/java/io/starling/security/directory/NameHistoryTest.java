@@ -15,9 +15,9 @@ class NameHistoryTest {
     "a newer holder,                       40,  0, 40, DELETED, POSSIBLY_DELETED",
     "a duplicate,                          10,  0, 20, MERGED,  AWAITED",
     "a duplicate of a user edited since,   10,  5, 90, MERGED,  AWAITED",
-    "a successor that this store lacks,    10,  0, 15, UNKNOWN, AWAITED",
-    "a holder edited during its deletion,  10, 15, 20, UNKNOWN, AWAITED",
-    "a holder from the configuration,       0,  0, 90, UNKNOWN, AWAITED"
+    "a successor that this store lacks,    10,  0, 15, AWAITED, AWAITED",
+    "a holder edited during its deletion,  10, 15, 20, OVERRULED, AWAITED",
+    "a holder from the configuration,       0,  0, 90, OVERRULED, AWAITED"
   })
   void findsTheStatusOfAUserCreatedAt20(
       String situation,

@@ -61,7 +61,7 @@ class ConcurrentChangesTest extends TwoNodesFixture {
     here.durable.run(draft -> draft.putUser(SHOP, User.of("ann")));
     there.durable.run(draft -> draft.putUser(SHOP, User.of("ann")));
     long later = there.directory.historyOf(SHOP, "ann").writtenMillis();
-    assertThat(statusOfAnn(later, true)).isEqualTo(UserStatus.UNKNOWN);
+    assertThat(statusOfAnn(later, true)).isEqualTo(UserStatus.AWAITED);
 
     exchange();
     assertThat(statusOfAnn(later, true)).isEqualTo(UserStatus.MERGED);

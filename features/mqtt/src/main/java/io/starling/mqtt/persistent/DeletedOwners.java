@@ -53,11 +53,7 @@ public final class DeletedOwners {
   }
 
   private boolean isDeleted(Owner owner) {
-    return isRealmDeleted(owner) || (host.knowsRealmOf(owner) && host.isUserDeleted(owner));
-  }
-
-  private boolean isRealmDeleted(Owner owner) {
-    return host.incarnation(owner.realm()) > owner.incarnation();
+    return host.isRealmDeleted(owner) || (host.knowsRealmOf(owner) && host.isUserDeleted(owner));
   }
 
   /** Called every second. */
@@ -104,7 +100,8 @@ public final class DeletedOwners {
     SessionRecord record = mailbox == null ? null : mailbox.session();
     if (record != null && isDeleted(record.owner())) {
       boolean isCertain =
-          isRealmDeleted(record.owner()) || host.userStatus(record.owner()) == UserStatus.DELETED;
+          host.isRealmDeleted(record.owner())
+              || host.userStatus(record.owner()) == UserStatus.DELETED;
       if (!isCertain || !replica.peers().stewards().isLocal(id)) {
         return;
       }
@@ -119,7 +116,7 @@ public final class DeletedOwners {
   private void end(long id, SessionRecord record) {
     Owner owner = record.owner();
     long discarded = connections.end(id, record, record.version().by(host.origin()));
-    if (isRealmDeleted(owner)) {
+    if (host.isRealmDeleted(owner)) {
       connections.abandonedGroups().clearUncounted(record);
     } else {
       host.lost(owner.realm(), owner.clientId(), Loss.SESSION_ENDED, discarded);

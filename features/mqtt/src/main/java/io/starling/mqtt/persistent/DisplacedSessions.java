@@ -54,6 +54,7 @@ final class DisplacedSessions {
 
   private void settle(long id, SessionRecord lost, SessionRecord winner) {
     if (lost.state() == SessionRecord.State.ENDED
+        || host.isRealmDeleted(lost.owner())
         || host.userStatus(lost.owner()) == UserStatus.DELETED
         || UserMatch.of(host, lost.owner(), winner.owner()) != UserMatch.UNDECIDED) {
       records.discard(id);

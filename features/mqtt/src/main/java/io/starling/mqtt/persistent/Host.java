@@ -43,6 +43,11 @@ public interface Host extends Environment {
     return List.of();
   }
 
+  /** Returns whether an owner's realm was deleted, even if the name is in use again. */
+  default boolean isRealmDeleted(Owner owner) {
+    return incarnation(owner.realm()) > owner.incarnation();
+  }
+
   /** Returns what this node's store records about a user name. */
   NameHistory historyOf(String realm, String user);
 

@@ -30,7 +30,7 @@ enum UserMatch {
     }
     return switch (host.userStatus(stored)) {
       case MERGED -> SAME;
-      case DELETED, UNKNOWN -> OTHER;
+      case DELETED, OVERRULED -> OTHER;
       case CURRENT, POSSIBLY_DELETED, AWAITED -> UNDECIDED;
     };
   }
