@@ -86,7 +86,7 @@ public final class Churn implements Callable<Void> {
     ChurnCycles cycles = new ChurnCycles(fleet.cluster, host);
 
     long earlyCost = runUntil(few, cycles);
-    Footprint early = Footprint.of(fleet.hosts, folder);
+    Footprint early = Footprint.baseline(fleet.hosts, folder);
     List<Key> earlyKeys = keysOf(host);
     long lateCost = runUntil(many, cycles);
     Footprint late = Footprint.of(fleet.hosts, folder);

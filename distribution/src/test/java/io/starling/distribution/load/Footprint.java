@@ -1,6 +1,7 @@
 package io.starling.distribution.load;
 
 import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -22,6 +23,17 @@ record Footprint(Map<String, Long> objects, long heapBytes, List<Path> files, lo
 
   /** The collector's padding, and the simulator's timers, which stay queued when canceled. */
   private static final Pattern NOT_OF_NODES = Pattern.compile("Filler|Simulation\\$Timer");
+
+  /**
+   * Takes a footprint to compare a later one with. The later heap contains this footprint, whose
+   * size depends on the classes that other tests have loaded. So this heap contains one too.
+   */
+  static Footprint baseline(List<Host> hosts, Path folder) throws Exception {
+    Footprint ballast = of(hosts, folder);
+    Footprint baseline = of(hosts, folder);
+    Reference.reachabilityFence(ballast);
+    return baseline;
+  }
 
   static Footprint of(List<Host> hosts, Path folder) throws Exception {
     long openFiles = hosts.stream().mapToLong(host -> host.process().openFiles()).sum();
