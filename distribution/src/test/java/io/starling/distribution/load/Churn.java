@@ -23,7 +23,7 @@ public final class Churn implements Callable<Void> {
   /** Tombstones, idle histories and caches are gone after this time. */
   private static final Duration REST = Duration.ofSeconds(130);
 
-  private static final long HEAP_SLACK = 2 << 20;
+  private static final long HEAP_SLACK = 1 << 20;
 
   /** Thread pools grow to their size, and the store's log gains and loses a segment. */
   private static final int SLACK = 4;
