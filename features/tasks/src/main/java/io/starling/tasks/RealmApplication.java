@@ -200,8 +200,10 @@ final class RealmApplication implements Application {
     Caller caller = mandate.caller();
     Realm present = realms.directory().realm(realm);
     if (caller.grantee().kind() == Caller.Kind.USER && present != null) {
-      if (realms.directory().isDeleted(realm, caller.authid(), caller.createdMillis())) {
-        return isCertainlyDeleted(caller) ? Standing.USER_DELETED : Standing.FORBIDDEN;
+      NameHistory name = realms.directory().historyOf(realm, caller.authid());
+      if (name.isNewerThan(caller.createdMillis())) {
+        UserStatus status = name.statusOf(caller.createdMillis(), cluster.hasAllChanges());
+        return status == UserStatus.DELETED ? Standing.USER_DELETED : Standing.FORBIDDEN;
       }
       if (present.user(caller.grantee().subject()) == null) {
         return Standing.FORBIDDEN; // A task can reach this node before its user does.
@@ -214,11 +216,6 @@ final class RealmApplication implements Application {
       return Standing.FORBIDDEN;
     }
     return unconfirmed.getIfPresent(mandate) == null ? Standing.ALLOWED : Standing.UNCONFIRMED;
-  }
-
-  private boolean isCertainlyDeleted(Caller user) {
-    NameHistory name = realms.directory().historyOf(realm, user.authid());
-    return name.statusOf(user.createdMillis(), cluster.hasAllChanges()) == UserStatus.DELETED;
   }
 
   @Override
