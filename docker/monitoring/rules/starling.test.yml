@@ -184,3 +184,16 @@ tests:
           - {labels: '{alertname="StarlingDataUnreachable", instance="a"}', value: 1}
           - {labels: '{alertname="StarlingDurableDataLost", instance="b"}', value: 1}
           - {labels: '{alertname="StarlingMqttReplicaMissing", instance="x"}', value: 1}
+  # Other applications export the same process metrics, even under the same job name.
+  - interval: 1m
+    input_series:
+      - {series: 'starling_build{job="pods", instance="a"}', values: '1x5'}
+      - {series: 'process_files_open_files{job="pods", instance="a"}', values: '95x5'}
+      - {series: 'process_files_max_files{job="pods", instance="a"}', values: '100x5'}
+      - {series: 'process_files_open_files{job="pods", instance="billing"}', values: '95x5'}
+      - {series: 'process_files_max_files{job="pods", instance="billing"}', values: '100x5'}
+      - {series: 'up{job="pods", instance="mailer"}', values: '0x5'}
+    promql_expr_test:
+      - eval_time: 5m
+        expr: count by (alertname, instance) (ALERTS)
+        exp_samples: [{labels: '{alertname="StarlingFileDescriptorsShort", instance="a"}', value: 1}]

@@ -7,7 +7,7 @@ groups:
     rules:
       # Whatever the job is called: it has been a node within a day.
       - alert: StarlingDown
-        expr: up == 0 and on (job, instance) last_over_time(starling_build[1d]) or up{job="starling"} == 0
+        expr: up == 0 and on (cluster, namespace, job, instance) last_over_time(starling_build[1d]) or up{job="starling"} == 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -264,7 +264,9 @@ groups:
           summary: "{{ $labels.instance }} rejects the revocation list file of {{ $labels.subject }}, and uses the previous list"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#listeners-and-certificates
       - alert: StarlingFileDescriptorsShort
-        expr: process_files_open_files / process_files_max_files > 0.9
+        expr: >-
+          process_files_open_files / process_files_max_files > 0.9
+          and on (cluster, namespace, job, instance) starling_build
         for: 1m
         labels: {severity: warning}
         annotations:

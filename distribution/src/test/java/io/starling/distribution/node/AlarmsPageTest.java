@@ -39,6 +39,14 @@ class AlarmsPageTest {
   private static final Pattern ALARM = Pattern.compile("starling_alarm\\{name=\"(\\w+)\"");
   private static final Pattern REMEDY = Pattern.compile("(?m)^(\\w+): (\\S+)(?:\\.|::)(\\w+)$");
 
+  private static final Pattern EXPRESSION = Pattern.compile("expr: (.*(?:\\n {10}.*)*)");
+
+  /** Label matchers, ranges, label lists, functions and operators: all words but metric names. */
+  private static final Pattern PROMQL_SYNTAX =
+      Pattern.compile("\\{.*?}|\\[.*?]|(\\w+ )?(by|on) \\(.*?\\)|\\w+\\(|\\b(and|unless)\\b");
+
+  private static final Pattern SHARED_METRIC = Pattern.compile("\\b(?!starling_)[a-z]\\w*");
+
   private static final Map<String, Condition> conditions = new TreeMap<>();
 
   @BeforeAll
@@ -112,6 +120,22 @@ class AlarmsPageTest {
               assertThat(rule)
                   .containsPattern("runbook_url: http\\S+/alarms\\.\\w+#" + anchor + "\n");
             });
+  }
+
+  /** Other applications export metrics such as {@code up} and {@code process_*} too. */
+  @Test
+  void eachAlertRuleSelectsOnlyStarling() {
+    assertThat(rules().values())
+        .map(rule -> EXPRESSION.matcher(rule).results().findFirst().orElseThrow().group(1))
+        .flatMap(expression -> List.of(expression.split("\\sor\\s", -1)))
+        .filteredOn(
+            term -> SHARED_METRIC.matcher(PROMQL_SYNTAX.matcher(term).replaceAll(" ")).find())
+        .isNotEmpty()
+        .allSatisfy(
+            term ->
+                assertThat(term)
+                    .containsPattern(
+                        "and on \\(.*instance\\) \\S*starling_build|job=\"starling\""));
   }
 
   /** Otherwise an alarm could silence a more urgent one, or itself. */
