@@ -199,6 +199,15 @@ spec:
         runAsGroup: 10001
         fsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
+      volumes:
+        - {name: config, secret: {secretName: prod-config}}
+        - {name: cluster, secret: {secretName: our-cluster}}
+        - {name: realms, secret: {secretName: our-realms}}
+        - {name: tls, secret: {secretName: our-certificate}}
+        - {name: secret-0, secret: {secretName: "billing"}}
+        - configMap:
+            name: our-site
+          name: site
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -230,6 +239,26 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.uid
+          resources:
+            limits:
+              memory: 512Mi
+            requests:
+              cpu: 250m
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: config, mountPath: /etc/starling/starling.yaml, subPath: starling.yaml, readOnly: true}
+            - {name: cluster, mountPath: /etc/starling/cluster, readOnly: true}
+            - {name: realms, mountPath: /etc/starling/realms, readOnly: true}
+            - {name: tls, mountPath: /etc/starling/tls, readOnly: true}
+            - {name: secret-0, mountPath: /etc/starling/secrets/billing, readOnly: true}
+            - mountPath: /srv/site
+              name: site
+              readOnly: true
           ports:
             - {name: admin-http, containerPort: 18081}
             - {name: cluster, containerPort: 18086}
@@ -253,35 +282,6 @@ spec:
           lifecycle:
             # Load balancers stop sending clients here before the node drains.
             preStop: {sleep: {seconds: 5}}
-          resources:
-            limits:
-              memory: 512Mi
-            requests:
-              cpu: 250m
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts:
-            - {name: data, mountPath: /data}
-            - {name: config, mountPath: /etc/starling/starling.yaml, subPath: starling.yaml, readOnly: true}
-            - {name: cluster, mountPath: /etc/starling/cluster, readOnly: true}
-            - {name: realms, mountPath: /etc/starling/realms, readOnly: true}
-            - {name: tls, mountPath: /etc/starling/tls, readOnly: true}
-            - {name: secret-0, mountPath: /etc/starling/secrets/billing, readOnly: true}
-            - mountPath: /srv/site
-              name: site
-              readOnly: true
-      volumes:
-        - {name: config, secret: {secretName: prod-config}}
-        - {name: cluster, secret: {secretName: our-cluster}}
-        - {name: realms, secret: {secretName: our-realms}}
-        - {name: tls, secret: {secretName: our-certificate}}
-        - {name: secret-0, secret: {secretName: "billing"}}
-        - configMap:
-            name: our-site
-          name: site
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:

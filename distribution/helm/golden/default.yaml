@@ -214,6 +214,10 @@ spec:
         runAsGroup: 10001
         fsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
+      volumes:
+        - {name: config, secret: {secretName: prod-config}}
+        - {name: cluster, secret: {secretName: prod-cluster}}
+        - {name: realms, secret: {secretName: prod-realms}}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -243,6 +247,21 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.uid
+          resources:
+            limits:
+              memory: 512Mi
+            requests:
+              cpu: 250m
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: config, mountPath: /etc/starling/starling.yaml, subPath: starling.yaml, readOnly: true}
+            - {name: cluster, mountPath: /etc/starling/cluster, readOnly: true}
+            - {name: realms, mountPath: /etc/starling/realms, readOnly: true}
           ports:
             - {name: admin-http, containerPort: 18081}
             - {name: cluster, containerPort: 18086}
@@ -263,25 +282,6 @@ spec:
           lifecycle:
             # Load balancers stop sending clients here before the node drains.
             preStop: {sleep: {seconds: 5}}
-          resources:
-            limits:
-              memory: 512Mi
-            requests:
-              cpu: 250m
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts:
-            - {name: data, mountPath: /data}
-            - {name: config, mountPath: /etc/starling/starling.yaml, subPath: starling.yaml, readOnly: true}
-            - {name: cluster, mountPath: /etc/starling/cluster, readOnly: true}
-            - {name: realms, mountPath: /etc/starling/realms, readOnly: true}
-      volumes:
-        - {name: config, secret: {secretName: prod-config}}
-        - {name: cluster, secret: {secretName: prod-cluster}}
-        - {name: realms, secret: {secretName: prod-realms}}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:
