@@ -1,6 +1,10 @@
 package io.starling.kit.report;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The current state of something that runs on this node.
@@ -8,6 +12,8 @@ import java.util.Locale;
  * @param detail why it is blocked, without secrets; otherwise it can be empty
  */
 public record Status(Subject subject, State state, String detail) {
+  /** The detail of a job whose first attempt to reach its partner has not ended. */
+  public static final String CONNECTING = "connecting";
 
   /** Only {@link #FLOWING} and {@link #IDLE} are healthy. */
   public enum State {
@@ -24,5 +30,21 @@ public record Status(Subject subject, State state, String detail) {
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /**
+   * Returns an alarm for each blocked job, unless it is connecting for the first time.
+   *
+   * @param key returns the alarm's subject
+   */
+  public static Map<String, String> alarms(
+      List<Status> statuses, Function<Subject, String> key, Function<Status, String> text) {
+    Map<String, String> alarms = new TreeMap<>();
+    for (Status status : statuses) {
+      if (status.state == State.BLOCKED && !status.detail.equals(CONNECTING)) {
+        alarms.put(key.apply(status.subject), text.apply(status));
+      }
+    }
+    return alarms;
   }
 }
