@@ -82,6 +82,11 @@ public final class Cell {
     return value;
   }
 
+  /** Returns this write with another value, which is not copied. */
+  Cell withValue(byte @Nullable [] other) {
+    return new Cell(field, dot, hlc, context, other, expires);
+  }
+
   /** Returns how many bytes the value has; 0 for a removal. */
   public int length() {
     return value == null ? 0 : value.length;

@@ -1,6 +1,7 @@
 package io.starling.store;
 
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * Decides between concurrent writes: such as neither of two nodes knew of the other's. A store
@@ -21,6 +22,15 @@ public interface Conflicts {
   /** Returns the order of concurrent writes of a field; the greatest of them holds. */
   default Comparator<Cell> order(Key key) {
     return Latest.ORDER;
+  }
+
+  /**
+   * Returns the value of a field that several nodes have written concurrently.
+   *
+   * @param values at least two, the greatest by {@link #order} first; they must not be modified
+   */
+  default byte[] merge(Key key, String field, List<byte[]> values) {
+    return values.getFirst();
   }
 
   /**

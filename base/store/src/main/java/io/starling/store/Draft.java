@@ -211,7 +211,9 @@ final class Draft {
         fields.computeIfAbsent(cell.field(), _ -> new ArrayList<>(removals)).add(cell);
       }
     }
-    fields.values().forEach(cells -> adopt(entry.key(), cells.get(removals.size()), cells));
+    fields.forEach(
+        (field, cells) ->
+            adopt(entry.key(), cells.get(removals.size()).withValue(entry.value(field)), cells));
   }
 
   /**

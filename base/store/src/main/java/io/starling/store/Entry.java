@@ -20,12 +20,14 @@ public final class Entry {
   private final Cell[] cells;
 
   private final boolean isLive;
+  private final Conflicts conflicts;
 
-  private Entry(Key key, long version, Cell[] cells, boolean isLive) {
+  private Entry(Key key, long version, Cell[] cells, Conflicts conflicts) {
     this.key = key;
     this.version = version;
     this.cells = cells;
-    this.isLive = isLive;
+    this.isLive = isLive(key, cells, conflicts);
+    this.conflicts = conflicts;
   }
 
   static Entry of(Key key, long version, List<Cell> cells, Conflicts conflicts) {
@@ -34,7 +36,7 @@ public final class Entry {
       Arrays.sort(
           sorted, Comparator.comparing(Cell::field).thenComparing(conflicts.order(key).reversed()));
     }
-    return new Entry(key, version, sorted, isLive(key, sorted, conflicts));
+    return new Entry(key, version, sorted, conflicts);
   }
 
   private static boolean isLive(Key key, Cell[] cells, Conflicts conflicts) {
@@ -86,14 +88,19 @@ public final class Entry {
     return value;
   }
 
-  /** Returns the value of a field, a copy; null when it has none. */
+  /** Returns a copy of a field's {@linkplain Conflicts#merge merged} value; null if it has none. */
   public byte @Nullable [] value(String field) {
+    List<byte[]> values = new ArrayList<>(1);
     for (Cell cell : cells) {
-      if (cell.field().equals(field)) {
-        return holding(field).value();
+      byte[] bytes = cell.bytes();
+      if (bytes != null && cell.field().equals(field)) {
+        values.add(bytes);
       }
     }
-    return null;
+    if (values.isEmpty() || holding(field).isRemoval()) {
+      return null;
+    }
+    return (values.size() == 1 ? values.getFirst() : conflicts.merge(key, field, values)).clone();
   }
 
   private Cell holding(String field) {

@@ -92,7 +92,8 @@ final class EntryForms {
     if (key.type().equals(USER)) {
       return UserFields.read(fields);
     }
-    Map<String, Object> form = read(Objects.requireNonNull(fields.get(Cell.WHOLE)));
+    Map<String, Object> form =
+        EditedForm.withoutEdits(Objects.requireNonNull(fields.get(Cell.WHOLE)));
     Incarnation.remove(form);
     return form;
   }

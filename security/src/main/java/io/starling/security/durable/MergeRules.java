@@ -5,12 +5,14 @@ import io.starling.store.Cell;
 import io.starling.store.Conflicts;
 import io.starling.store.Key;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * Decides between changes that two nodes made at once. Who loses a group or a key on one of them
  * has lost it, and who is disabled on one is disabled. Of two realms, users or groups of the same
  * name the one that was made first holds, but for what a configuration made on an empty disk. Of
- * two login secrets the first holds, of other changes the later.
+ * two login secrets the first holds, of other changes the later. Edits of different settings of one
+ * object all hold: see {@link EditedForm}.
  */
 public final class MergeRules implements Conflicts {
 
@@ -33,6 +35,13 @@ public final class MergeRules implements Conflicts {
       case LoginSecret.KIND -> LATEST.order(key).reversed();
       default -> LATEST.order(key);
     };
+  }
+
+  @Override
+  public byte[] merge(Key key, String field, List<byte[]> values) {
+    return EditedForm.isUsedFor(key, field)
+        ? EditedForm.merge(values.stream().map(EditedForm::read).toList()).write()
+        : values.getFirst();
   }
 
   /**

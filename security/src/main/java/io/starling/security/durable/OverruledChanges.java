@@ -28,7 +28,9 @@ final class OverruledChanges {
   static List<String> in(View view, Instant now) {
     List<String> found = new ArrayList<>();
     view.entries()
-        .filter(entry -> entry.cells().size() > 1 && EntryForms.isObject(entry.key()))
+        .filter(
+            entry ->
+                EntryForms.isObject(entry.key()) && entry.cells().size() > entry.fields().size())
         .forEach(entry -> look(entry, now.minus(TOLD), found));
     return found;
   }
@@ -38,8 +40,9 @@ final class OverruledChanges {
     for (Cell cell : entry.cells()) { // Of each field, first comes the one that holds.
       if (holding == null || !holding.field().equals(cell.field())) {
         holding = cell;
-      } else if (!cell.isRemoval()
-          && !isSame(cell, holding)
+      }
+      if (!cell.isRemoval()
+          && isOverruled(entry, cell, holding)
           && !Incarnation.isYielding(cell.value())
           && at(cell).isAfter(since)) {
         found.add(
@@ -54,6 +57,18 @@ final class OverruledChanges {
                 at(cell)));
       }
     }
+  }
+
+  private static boolean isOverruled(Entry entry, Cell cell, Cell holding) {
+    byte[] held = entry.value(cell.field());
+    if (held != null && EditedForm.isUsedFor(entry.key(), cell.field())) {
+      EditedForm own = EditedForm.read(Objects.requireNonNull(cell.value()));
+      EditedForm merged = EditedForm.read(held);
+      if (own.isSameObject(merged)) {
+        return own.isOverruledBy(merged);
+      }
+    }
+    return !isSame(cell, holding);
   }
 
   /** Returns whether two values say the same, in whatever order their nodes have written it. */
@@ -75,7 +90,7 @@ final class OverruledChanges {
   }
 
   private static Map<String, Object> form(byte[] value) {
-    Map<String, Object> form = EntryForms.read(value);
+    Map<String, Object> form = EditedForm.withoutEdits(value);
     Incarnation.remove(form);
     return form;
   }

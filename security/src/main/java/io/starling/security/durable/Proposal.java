@@ -304,7 +304,7 @@ final class Proposal implements Edits, SecretStore.Writing {
           } else if (value.firstWins) {
             transaction.putFirstWins(key, value.bytes);
           } else if (value.expires == null) {
-            transaction.put(key, value.bytes);
+            transaction.put(key, withEdits(key, Cell.WHOLE, value.bytes));
           } else {
             transaction.put(key, value.bytes, value.expires);
           }
@@ -392,13 +392,20 @@ final class Proposal implements Edits, SecretStore.Writing {
     after.forEach(
         (field, value) -> {
           byte[] last = before.get(field);
-          if (last == null || !EntryForms.read(value).equals(EntryForms.read(last))) {
-            transaction.put(key, field, value);
+          if (last == null || !EntryForms.read(value).equals(EditedForm.withoutEdits(last))) {
+            transaction.put(key, field, withEdits(key, field, value));
           }
         });
     before.keySet().stream()
         .filter(field -> !after.containsKey(field))
         .forEach(field -> transaction.remove(key, field));
+  }
+
+  private byte[] withEdits(Key key, String field, byte[] value) {
+    byte[] before = EditedForm.isUsedFor(key, field) ? fieldsOf(key).get(field) : null;
+    return before == null
+        ? value
+        : EditedForm.read(value).after(EditedForm.read(before), System.currentTimeMillis()).write();
   }
 
   private void expect(Transaction transaction, Key key) {

@@ -8,6 +8,8 @@ import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.store.Transaction;
 import io.starling.store.View;
+import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.serializer.Dicts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,9 +91,15 @@ public final class StoreQuota {
         : Size.of(sizeOf(entry.key(), EntryForms.fields(entry)), StoreUsage.expires(entry));
   }
 
-  /** Deleting a history that the realm was created with writes a marker, which is not growth. */
+  /** A deletion must not count as growth, although it can write a marker or the time of an edit. */
   private static long sizeOf(Key key, Map<String, byte[]> fields) {
-    return StoredHistories.isDeletionMarker(key, fields) ? 0 : EntrySize.of(key, fields);
+    Map<String, byte[]> metered = new HashMap<>(fields);
+    metered.replaceAll(
+        (field, value) ->
+            EditedForm.isUsedFor(key, field)
+                ? Dicts.write(SerializerFormat.CBOR, EditedForm.withoutEdits(value))
+                : value);
+    return StoredHistories.isDeletionMarker(key, fields) ? 0 : EntrySize.of(key, metered);
   }
 
   private @Nullable String refusal(Map<String, Size> growth) {

@@ -77,7 +77,8 @@ final class UserFields {
 
   /** Returns the document of a user who has a field {@link Cell#WHOLE}. */
   static Map<String, Object> read(Map<String, byte[]> fields) {
-    Map<String, Object> form = EntryForms.read(Objects.requireNonNull(fields.get(Cell.WHOLE)));
+    Map<String, Object> form =
+        EditedForm.withoutEdits(Objects.requireNonNull(fields.get(Cell.WHOLE)));
     Long made = Incarnation.of(form);
     if (made == null) {
       return form;

@@ -15,8 +15,8 @@ import picocli.CommandLine.Mixin;
     name = "doctor",
     description =
         "Lists inconsistencies in realms, and fails if there are any. An example is a user"
-            + " in a deleted group. Concurrent changes on two nodes can cause them. They never"
-            + " grant extra permissions. To fix them, edit the objects. Without --json, it also"
+            + " in a deleted group. Concurrent changes on two nodes can cause them."
+            + " To fix them, edit the objects. Without --json, it also"
             + " shows the active alarms, which do not affect the exit code.")
 public final class DoctorCommand implements Callable<Integer> {
 
