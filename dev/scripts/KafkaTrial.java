@@ -46,6 +46,7 @@ final class KafkaTrial {
         int amount = Integer.parseInt(args[4]);
         switch (args[3]) {
           case "load" -> trial.load(amount);
+          case "backlog" -> trial.backlog(amount);
           case "outage" -> trial.outage(amount);
           case "takeover" -> trial.takeover(amount);
           default -> throw new IllegalArgumentException("no trial " + args[3]);
@@ -242,6 +243,43 @@ final class KafkaTrial {
   }
 
   // ---------------------------------------------------------------------------- the trials
+
+  /** The CPU time for records that wait in Kafka. The first half warms the node up. */
+  private void backlog(int count) throws Exception {
+    machines.startBroker();
+    machines.startNodes(1);
+    Tally heard = new Tally();
+    subscribe(machines.connect(0), heard);
+    Map<String, Object> settings =
+        Map.of(
+            "bootstrap.servers",
+            machines.brokerAddress(),
+            "transactional.id",
+            "backlog",
+            "transaction.timeout.ms",
+            600_000,
+            "batch.size",
+            131_072,
+            "max.in.flight.requests.per.connection",
+            1);
+    try (KafkaProducer<byte[], byte[]> producer =
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      producer.initTransactions();
+      producer.beginTransaction(); // The node gets all records at once.
+      for (int i = 0; i < count; i++) {
+        write(producer, "in", i);
+      }
+      producer.commitTransaction();
+    }
+    await(heard, count / 2);
+    long rest = count - heard.distinct();
+    double before = machines.nodeSeconds();
+    await(heard, count);
+    heard.print("backlog", count);
+    System.out.printf(
+        "          %.2f us of the node's processor for a record%n",
+        (machines.nodeSeconds() - before) * 1e6 / rest);
+  }
 
   /** Events and records, each way with a restart of the broker in the middle, and their costs. */
   private void load(int count) throws Exception {
