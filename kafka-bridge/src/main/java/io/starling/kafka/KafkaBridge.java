@@ -6,6 +6,7 @@ import io.starling.kafka.feature.KafkaMetrics;
 import io.starling.kafka.feature.RuleKind;
 import io.starling.kafka.in.Reader;
 import io.starling.kafka.link.Connection;
+import io.starling.kafka.link.ConsumerMemory;
 import io.starling.kafka.link.ProducerBuffer;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.out.Outgoing;
@@ -76,6 +77,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
 
   KafkaBridge(Surroundings surroundings) {
     this.surroundings = surroundings;
+    ConsumerMemory consumerMemory = new ConsumerMemory(surroundings.budget().size() / 2);
     surroundings
         .clients()
         .forEach(
@@ -88,7 +90,8 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
                         ProducerBuffer.limit(client.properties(), producerMemory(surroundings)),
                         surroundings.tracer(),
                         surroundings.outbound(),
-                        surroundings.budget())));
+                        surroundings.budget(),
+                        consumerMemory)));
     this.writers =
         new Writers(
             surroundings.node(),

@@ -12,6 +12,7 @@ import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.Edit.Action;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.Losses;
+import io.starling.kit.report.Subject;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Outlet;
@@ -46,8 +47,9 @@ final class BridgedRouter implements AutoCloseable {
 
   private static final Uri MASTER = Uri.of("com.leapsight.bondy");
   private static final Request REQUEST = new Request(null, MASTER, true, false);
+  private static final long BUDGET = 256 << 20;
 
-  final MemoryBudget budget = new MemoryBudget(256 << 20, 16 << 20);
+  final MemoryBudget budget;
 
   final NumbersOnly contract = new NumbersOnly();
 
@@ -79,14 +81,25 @@ final class BridgedRouter implements AutoCloseable {
 
   /** Makes one whose connection has these settings of Kafka's library. */
   BridgedRouter(Map<String, String> properties) {
+    this(properties, BUDGET);
+  }
+
+  BridgedRouter(Map<String, String> properties, long budgetBytes) {
     this(
         new BrokerBridge.Client(properties, SpoolSettings.DEFAULT),
         new MemorySecrets(new SecurityDirectory()),
-        temporary());
+        temporary(),
+        budgetBytes);
   }
 
   /** Makes one with a connection, rules and a spool of its own. */
   BridgedRouter(BrokerBridge.Client connection, SecretStore store, Path spool) {
+    this(connection, store, spool, BUDGET);
+  }
+
+  private BridgedRouter(
+      BrokerBridge.Client connection, SecretStore store, Path spool, long budgetBytes) {
+    budget = new MemoryBudget(budgetBytes, 16 << 20);
     losses = new Losses("node1", store, _ -> true, InstantSource.system(), _ -> {});
     bridge =
         new KafkaBridgeProvider()
@@ -202,6 +215,11 @@ final class BridgedRouter implements AutoCloseable {
         .orElseThrow()
         .wrong()
         .get();
+  }
+
+  /** The messages that a document has lost, by cause. */
+  Map<String, Long> lost(String document) {
+    return losses.byCause(new Subject(MASTER, "kafka", document));
   }
 
   /** What a measure of the bridge says. */

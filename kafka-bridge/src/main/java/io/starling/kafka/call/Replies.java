@@ -49,8 +49,7 @@ final class Replies implements AutoCloseable, ConsumerThread.Work {
     this.topic = topic;
     this.then = then;
     this.thread =
-        new ConsumerThread(
-            "kafka-replies-" + name, connection::consumer, connection::withoutPassword, this);
+        new ConsumerThread("kafka-replies-" + name, connection, null, List.of(topic), this);
     thread.start();
   }
 

@@ -1,5 +1,6 @@
 package io.starling.kafka.in;
 
+import io.starling.kafka.link.RecordSize;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.link.Traffic.Count;
 import io.starling.kafka.rule.IncomingRule;
@@ -84,6 +85,13 @@ final class Batch {
     this.maker = maker;
     this.deadLetters = deadLetters;
     this.traffic = traffic;
+  }
+
+  /** Returns the memory of its records. */
+  long bytes() {
+    return records.stream()
+        .mapToLong(it -> RecordSize.of(it.key(), it.value(), it.headers()))
+        .sum();
   }
 
   TopicPartition partition() {

@@ -28,7 +28,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
-import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -46,8 +45,9 @@ import org.slf4j.LoggerFactory;
  *                                      -> dead letters     ->
  * </pre>
  *
- * <p>A partition whose subscribers are slow pauses, while the others go on. What was routed and not
- * yet committed comes again after a failure, so events may come twice and are not lost.
+ * <p>A partition whose subscribers are slow pauses, while the others continue as far as memory
+ * allows. What was routed and not yet committed comes again after a failure, so events may come
+ * twice and are not lost.
  *
  * <p>While the rule is paused, all partitions are, and the reader stays in the group: Kafka forgets
  * the places of a group that is empty for some days.
@@ -58,7 +58,6 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
 
   private static final Logger LOG = LoggerFactory.getLogger(Reader.class);
   private static final Duration POLL = Duration.ofMillis(500);
-  private static final Duration ANSWER = Duration.ofSeconds(5);
   private static final Duration POLL_MEANWHILE = Duration.ofMillis(50);
   private static final long TURN_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -113,10 +112,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     this.deadLetters = new DeadLetters(connection, rule.deadLetters(), traffic);
     this.thread =
         new ConsumerThread(
-            "kafka-read-" + rule.document(),
-            () -> connection.consumer(rule.group()),
-            connection::withoutPassword,
-            this);
+            "kafka-read-" + rule.document(), connection, rule.group(), rule.topics(), this);
     thread.start();
   }
 
@@ -164,7 +160,6 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   public void begin(KafkaConsumer<byte[], byte[]> consumer) {
     forget(Set.copyOf(open.keySet()));
     done.clear();
-    rule.topics().stream().filter(topic -> isMissing(consumer, topic)).forEach(awaited::add);
     consumer.subscribe(
         rule.topics(),
         new ConsumerRebalanceListener() {
@@ -186,13 +181,9 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
         });
   }
 
-  private static boolean isMissing(KafkaConsumer<byte[], byte[]> consumer, String topic) {
-    try {
-      List<PartitionInfo> partitions = consumer.partitionsFor(topic, ANSWER);
-      return partitions == null || partitions.isEmpty();
-    } catch (TimeoutException away) {
-      return false;
-    }
+  @Override
+  public void missing(String topic) {
+    awaited.add(topic);
   }
 
   /**
@@ -244,6 +235,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     open.keySet().removeAll(partitions);
     done.keySet().removeAll(partitions);
     refused.removeIf(batch -> partitions.contains(batch.partition()));
+    boolean _ = holdOpenBatches();
   }
 
   @Override
@@ -366,7 +358,8 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   private void pause(KafkaConsumer<byte[], byte[]> consumer) {
     boolean rests = isPaused;
     Set<TopicPartition> before = consumer.paused();
-    Set<TopicPartition> now = new HashSet<>(rests ? consumer.assignment() : open.keySet());
+    Set<TopicPartition> now =
+        new HashSet<>(!holdOpenBatches() || rests ? consumer.assignment() : open.keySet());
     now.retainAll(consumer.assignment());
     consumer.resume(before.stream().filter(partition -> !now.contains(partition)).toList());
     consumer.pause(now);
@@ -374,6 +367,17 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     traffic.add(Count.HELD_UP, rests ? 0 : now.size());
     blockage = rests ? null : findBlockage();
     state = consumer.assignment().isEmpty() ? "waiting for partitions" : progress(rests);
+  }
+
+  /** Returns whether memory remains for reading the other partitions. */
+  private boolean holdOpenBatches() {
+    long bytes = 0;
+    int lagging = 0;
+    for (Batch batch : open.values()) {
+      bytes += batch.bytes();
+      lagging += lags.getOrDefault(batch.partition(), 0L) > 0 ? 1 : 0;
+    }
+    return thread.memory().hold(bytes, lagging);
   }
 
   private @Nullable String findBlockage() {

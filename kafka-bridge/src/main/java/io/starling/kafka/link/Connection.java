@@ -25,8 +25,9 @@ import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a connection, and the clients that it makes. Kafka's library finds its own
@@ -49,6 +50,7 @@ public final class Connection implements AutoCloseable {
   private final Tracer tracer;
   private final OutboundPolicy outbound;
   private final MemoryBudget budget;
+  private final ConsumerMemory consumerMemory;
   private final SharedProducer producer = new SharedProducer(this::makeProducer);
 
   /**
@@ -57,6 +59,7 @@ public final class Connection implements AutoCloseable {
    * @param node the name of this node, by which Kafka's operators know its clients
    * @param properties of Kafka's client library
    * @param tracer records what goes over it
+   * @param consumerMemory is shared by all connections of the node
    */
   public Connection(
       String name,
@@ -64,7 +67,9 @@ public final class Connection implements AutoCloseable {
       Map<String, String> properties,
       Tracer tracer,
       OutboundPolicy outbound,
-      MemoryBudget budget) {
+      MemoryBudget budget,
+      ConsumerMemory consumerMemory) {
+    this.consumerMemory = consumerMemory;
     this.budget = budget;
     this.name = name;
     this.node = node;
@@ -76,6 +81,10 @@ public final class Connection implements AutoCloseable {
   /** Returns the budget that is charged with the payloads parsed for this connection. */
   public MemoryBudget budget() {
     return budget;
+  }
+
+  ConsumerMemory consumerMemory() {
+    return consumerMemory;
   }
 
   /** Returns a broker's error without the node's password, in case the broker has quoted it. */
@@ -169,10 +178,25 @@ public final class Connection implements AutoCloseable {
   }
 
   /**
-   * Makes a consumer that commits only what it is told to, and fails where it does not know with
-   * which record to go on.
+   * Makes a consumer that commits only what it is told to.
+   *
+   * @param group null for a consumer that is told its partitions
+   * @param fetchSize applies unless the properties set {@code fetch.max.bytes}
+   * @param deserializer for keys and values
    */
-  public KafkaConsumer<byte[], byte[]> consumer(String group) {
+  KafkaConsumer<byte[], byte[]> consumer(
+      @Nullable String group, int fetchSize, Deserializer<byte[]> deserializer) {
+    outbound.requireOpen(KafkaException::new);
+    Map<String, Object> settings = group == null ? withoutGroup() : inGroup(group);
+    settings.put(TokenLogin.OUTBOUND, outbound);
+    settings.putIfAbsent(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, fetchSize);
+    settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+    settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+    return withOwnClasses(() -> new KafkaConsumer<>(settings, deserializer, deserializer));
+  }
+
+  /** A member of a group fails if it has no valid position. */
+  private Map<String, Object> inGroup(String group) {
     Map<String, Object> settings = new HashMap<>();
     if (!"consumer".equalsIgnoreCase(properties.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG))) {
       // In the newer protocol the brokers decide about these, and the library refuses them.
@@ -185,29 +209,17 @@ public final class Connection implements AutoCloseable {
     settings.putAll(ofConsumer());
     settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
     settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
-    return makeConsumer(settings);
+    return settings;
   }
 
-  /** Makes a consumer outside of any group, which is to be told its partitions. */
-  public KafkaConsumer<byte[], byte[]> consumer() {
+  private Map<String, Object> withoutGroup() {
     Map<String, Object> settings = new HashMap<>(ofConsumer());
     settings.keySet().removeIf(key -> key.startsWith("group."));
-    return makeConsumer(settings);
+    return settings;
   }
 
   private Map<String, String> ofConsumer() {
     return ofClient(OF_CONSUMERS, OF_PRODUCERS);
-  }
-
-  private KafkaConsumer<byte[], byte[]> makeConsumer(Map<String, Object> settings) {
-    outbound.requireOpen(KafkaException::new);
-    settings.put(TokenLogin.OUTBOUND, outbound);
-    settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-    settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-    return withOwnClasses(
-        () ->
-            new KafkaConsumer<>(
-                settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
   }
 
   /** Returns how many records the producer has sent again, because Kafka had not confirmed them. */

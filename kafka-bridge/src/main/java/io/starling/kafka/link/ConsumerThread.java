@@ -3,14 +3,16 @@ package io.starling.kafka.link;
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +29,8 @@ public final class ConsumerThread implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConsumerThread.class);
   private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
+  private static final Duration INSPECTION = Duration.ofSeconds(1);
+  private static final Duration ANSWER = Duration.ofSeconds(5);
   private static final long END_MILLIS = 5_000;
   private static final long AWAY_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -37,24 +41,30 @@ public final class ConsumerThread implements AutoCloseable {
     void begin(KafkaConsumer<byte[], byte[]> consumer);
 
     /**
-     * Reads once, for some hundred milliseconds at most; called again and again.
+     * Polls once, for some hundred milliseconds at most; called again and again.
      *
      * @return how long to rest before the next time
      */
     Duration step(KafkaConsumer<byte[], byte[]> consumer) throws InterruptedException;
 
+    /** Kafka has answered that one of the topics does not exist. */
+    default void missing(String topic) {}
+
     /** Reading has failed, and begins anew soon. */
     default void failed(String reason) {}
   }
 
-  private final Supplier<KafkaConsumer<byte[], byte[]>> consumers;
-  private final UnaryOperator<String> redact;
+  private final Connection connection;
+  private final @Nullable String group;
+  private final List<String> topics;
+  private final ConsumerMemory.Share memory;
   private final Work work;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
   private final Backoff.Retries retries =
       Backoff.doubling(PAUSE_MIN, PAUSE_MAX).start(new Random());
   private volatile @Nullable KafkaConsumer<byte[], byte[]> consumer;
+  private long inspected;
   private long lastConnected = System.nanoTime();
   private volatile boolean isAway;
 
@@ -64,16 +74,14 @@ public final class ConsumerThread implements AutoCloseable {
   /**
    * Begins to read.
    *
-   * @param consumers makes consumers, on the thread
-   * @param redact removes secrets from an error
+   * @param group null for a consumer outside of any group
    */
   public ConsumerThread(
-      String name,
-      Supplier<KafkaConsumer<byte[], byte[]>> consumers,
-      UnaryOperator<String> redact,
-      Work work) {
-    this.redact = redact;
-    this.consumers = consumers;
+      String name, Connection connection, @Nullable String group, List<String> topics, Work work) {
+    this.connection = connection;
+    this.group = group;
+    this.topics = topics;
+    this.memory = connection.consumerMemory().open();
     this.work = work;
     this.thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
   }
@@ -83,8 +91,13 @@ public final class ConsumerThread implements AutoCloseable {
     thread.start();
   }
 
+  /** Returns the consumer's memory, for use on this thread. */
+  public ConsumerMemory.Share memory() {
+    return memory;
+  }
+
   private void run() {
-    try {
+    try (memory) {
       while (!rests(0)) {
         read();
       }
@@ -95,13 +108,19 @@ public final class ConsumerThread implements AutoCloseable {
 
   private void read() throws InterruptedException {
     long begun = System.nanoTime();
-    try (KafkaConsumer<byte[], byte[]> made = consumers.get()) {
+    PollLimit limit = new PollLimit();
+    try (KafkaConsumer<byte[], byte[]> made =
+        connection.consumer(group, memory.chooseFetchSize(), limit)) {
       consumer = made;
+      inspect(made);
       work.begin(made);
       long rest = 0;
-      while (!rests(rest)) {
+      while (!rests(rest) && !memory.isExceeded()) {
+        limit.allow(memory.pollSize());
         rest = work.step(made).toMillis();
-        look(made);
+        if (System.nanoTime() - inspected > INSPECTION.toNanos()) {
+          inspect(made);
+        }
         if (System.nanoTime() - begun > AWAY_NANOS) {
           reasons.clear();
         }
@@ -111,7 +130,7 @@ public final class ConsumerThread implements AutoCloseable {
     } catch (RuntimeException | Error failure) { // Also of a bug: reading does not end for ever.
       String reason =
           failure instanceof KafkaException
-              ? redact.apply(String.valueOf(failure.getMessage()))
+              ? connection.withoutPassword(String.valueOf(failure.getMessage()))
               : failure.toString();
       work.failed(reason);
       if (reasons.add(reason)) {
@@ -126,6 +145,24 @@ public final class ConsumerThread implements AutoCloseable {
     } finally {
       consumer = null;
     }
+  }
+
+  private void inspect(KafkaConsumer<byte[], byte[]> made) {
+    try {
+      Set<Node> leaders = new HashSet<>();
+      for (String topic : topics) {
+        List<PartitionInfo> partitions = made.partitionsFor(topic, ANSWER); // Usually cached.
+        if (partitions.isEmpty()) {
+          work.missing(topic);
+        }
+        partitions.forEach(partition -> leaders.add(partition.leader()));
+      }
+      memory.setBrokers(leaders.size());
+    } catch (TimeoutException _) {
+      // The next inspection asks again.
+    }
+    look(made);
+    inspected = System.nanoTime();
   }
 
   /** A consumer goes on without a word when no broker can be reached. */

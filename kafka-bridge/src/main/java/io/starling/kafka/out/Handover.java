@@ -1,6 +1,7 @@
 package io.starling.kafka.out;
 
 import io.starling.kafka.link.Connection;
+import io.starling.kafka.link.RecordSize;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.link.Traffic.Count;
 import io.starling.kafka.out.Sender.Outcome;
@@ -29,7 +30,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,9 +49,6 @@ final class Handover {
   /** Further records wait on disk while the outbox is larger than this. */
   private static final long BYTES_MAX = 8 << 20;
 
-  /** The memory of a record apart from its key, headers and value. */
-  private static final int OBJECTS = 100;
-
   /** The producer batches, paces and retries by itself, so the window is unlimited. */
   private static final Pacing PACING =
       new Pacing(Integer.MAX_VALUE, Integer.MAX_VALUE, Duration.ofSeconds(30));
@@ -68,19 +65,11 @@ final class Handover {
       Consumer<@Nullable String> then) {
 
     int valueSize() {
-      return length(form.made().value());
+      return RecordSize.length(form.made().value());
     }
 
     long memory() {
-      long bytes = OBJECTS + length(form.made().key()) + (long) valueSize();
-      for (Header header : form.made().headers()) {
-        bytes += header.key().length() + length(header.value());
-      }
-      return bytes;
-    }
-
-    private static int length(byte @Nullable [] bytes) {
-      return bytes == null ? 0 : bytes.length;
+      return RecordSize.of(form.made().key(), form.made().value(), form.made().headers());
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URL;
@@ -57,7 +58,9 @@ class ConnectionTest {
               .getMethod("of", String.class, String.class, Map.class)
               .invoke(null, "main", "n1", Map.of("bootstrap.servers", address()));
 
-      try (var consumer = (AutoCloseable) type.getMethod("consumer").invoke(made)) {
+      Method open = library.loadClass(TestConnections.class.getName()).getMethod("consumer", type);
+
+      try (var consumer = (AutoCloseable) open.invoke(null, made)) {
         assertThat(consumer.getClass().getClassLoader()).isSameAs(library);
       }
     } finally {

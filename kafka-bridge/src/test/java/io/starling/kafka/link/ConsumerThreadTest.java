@@ -2,8 +2,10 @@ package io.starling.kafka.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.testing.FreePorts;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -14,20 +16,22 @@ import org.junit.jupiter.api.Test;
 class ConsumerThreadTest {
 
   @Test
-  void readingBeginsAnewWhateverEndsIt() throws InterruptedException {
+  void readingBeginsAnewWhateverEndsIt() throws Exception {
     CountDownLatch tries = new CountDownLatch(2);
     List<String> failures = new CopyOnWriteArrayList<>();
     ConsumerThread thread =
         new ConsumerThread(
             "test",
-            () -> {
-              tries.countDown();
-              throw new NoClassDefFoundError("codec");
-            },
-            error -> error,
+            TestConnections.of(
+                "main", "n1", Map.of("bootstrap.servers", "127.0.0.1:" + FreePorts.next())),
+            null,
+            List.of(),
             new ConsumerThread.Work() {
               @Override
-              public void begin(KafkaConsumer<byte[], byte[]> consumer) {}
+              public void begin(KafkaConsumer<byte[], byte[]> consumer) {
+                tries.countDown();
+                throw new NoClassDefFoundError("codec");
+              }
 
               @Override
               public Duration step(KafkaConsumer<byte[], byte[]> consumer) {

@@ -12,8 +12,19 @@ public final class TestConnections {
 
   private TestConnections() {}
 
+  public static AutoCloseable consumer(Connection connection) {
+    return connection.consumer(null, 1 << 20, new PollLimit());
+  }
+
   public static Connection of(String name, String node, Map<String, String> properties) {
     MemoryBudget unlimited = MemoryAccount.unlimited(MemoryHolder.BRIDGES).budget();
-    return new Connection(name, node, properties, Tracer.NONE, OutboundPolicy.DEFAULT, unlimited);
+    return new Connection(
+        name,
+        node,
+        properties,
+        Tracer.NONE,
+        OutboundPolicy.DEFAULT,
+        unlimited,
+        new ConsumerMemory(unlimited.size()));
   }
 }

@@ -1,0 +1,43 @@
+package io.starling.kafka.link;
+
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends a poll after a number of decompressed bytes, for which Kafka's library has no setting. If a
+ * deserializer fails, the library returns the earlier records, and retries the failed one in the
+ * next poll. A poll's first record always passes, so the failure never reaches the caller.
+ *
+ * <p>Threads: belongs to the consumer's thread.
+ */
+final class PollLimit implements Deserializer<byte[]> {
+
+  private long remaining;
+  private @Nullable Headers currentRecord;
+
+  /** Starts the next poll. */
+  void allow(long bytes) {
+    remaining = bytes;
+  }
+
+  @Override
+  public byte[] deserialize(String topic, byte[] data) {
+    remaining -= data.length;
+    return data;
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // A record's key and value come with the same object.
+  public byte[] deserialize(String topic, Headers headers, byte[] data) {
+    if (headers != currentRecord) {
+      if (remaining <= 0) {
+        throw new SerializationException("the poll has reached its size limit");
+      }
+      currentRecord = headers;
+      remaining -= RecordSize.of(headers);
+    }
+    return deserialize(topic, data);
+  }
+}
