@@ -373,6 +373,8 @@ class KafkaBridgeTest {
     // A fetch that was sent before the pause may have got records before they were deleted.
     assertThat(router.eventsOf("com.short"))
         .isIn(List.of(1L, 4L, 5L), List.of(1L, 2L, 4L, 5L), List.of(1L, 2L, 3L, 4L, 5L));
+    assertThat(router.lost("short").getOrDefault("expired", 0L))
+        .isEqualTo(5 - router.eventsOf("com.short").size());
   }
 
   /** The node may not make it, so its first records are there before its reader knows of it. */

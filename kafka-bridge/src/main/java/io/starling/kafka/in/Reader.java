@@ -5,7 +5,6 @@ import io.starling.kafka.link.ConsumerThread;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.link.Traffic.Count;
 import io.starling.kafka.rule.IncomingRule;
-import io.starling.kafka.rule.IncomingRule.Start;
 import io.starling.router.Router;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,25 +14,19 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Brings in the records of one rule. It is a member of the rule's consumer group, in which each
@@ -56,7 +49,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Reader implements AutoCloseable, ConsumerThread.Work {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Reader.class);
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration POLL_MEANWHILE = Duration.ofMillis(50);
   private static final long TURN_NANOS = Duration.ofMillis(200).toNanos();
@@ -67,10 +59,9 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   private final Traffic traffic;
   private final EventMaker events;
   private final DeadLetters deadLetters;
+  private final TopicIdentity topics;
+  private final Positions positions;
   private final ConsumerThread thread;
-
-  /** The topics that were not there when reading began, so that all of their records are new. */
-  private final Set<String> awaited = new HashSet<>();
 
   /** What is on its way, by partition. */
   private final Map<TopicPartition, Batch> open = new HashMap<>();
@@ -80,9 +71,6 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
 
   /** Those for which the router had no room. */
   private final List<Batch> refused = new ArrayList<>();
-
-  /** What is to be committed. */
-  private final Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>();
 
   private volatile boolean isPaused;
   private volatile String state = "connecting";
@@ -110,6 +98,8 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     this.traffic = traffic;
     this.events = new EventMaker(rule, node, connection);
     this.deadLetters = new DeadLetters(connection, rule.deadLetters(), traffic);
+    this.topics = new TopicIdentity(rule.topics(), connection.topicIds());
+    this.positions = new Positions(rule.start(), topics, traffic);
     this.thread =
         new ConsumerThread(
             "kafka-read-" + rule.document(), connection, rule.group(), rule.topics(), this);
@@ -159,13 +149,14 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   @Override
   public void begin(KafkaConsumer<byte[], byte[]> consumer) {
     forget(Set.copyOf(open.keySet()));
-    done.clear();
+    positions.forgetAll();
+    topics.acceptChanges();
     consumer.subscribe(
         rule.topics(),
         new ConsumerRebalanceListener() {
           @Override
           public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            holdPlaces(consumer, partitions);
+            positions.assigned(consumer, partitions);
             pause(consumer);
           }
 
@@ -183,39 +174,17 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
 
   @Override
   public void missing(String topic) {
-    awaited.add(topic);
+    topics.missing(topic);
   }
 
-  /**
-   * Commits where a new group begins. Another node that took over before the first record would
-   * begin at the end, and miss what came meanwhile.
-   */
-  private void holdPlaces(
-      KafkaConsumer<byte[], byte[]> consumer, Collection<TopicPartition> partitions) {
-    Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(Set.copyOf(partitions));
-    partitions.stream()
-        .filter(partition -> committed.get(partition) == null)
-        .collect(Collectors.groupingBy(TopicPartition::topic))
-        .forEach((topic, fresh) -> holdPlaces(consumer, topic, fresh));
+  @Override
+  public void metadataUpdated(@Nullable String clusterId) {
+    topics.metadataUpdated(clusterId);
   }
 
-  /**
-   * Begins where the rule says, in all partitions at once. So one without a place in a topic that
-   * has some was added later, and all of its records are new.
-   */
-  private void holdPlaces(
-      KafkaConsumer<byte[], byte[]> consumer, String topic, List<TopicPartition> fresh) {
-    Set<TopicPartition> all =
-        consumer.partitionsFor(topic).stream()
-            .map(partition -> new TopicPartition(topic, partition.partition()))
-            .collect(Collectors.toSet());
-    boolean isNew = consumer.committed(all).values().stream().allMatch(Objects::isNull);
-    Map<TopicPartition, Long> places =
-        isNew && rule.start() == Start.LATEST && !awaited.contains(topic)
-            ? consumer.endOffsets(all)
-            : consumer.beginningOffsets(fresh);
-    places.forEach((partition, at) -> done.put(partition, new OffsetAndMetadata(at)));
-    fresh.forEach(partition -> consumer.seek(partition, places.getOrDefault(partition, 0L)));
+  @Override
+  public boolean needsNewConsumer() {
+    return topics.hasChanged();
   }
 
   /** Other nodes go on where this one is, and not where it was when it committed last. */
@@ -224,16 +193,16 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     for (TopicPartition partition : partitions) {
       Batch batch = open.get(partition);
       if (batch != null && batch.letters().state() == Future.State.SUCCESS) {
-        done.put(partition, new OffsetAndMetadata(batch.offset()));
+        positions.advance(partition, batch.offset());
       }
     }
-    commit(consumer);
+    positions.commit(consumer);
     forget(partitions);
   }
 
   private void forget(Collection<TopicPartition> partitions) {
     open.keySet().removeAll(partitions);
-    done.keySet().removeAll(partitions);
+    positions.forget(partitions);
     refused.removeIf(batch -> partitions.contains(batch.partition()));
     boolean _ = holdOpenBatches();
   }
@@ -248,6 +217,10 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   @Override
   public Duration step(KafkaConsumer<byte[], byte[]> consumer) throws InterruptedException {
     ConsumerRecords<byte[], byte[]> found = poll(consumer);
+    topics.check();
+    if (topics.hasChanged()) {
+      return Duration.ZERO; // The records can be from the middle of the new topic.
+    }
     measure(consumer);
     ready.addAll(refused);
     refused.clear();
@@ -258,7 +231,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
       ready.add(batch);
     }
     workOn();
-    commit(consumer);
+    positions.commit(consumer);
     pause(consumer);
     return Duration.ZERO;
   }
@@ -267,28 +240,8 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     try {
       return consumer.poll(open.isEmpty() ? POLL : POLL_MEANWHILE);
     } catch (OffsetOutOfRangeException gone) {
-      gone.offsetOutOfRangePartitions().forEach((partition, at) -> goOn(consumer, partition, at));
+      positions.recover(consumer, gone);
       return ConsumerRecords.empty();
-    }
-  }
-
-  /** Goes on with the next record that is there, whatever the rule says of new groups. */
-  private void goOn(KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, long at) {
-    List<TopicPartition> one = List.of(partition);
-    long first = consumer.beginningOffsets(one).getOrDefault(partition, at);
-    if (at < first) {
-      consumer.seekToBeginning(one);
-      LOG.atWarn()
-          .addKeyValue("partition", partition)
-          .addKeyValue("records", first - at)
-          .log("Kafka has deleted records that were not read yet");
-    } else {
-      consumer.seekToEnd(one);
-      LOG.atWarn()
-          .addKeyValue("partition", partition)
-          .log(
-              "Kafka has lost records that were already read; reading continues at the end of the"
-                  + " partition");
     }
   }
 
@@ -338,19 +291,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
       CompletableFuture<Void> _ = batch.letters().whenComplete((_, _) -> ready.add(batch));
     } else {
       open.remove(batch.partition());
-      done.put(batch.partition(), new OffsetAndMetadata(batch.offset()));
-    }
-  }
-
-  private void commit(KafkaConsumer<byte[], byte[]> consumer) {
-    if (done.isEmpty()) {
-      return;
-    }
-    try {
-      consumer.commitSync(Map.copyOf(done));
-      done.clear();
-    } catch (RebalanceInProgressException _) {
-      // It goes on with the next poll, and then they can be committed.
+      positions.advance(batch.partition(), batch.offset());
     }
   }
 

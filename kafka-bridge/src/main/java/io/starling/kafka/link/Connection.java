@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -52,6 +53,7 @@ public final class Connection implements AutoCloseable {
   private final MemoryBudget budget;
   private final ConsumerMemory consumerMemory;
   private final SharedProducer producer = new SharedProducer(this::makeProducer);
+  private final TopicIds topicIds = new TopicIds(this::makeAdmin);
 
   /**
    * Makes a connection; nothing is opened yet.
@@ -215,11 +217,24 @@ public final class Connection implements AutoCloseable {
   private Map<String, Object> withoutGroup() {
     Map<String, Object> settings = new HashMap<>(ofConsumer());
     settings.keySet().removeIf(key -> key.startsWith("group."));
+    settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest"); // For a recreated topic.
     return settings;
   }
 
   private Map<String, String> ofConsumer() {
     return ofClient(OF_CONSUMERS, OF_PRODUCERS);
+  }
+
+  /** Returns the lookup of topic ids. */
+  public TopicIds topicIds() {
+    return topicIds;
+  }
+
+  private Admin makeAdmin() {
+    outbound.requireOpen(KafkaException::new);
+    Map<String, Object> settings = new HashMap<>(ofConsumer());
+    settings.put(TokenLogin.OUTBOUND, outbound);
+    return withOwnClasses(() -> Admin.create(settings));
   }
 
   /** Returns how many records the producer has sent again, because Kafka had not confirmed them. */
@@ -282,6 +297,7 @@ public final class Connection implements AutoCloseable {
   /** Waits a short while for what is under way, and ends. */
   @Override
   public void close() {
+    topicIds.close();
     producer.close();
   }
 }

@@ -50,6 +50,14 @@ public final class ConsumerThread implements AutoCloseable {
     /** Kafka has answered that one of the topics does not exist. */
     default void missing(String topic) {}
 
+    /** The consumer has new metadata; called on any thread. */
+    default void metadataUpdated(@Nullable String clusterId) {}
+
+    /** Returns whether the consumer must be replaced. Its failures are then ignored. */
+    default boolean needsNewConsumer() {
+      return false;
+    }
+
     /** Reading has failed, and begins anew soon. */
     default void failed(String reason) {}
   }
@@ -108,14 +116,16 @@ public final class ConsumerThread implements AutoCloseable {
 
   private void read() throws InterruptedException {
     long begun = System.nanoTime();
-    PollLimit limit = new PollLimit();
+    boolean hasBegun = false;
+    PollLimit limit = new PollLimit(cluster -> work.metadataUpdated(cluster.clusterId()));
     try (KafkaConsumer<byte[], byte[]> made =
         connection.consumer(group, memory.chooseFetchSize(), limit)) {
       consumer = made;
       inspect(made);
       work.begin(made);
+      hasBegun = true;
       long rest = 0;
-      while (!rests(rest) && !memory.isExceeded()) {
+      while (!rests(rest) && !memory.isExceeded() && !work.needsNewConsumer()) {
         limit.allow(memory.pollSize());
         rest = work.step(made).toMillis();
         if (System.nanoTime() - inspected > INSPECTION.toNanos()) {
@@ -128,6 +138,9 @@ public final class ConsumerThread implements AutoCloseable {
     } catch (WakeupException _) {
       // It ends.
     } catch (RuntimeException | Error failure) { // Also of a bug: reading does not end for ever.
+      if (hasBegun && work.needsNewConsumer()) {
+        return;
+      }
       String reason =
           failure instanceof KafkaException
               ? connection.withoutPassword(String.valueOf(failure.getMessage()))

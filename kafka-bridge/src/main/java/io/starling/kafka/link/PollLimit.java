@@ -1,5 +1,7 @@
 package io.starling.kafka.link;
 
+import org.apache.kafka.common.ClusterResource;
+import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -12,10 +14,21 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: belongs to the consumer's thread.
  */
-final class PollLimit implements Deserializer<byte[]> {
+final class PollLimit implements Deserializer<byte[]>, ClusterResourceListener {
 
+  private final ClusterResourceListener metadata;
   private long remaining;
   private @Nullable Headers currentRecord;
+
+  /** Also passes on metadata updates, which the library reports only to its plugins. */
+  PollLimit(ClusterResourceListener metadata) {
+    this.metadata = metadata;
+  }
+
+  @Override
+  public void onUpdate(ClusterResource cluster) {
+    metadata.onUpdate(cluster);
+  }
 
   /** Starts the next poll. */
   void allow(long bytes) {

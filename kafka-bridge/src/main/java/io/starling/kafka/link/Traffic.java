@@ -27,6 +27,12 @@ public final class Traffic {
   private static final LossCause DAMAGED =
       LossCause.durable("damaged", "events in the spool are damaged", "check the disk");
 
+  private static final LossCause EXPIRED =
+      LossCause.durable(
+          "expired",
+          "Kafka deleted the records before the rule read them",
+          "raise the Kafka topic's retention, or find out why the rule lags");
+
   /** What is counted; the metric's help text describes each count. */
   @SuppressWarnings("ImmutableEnumChecker") // A metric copies its labels.
   public enum Count {
@@ -108,6 +114,11 @@ public final class Traffic {
   /** Counts spooled events that cannot be read. */
   public void damaged(long events) {
     losses.accept(DAMAGED, events);
+  }
+
+  /** Counts records that Kafka deleted before they were read. */
+  public void expired(long records) {
+    losses.accept(EXPIRED, records);
   }
 
   private void add(Count count, @Nullable LossCause cause, long number) {

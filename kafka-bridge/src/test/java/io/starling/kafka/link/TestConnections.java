@@ -13,7 +13,7 @@ public final class TestConnections {
   private TestConnections() {}
 
   public static AutoCloseable consumer(Connection connection) {
-    return connection.consumer(null, 1 << 20, new PollLimit());
+    return connection.consumer(null, 1 << 20, new PollLimit(_ -> {}));
   }
 
   public static Connection of(String name, String node, Map<String, String> properties) {

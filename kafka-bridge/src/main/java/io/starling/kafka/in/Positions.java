@@ -1,0 +1,141 @@
+package io.starling.kafka.in;
+
+import io.starling.kafka.link.Traffic;
+import io.starling.kafka.rule.IncomingRule.Start;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides where a rule reads each partition, and commits its progress.
+ *
+ * <p>Threads: belongs to the reader's thread.
+ */
+final class Positions {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Positions.class);
+
+  /** The library would retry a commit for a deleted topic for a minute. */
+  private static final Duration COMMIT = Duration.ofSeconds(5);
+
+  private final Start start;
+  private final TopicIdentity topics;
+  private final Traffic traffic;
+  private final Map<TopicPartition, OffsetAndMetadata> uncommitted = new HashMap<>();
+
+  Positions(Start start, TopicIdentity topics, Traffic traffic) {
+    this.start = start;
+    this.topics = topics;
+    this.traffic = traffic;
+  }
+
+  /**
+   * Chooses a start for the partitions that have no valid offset. The start is committed, because a
+   * node that took over before the first record would start at a later end.
+   */
+  void assigned(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
+    topics.check();
+    if (topics.hasChanged()) {
+      return; // The next consumer chooses.
+    }
+    Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(Set.copyOf(partitions));
+    partitions.stream()
+        .filter(partition -> !isValid(partition, committed.get(partition)))
+        .collect(Collectors.groupingBy(TopicPartition::topic))
+        .forEach((topic, fresh) -> start(consumer, topic, fresh));
+  }
+
+  private boolean isValid(TopicPartition partition, @Nullable OffsetAndMetadata committed) {
+    return committed != null && !topics.isOfDeletedTopic(partition.topic(), committed.metadata());
+  }
+
+  /**
+   * A new group starts in all partitions at once. So if a topic has any offset, a partition without
+   * a valid one was created later, and all its records are new.
+   */
+  private void start(Consumer<?, ?> consumer, String topic, List<TopicPartition> fresh) {
+    Set<TopicPartition> all =
+        consumer.partitionsFor(topic).stream()
+            .map(partition -> new TopicPartition(topic, partition.partition()))
+            .collect(Collectors.toSet());
+    boolean isNewGroup = consumer.committed(all).values().stream().allMatch(Objects::isNull);
+    Map<TopicPartition, Long> offsets =
+        isNewGroup && start == Start.LATEST && !topics.isCreatedLater(topic)
+            ? consumer.endOffsets(all)
+            : consumer.beginningOffsets(fresh);
+    offsets.forEach(this::advance);
+    fresh.forEach(partition -> consumer.seek(partition, offsets.getOrDefault(partition, 0L)));
+  }
+
+  /** Moves each position that Kafka no longer has to the oldest unread record. */
+  void recover(Consumer<?, ?> consumer, OffsetOutOfRangeException gone) {
+    topics.check();
+    if (topics.hasChanged()) {
+      return;
+    }
+    for (var position : gone.offsetOutOfRangePartitions().entrySet()) {
+      TopicPartition partition = position.getKey();
+      long next = consumer.beginningOffsets(List.of(partition)).getOrDefault(partition, 0L);
+      if (position.getValue() < next) {
+        traffic.expired(next - position.getValue());
+      } else if (topics.hasId(partition.topic())) { // Otherwise the topic may be a new one.
+        next = truncatedAt(consumer, partition, gone);
+      }
+      LOG.atWarn()
+          .addKeyValue("partition", partition)
+          .addKeyValue("from", position.getValue())
+          .addKeyValue("to", next)
+          .log("Kafka no longer has the rule's position; reading continues at another offset");
+      consumer.seek(partition, next);
+      advance(partition, next);
+    }
+  }
+
+  private static long truncatedAt(
+      Consumer<?, ?> consumer, TopicPartition partition, OffsetOutOfRangeException gone) {
+    return gone instanceof LogTruncationException truncation
+            && truncation.divergentOffsets().get(partition) instanceof OffsetAndMetadata divergent
+        ? divergent.offset()
+        : consumer.endOffsets(List.of(partition)).getOrDefault(partition, 0L);
+  }
+
+  /** Sets the offset that the next commit stores. */
+  void advance(TopicPartition partition, long offset) {
+    uncommitted.put(partition, new OffsetAndMetadata(offset, topics.tag(partition.topic())));
+  }
+
+  void commit(Consumer<?, ?> consumer) {
+    if (uncommitted.isEmpty()) {
+      return;
+    }
+    try {
+      consumer.commitSync(Map.copyOf(uncommitted), COMMIT);
+      uncommitted.clear();
+    } catch (RebalanceInProgressException | TimeoutException _) {
+      // The commit is repeated after the next poll.
+    }
+  }
+
+  void forget(Collection<TopicPartition> partitions) {
+    uncommitted.keySet().removeAll(partitions);
+  }
+
+  void forgetAll() {
+    uncommitted.clear();
+  }
+}

@@ -1,0 +1,149 @@
+package io.starling.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+
+import io.starling.testing.FullTier;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A group's offsets no longer match its topic. The rules have the default {@code start: latest}.
+ */
+@FullTier
+@Execution(CONCURRENT)
+class RecreatedTopicTest {
+
+  private static final Duration SOON = Duration.ofMinutes(1);
+
+  private final TestBroker broker = TestBroker.shared();
+  private final Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()));
+
+  @AfterEach
+  void close() {
+    admin.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shorter, classic, 2, 7, true",
+    "longer, classic, 2, 20, true",
+    "narrower, classic, 1, 20, false",
+    "newer, consumer, 2, 20, true"
+  })
+  void aRecreatedTopicIsReadFromItsFirstRecord(
+      String topic, String protocol, int partitions, int end, boolean pauses) throws Exception {
+    create(topic, 2);
+    try (BridgedRouter router = reading(topic, protocol)) {
+      readFive(router, topic);
+      if (pauses) {
+        router.setPaused(topic, true);
+        await().atMost(SOON).until(() -> router.consumers(topic).toString().contains("paused"));
+      }
+
+      recreate(topic, partitions);
+      write(topic, 5, end);
+      router.setPaused(topic, false);
+
+      expect(router, 0, end);
+    }
+  }
+
+  @Test
+  void anOffsetOfTheOldTopicThatWasCommittedLateIsIgnored() throws Exception {
+    create("late", 1);
+    try (BridgedRouter router = reading("late", "classic")) {
+      readFive(router, "late");
+    }
+    Map<TopicPartition, OffsetAndMetadata> old = offsets("late");
+    recreate("late", 1);
+    write("late", 5, 20);
+    admin.alterConsumerGroupOffsets("starling-late", old).all().get();
+
+    try (BridgedRouter router = reading("late", "classic")) {
+      expect(router, 5, 20);
+    }
+  }
+
+  @Test
+  void expiredRecordsAreCountedOnce() throws Exception {
+    TopicPartition partition = new TopicPartition("expiring", 0);
+    create("expiring", 1);
+    write("expiring", 0, 9);
+    admin
+        .alterConsumerGroupOffsets("starling-expiring", Map.of(partition, new OffsetAndMetadata(2)))
+        .all()
+        .get();
+    admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(9))).all().get();
+
+    try (BridgedRouter router = reading("expiring", "classic")) {
+      await().atMost(SOON).until(() -> offsets("expiring").get(partition).offset() == 9);
+      assertThat(router.lost("expiring")).isEqualTo(Map.of("expired", 7L));
+    }
+  }
+
+  private BridgedRouter reading(String topic, String protocol) {
+    BridgedRouter router =
+        new BridgedRouter(
+            Map.of(
+                "bootstrap.servers",
+                broker.address(),
+                "group.protocol",
+                protocol,
+                "allow.auto.create.topics",
+                "false"));
+    router.load(
+        "{id: %1$s, consumers: [{topics: [%1$s], action: {realm: realm1, topic: com.in}}]}"
+            .formatted(topic));
+    return router;
+  }
+
+  private void readFive(BridgedRouter router, String topic) {
+    await().atMost(SOON).until(() -> !offsets(topic).isEmpty());
+    write(topic, 0, 5);
+    await()
+        .atMost(SOON)
+        .until(() -> offsets(topic).get(new TopicPartition(topic, 0)).offset() == 5);
+    expect(router, 0, 5);
+  }
+
+  private static void expect(BridgedRouter router, long from, long end) {
+    await().atMost(SOON).until(() -> router.eventsOf("com.in").contains(end - 1));
+    assertThat(router.eventsOf("com.in")).isEqualTo(LongStream.range(from, end).boxed().toList());
+  }
+
+  private Map<TopicPartition, OffsetAndMetadata> offsets(String topic) throws Exception {
+    return admin
+        .listConsumerGroupOffsets("starling-" + topic)
+        .partitionsToOffsetAndMetadata()
+        .get();
+  }
+
+  private void write(String topic, long from, long end) {
+    broker.write(topic, LongStream.range(from, end).mapToObj(Long::toString));
+  }
+
+  private void create(String topic, int partitions) throws Exception {
+    admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1))).all().get();
+    await().atMost(SOON).until(() -> admin.listTopics().names().get().contains(topic));
+  }
+
+  private void recreate(String topic, int partitions) throws Exception {
+    admin.deleteTopics(List.of(topic)).all().get();
+    await().atMost(SOON).until(() -> !admin.listTopics().names().get().contains(topic));
+    create(topic, partitions);
+  }
+}
