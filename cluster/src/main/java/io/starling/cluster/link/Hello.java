@@ -46,7 +46,7 @@ record Hello(
      * keeps login cookies from applications. Version 9 has the messages of version 8, and shows
      * that the node keeps the task keys of HTTP endpoints apart.
      */
-    static final Versions OURS = new Versions(1, 9);
+    static final Versions OURS = new Versions(1, 10);
 
     /** The first version in which nodes keep retained events of others. */
     private static final int KEEPS_EVENTS = 2;
@@ -86,6 +86,13 @@ record Hello(
 
     /** The first version in which nodes delete and hold tasks, and repair many at once. */
     private static final int REPAIRS_TASKS = 9;
+
+    /** The first version in which durable histories store events that exclude sessions. */
+    private static final int KNOWS_DURABLE_EXCLUSIONS = 10;
+
+    boolean knowDurableExclusions() {
+      return max >= KNOWS_DURABLE_EXCLUSIONS;
+    }
 
     boolean repairTasks() {
       return max >= REPAIRS_TASKS;

@@ -203,6 +203,11 @@ final class LinkedNode implements RemoteNode {
   }
 
   @Override
+  public boolean knowsDurableExclusions() {
+    return versions.knowDurableExclusions();
+  }
+
+  @Override
   public boolean repairsTasks() {
     return versions.repairTasks();
   }

@@ -25,6 +25,7 @@ final class Frames {
   static final int RECEIVERS = 2;
   static final int RETAINED = 4;
   static final int AWAITED = 8;
+  static final int DURABLE_EXCLUSION = 16;
   static final int PROCEDURE = 2;
   static final int TIMEOUT = 4;
   static final int RECEIVE_PROGRESS = 8;

@@ -1,6 +1,7 @@
 package io.starling.cluster.wire;
 
 import static io.starling.cluster.wire.Frames.AWAITED;
+import static io.starling.cluster.wire.Frames.DURABLE_EXCLUSION;
 import static io.starling.cluster.wire.Frames.ERROR;
 import static io.starling.cluster.wire.Frames.INTERRUPT;
 import static io.starling.cluster.wire.Frames.MORE;
@@ -123,7 +124,7 @@ public final class LaneReader {
   }
 
   private Published published(int flags) {
-    check(flags, TOLD | RECEIVERS | RETAINED | AWAITED);
+    check(flags, TOLD | RECEIVERS | RETAINED | AWAITED | DURABLE_EXCLUSION);
     return new Published(
         frame.name(),
         frame.id(),
@@ -132,6 +133,7 @@ public final class LaneReader {
         (flags & TOLD) == 0 ? Told.NOTHING : ToldCodec.read(frame),
         (flags & RETAINED) == 0 ? null : retained(),
         (flags & AWAITED) == 0 ? null : new IngressWait(frame.varint(), frame.varint()),
+        (flags & DURABLE_EXCLUSION) != 0,
         frame.payload());
   }
 

@@ -1,6 +1,7 @@
 package io.starling.cluster.wire;
 
 import static io.starling.cluster.wire.Frames.AWAITED;
+import static io.starling.cluster.wire.Frames.DURABLE_EXCLUSION;
 import static io.starling.cluster.wire.Frames.ERROR;
 import static io.starling.cluster.wire.Frames.INTERRUPT;
 import static io.starling.cluster.wire.Frames.MORE;
@@ -187,7 +188,8 @@ public final class LaneWriter {
         flag(TOLD, told)
             | flag(RECEIVERS, receivers)
             | flag(RETAINED, retained != null)
-            | flag(AWAITED, ingressWait != null));
+            | flag(AWAITED, ingressWait != null)
+            | flag(DURABLE_EXCLUSION, m.isDurableExclusion()));
     frame.name(m.realm());
     frame.id(m.id());
     frame.name(m.topic());

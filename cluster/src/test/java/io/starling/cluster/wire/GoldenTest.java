@@ -78,6 +78,7 @@ class GoldenTest {
   private static final Path VERSION_1 = Path.of("src/test/resources/version-1.txt");
   private static final Path VERSION_2 = Path.of("src/test/resources/version-2.txt");
   private static final Path VERSION_3 = Path.of("src/test/resources/version-3.txt");
+  private static final Path VERSION_10 = Path.of("src/test/resources/version-10.txt");
 
   private static final Uri REALM = Uri.of("com.example.realm");
   private static final Uri URI = Uri.of("com.example.uri");
@@ -86,9 +87,24 @@ class GoldenTest {
 
   /** The frames of one lane, in this order. */
   static List<NodeMessage> lane() {
-    return Stream.of(laneOfVersion1(), laneOfVersion2(), laneOfVersion3())
+    return Stream.of(laneOfVersion1(), laneOfVersion2(), laneOfVersion3(), laneOfVersion10())
         .flatMap(List::stream)
         .toList();
+  }
+
+  /** What nodes of version 9 do not understand. */
+  private static List<NodeMessage> laneOfVersion10() {
+    return List.of(
+        new Published(
+            REALM,
+            1,
+            URI,
+            Receivers.ALL,
+            Told.NOTHING,
+            null,
+            null,
+            true,
+            payload(SerializerFormat.CBOR)));
   }
 
   /** What nodes of version 2 do not understand. */
@@ -223,6 +239,7 @@ class GoldenTest {
     List<String> lines = new ArrayList<>(Files.readAllLines(VERSION_1));
     lines.addAll(Files.readAllLines(VERSION_2));
     lines.addAll(Files.readAllLines(VERSION_3));
+    lines.addAll(Files.readAllLines(VERSION_10));
     LaneReader reader = new LaneReader();
 
     assertThat(frames(lines, "lane").map(in -> reader.read(in, 4, in.getInt(0))))
@@ -256,6 +273,7 @@ class GoldenTest {
     assertThat(lines).isEqualTo(Files.readAllLines(VERSION_1));
     assertThat(write(laneOfVersion2(), writer)).isEqualTo(Files.readAllLines(VERSION_2));
     assertThat(write(laneOfVersion3(), writer)).isEqualTo(Files.readAllLines(VERSION_3));
+    assertThat(write(laneOfVersion10(), writer)).isEqualTo(Files.readAllLines(VERSION_10));
   }
 
   private static List<String> write(List<NodeMessage> messages, LaneWriter writer) {

@@ -63,6 +63,7 @@ final class RandomMessages {
               told(),
               maybe(() -> new Retained(number(), number(), id(), random.nextBoolean())),
               maybe(() -> new IngressWait(number(), number())),
+              random.nextBoolean(),
               payload());
       case 1 ->
           new Offered(

@@ -199,7 +199,7 @@ final class Deliveries {
       loop.lost(passage(publication, Party.of(node), Fate.LINK_BUSY));
       return false;
     }
-    node.send(loop.index(), message);
+    node.send(loop.index(), DurableExclusions.adapt(message, node));
     if (loop.isObserved(rules.settings().uri())) {
       loop.tell(passage(publication, Party.of(node), Fate.FORWARDED));
     }
@@ -303,7 +303,7 @@ final class Deliveries {
     Notice notice = publication.publisher() == null ? Notice.of(publication, loop, rules) : null;
     boolean mayBePast = position != AT_ONCE && group.hasReplayed();
     boolean mayBeReplaying = group.hasReplaying();
-    boolean mayBeFollowing = group.hasFollowing() && publication.isForLater();
+    boolean mayBeFollowing = group.hasFollowing() && publication.isRecordable();
     boolean mayKeepFlag = publication.retained() != null && group.hasReplayed();
     boolean isObserved = loop.isObserved(rules.settings().uri());
     boolean hasLists = !publication.receivers().equals(Receivers.ALL);

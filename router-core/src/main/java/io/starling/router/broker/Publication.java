@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param told what subscribers are told beside the payload
  * @param retained how it is kept for later subscribers, or null
  * @param intake waits for slow subscribers; null but for events of other systems
+ * @param isDurableExclusion see {@link DurableExclusions}
  * @param payload the payload
  */
 record Publication(
@@ -39,7 +40,26 @@ record Publication(
     Told told,
     @Nullable Retained retained,
     @Nullable IngressBatch intake,
+    boolean isDurableExclusion,
     Payload payload) {
+
+  Publication(
+      long id,
+      Uri topic,
+      @Nullable Peer publisher,
+      boolean excludePublisher,
+      Receivers receivers,
+      Told told,
+      @Nullable Retained retained,
+      @Nullable IngressBatch intake,
+      Payload payload) {
+    this(id, topic, publisher, excludePublisher, receivers, told, retained, intake, false, payload);
+  }
+
+  Publication asDurableExclusion() {
+    return new Publication(
+        id, topic, publisher, excludePublisher, receivers, told, retained, intake, true, payload);
+  }
 
   /**
    * Returns a publication of another node; its publisher has no subscription here.
@@ -56,6 +76,7 @@ record Publication(
         message.told(),
         message.retained(),
         intake,
+        message.isDurableExclusion(),
         message.payload());
   }
 
@@ -69,6 +90,7 @@ record Publication(
         told,
         retained,
         intake == null ? null : intake.awaited(),
+        isDurableExclusion,
         payload);
   }
 
@@ -94,11 +116,16 @@ record Publication(
   }
 
   /**
-   * Returns whether somebody who reads it later could be a receiver. One whose lists name sessions
-   * has none: these have ended by then (WAMP, "Event History"). Nor has one of the router's own.
+   * Returns whether a later reader could be a receiver. Events for eligible sessions have no such
+   * reader, and neither have the router's own.
    */
   boolean isForLater() {
-    return !receivers.namesSessions() && !ReservedUris.contain(topic);
+    return receivers.eligible() == null && !ReservedUris.contain(topic);
+  }
+
+  /** Returns whether its topic's durable histories store it, so that followers read it there. */
+  boolean isRecordable() {
+    return isForLater() && (isDurableExclusion || !receivers.namesSessions());
   }
 
   /** Returns the same to be remembered. */

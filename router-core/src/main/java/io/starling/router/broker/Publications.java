@@ -61,6 +61,7 @@ final class Publications implements MetaEvents {
   private final Histories histories;
   private final Repetitions repetitions;
   private final Recorder recorder;
+  private final DurableExclusions exclusions;
   private final IdLookup lookup;
   private final Limits limits;
   private final OutletFeed outlet;
@@ -85,6 +86,7 @@ final class Publications implements MetaEvents {
     this.histories = histories;
     this.repetitions = new Repetitions(loop, named);
     this.recorder = new Recorder(loop, histories);
+    this.exclusions = new DurableExclusions(topics, recorder);
     this.lookup = new IdLookup(loop, named, repetitions, recorder);
     this.limits = loop.limits();
     this.outlet = outlet;
@@ -291,16 +293,17 @@ final class Publications implements MetaEvents {
     }
     PublishOptions options = event.options();
     Publication publication =
-        new Publication(
-            loop.drawPublicationId(),
-            event.topic(),
-            null,
-            false,
-            options.receivers(),
-            Told.of(null, -1, null, details(event.topic(), options)),
-            options.retain() ? retained(options, event.payload(), 0) : null,
-            ingressBatch,
-            event.payload());
+        exclusions.mark(
+            new Publication(
+                loop.drawPublicationId(),
+                event.topic(),
+                null,
+                false,
+                options.receivers(),
+                Told.of(null, -1, null, details(event.topic(), options)),
+                options.retain() ? retained(options, event.payload(), 0) : null,
+                ingressBatch,
+                event.payload()));
     if (!hasRoom(publication) || outlet.isStalled(event.topic())) {
       return WampUris.UNAVAILABLE;
     }
@@ -338,7 +341,7 @@ final class Publications implements MetaEvents {
       @Nullable Name name,
       PublishOptions options,
       @Nullable Confirmation confirmation) {
-    recorder.reportIfStranded(publication);
+    recorder.countIfMissed(publication);
     boolean recorded = recorder.wants(publication);
     Retained how = publication.retained();
     if (!recorded && how == null) {
@@ -492,18 +495,19 @@ final class Publications implements MetaEvents {
             rules.trustLevel(publisher),
             options.passthru(),
             details(request.topic(), options));
-    return new Publication(
-        loop.drawPublicationId(),
-        request.topic(),
-        publisher,
-        options.excludeMe(),
-        options.receivers(),
-        traced(request.topic(), told),
-        options.retain()
-            ? retained(options, request.payload(), excludedFromReplay(publisher, options))
-            : null,
-        batch,
-        request.payload());
+    return exclusions.mark(
+        new Publication(
+            loop.drawPublicationId(),
+            request.topic(),
+            publisher,
+            options.excludeMe(),
+            options.receivers(),
+            traced(request.topic(), told),
+            options.retain()
+                ? retained(options, request.payload(), excludedFromReplay(publisher, options))
+                : null,
+            batch,
+            request.payload()));
   }
 
   private Map<String, Object> details(Uri topic, PublishOptions options) {

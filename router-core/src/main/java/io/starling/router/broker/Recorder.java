@@ -49,11 +49,16 @@ final class Recorder {
 
   /** Returns whether a publication is to be recorded. */
   boolean wants(Publication publication) {
-    return isThere() && !of(publication.topic()).isEmpty() && publication.isForLater();
+    return isThere() && !of(publication.topic()).isEmpty() && publication.isRecordable();
   }
 
-  /** Lets the storage count a publication that a consumer or bridge loses for lack of a history. */
-  void reportIfStranded(Publication publication) {
+  /** Counts a publication that durable readers miss, because of its lists or a missing history. */
+  void countIfMissed(Publication publication) {
+    if (publication.receivers().namesSessions()
+        && !publication.isRecordable()
+        && isDurable(publication.topic())) {
+      loop.count(Counter.HISTORY_EVENTS_SKIPPED);
+    }
     if (histories.storage().hasStrandedReaders() && publication.isForLater()) {
       List<History> storing = isThere() ? of(publication.topic()) : List.of();
       histories
@@ -160,6 +165,9 @@ final class Recorder {
     long unixMillis = loop.unixMillis();
     KeptEvent dated = event.publishedAt(unixMillis);
     for (History history : of(event.topic())) {
+      if (!history.isDurable() && event.receivers().namesSessions()) {
+        continue; // Only the standard query reads this history, and it omits such events.
+      }
       Added added = history.events().addToBatch(dated, unixMillis, loop.now());
       if (history.isDurable()) {
         endBatchSoon(history.events());

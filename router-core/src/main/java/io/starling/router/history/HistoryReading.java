@@ -81,7 +81,10 @@ public final class HistoryReading implements Mail {
         return;
       }
       passOn(entry.position());
-      if (view.shows(entry.event()) && query.fits(entry)) {
+      // WAMP's "Event History" omits events whose lists name sessions.
+      if (!entry.event().receivers().namesSessions()
+          && view.shows(entry.event())
+          && query.fits(entry)) {
         Map<?, ?> dict = RecordedEvent.dict(entry, view.subscription(), view.match());
         add(new FoundEvent(entry.position(), entry.event().bytes(), Optional.of(dict)));
         if (found.size() == query.limit() || bytesLeft < 0) {

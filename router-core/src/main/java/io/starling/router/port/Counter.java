@@ -52,6 +52,8 @@ public enum Counter {
   HISTORY_EVENTS,
   /** Publications not remembered in a history because one alone takes more than it may. */
   HISTORY_EVENTS_REFUSED,
+  /** Publications to a durable topic that were not stored, because their lists name sessions. */
+  HISTORY_EVENTS_SKIPPED,
   /** Events that a history forgot because it has too many. */
   HISTORY_EVENTS_FORGOTTEN_NUMBER,
   /** Events that a history forgot because they take too many bytes. */

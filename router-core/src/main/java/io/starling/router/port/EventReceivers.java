@@ -43,20 +43,20 @@ public final class EventReceivers {
   }
 
   /**
-   * Returns the lists of an event's dead letter. A history does not store an event whose lists name
+   * Returns the lists of an event's dead letter. A history does not store an event for eligible
    * sessions, so such a letter is left to administrators.
    *
    * @param isSameUser whether an authid still belongs to the user whom the event addressed
    */
   public static Receivers ofDeadLetter(Receivers lists, Predicate<String> isSameUser) {
-    if (lists.namesSessions()) {
+    if (lists.eligible() != null) {
       return NO_ROLE;
     }
     Set<String> addressed = lists.eligibleAuthid();
     return addressed == null
         ? lists
         : new Receivers(
-            null,
+            lists.exclude(),
             lists.excludeAuthid(),
             lists.excludeAuthrole(),
             null,

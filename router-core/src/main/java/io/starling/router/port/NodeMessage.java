@@ -38,6 +38,7 @@ public sealed interface NodeMessage {
    * @param receivers the black and white lists, applied where the subscribers are
    * @param retained how it is to be kept for later subscribers, or null
    * @param awaited how its slow subscribers are waited for, or null
+   * @param isDurableExclusion whether it excludes sessions, and its durable histories store it
    */
   record Published(
       Uri realm,
@@ -47,8 +48,22 @@ public sealed interface NodeMessage {
       Told told,
       @Nullable Retained retained,
       @Nullable IngressWait awaited,
+      boolean isDurableExclusion,
       Payload payload)
       implements NodeMessage {
+
+    /** An event that is not a durable exclusion. */
+    public Published(
+        Uri realm,
+        long id,
+        Uri topic,
+        Receivers receivers,
+        Told told,
+        @Nullable Retained retained,
+        @Nullable IngressWait awaited,
+        Payload payload) {
+      this(realm, id, topic, receivers, told, retained, awaited, false, payload);
+    }
 
     /** An event that is neither retained nor awaited. */
     public Published(

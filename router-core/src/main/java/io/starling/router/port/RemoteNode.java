@@ -95,6 +95,11 @@ public interface RemoteNode {
     return repairsTasks();
   }
 
+  /** Returns whether the node expects events that exclude sessions in durable histories. */
+  default boolean knowsDurableExclusions() {
+    return pushesEvents();
+  }
+
   /** Returns how many milliseconds the node's clock is ahead of this one; 0 while unknown. */
   default long clockOffsetMillis() {
     return 0;

@@ -34,6 +34,7 @@ final class NodeMessageCopy {
               m.told(),
               m.retained(),
               m.awaited(),
+              m.isDurableExclusion(),
               payload);
       case NodeMessage.Offered m ->
           new NodeMessage.Offered(

@@ -152,6 +152,11 @@ final class SimulatedLink implements RemoteNode {
   }
 
   @Override
+  public boolean knowsDurableExclusions() {
+    return !there.isDowngraded();
+  }
+
+  @Override
   public boolean pushesEvents() {
     return !here.isDowngraded() && !there.isDowngraded();
   }

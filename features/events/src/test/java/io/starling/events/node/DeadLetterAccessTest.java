@@ -136,6 +136,21 @@ class DeadLetterAccessTest extends RealmPerTest {
   }
 
   @Test
+  void anEventThatExcludesASessionIsProcessedAndItsDeadLetterCanBeReplayed() {
+    WampClient caller = addUser("eve", "guests");
+    createConsumer(ann);
+    sell("edit", Receivers.exceptFor(caller.session().orElseThrow().id()));
+    sell("public", Receivers.ALL);
+
+    assertThat(readBy(ann)).containsExactly("edit", "public");
+    assertThat(readBy(caller)).containsExactly("public");
+    awaitLetters(2);
+    isBroken = false;
+    assertThat(replayAll().value()).isEqualTo(Map.of("replayed", 2L));
+    await().atMost(PATIENCE).until(() -> processed.contains("edit"));
+  }
+
+  @Test
   void aNewUserDoesNotGetTheLaterDeadLetterOfANamesakesEvent() {
     addUser("bob", "guests");
     createConsumer(ann);

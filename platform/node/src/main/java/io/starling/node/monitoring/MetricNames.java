@@ -98,6 +98,10 @@ public record MetricNames(Metric metric, @Nullable String label) {
           of(
               "history.events.refused",
               "Publications not stored because they exceed the history's size.");
+      case HISTORY_EVENTS_SKIPPED ->
+          of(
+              "history.events.skipped",
+              "Publications to a durable topic not stored because they are for certain sessions.");
       case HISTORY_EVENTS_FORGOTTEN_NUMBER -> new MetricNames(HISTORY_FORGOTTEN, "events");
       case HISTORY_EVENTS_FORGOTTEN_SIZE -> new MetricNames(HISTORY_FORGOTTEN, "size");
       case HISTORY_EVENTS_FORGOTTEN_TIME -> new MetricNames(HISTORY_FORGOTTEN, "time");
