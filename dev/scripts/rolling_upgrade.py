@@ -1,5 +1,5 @@
 """Upgrades a cluster of five nodes one by one, and rolls it back to the earlier data. Clients of all nodes call each other and publish
-events and durable events, and an administrator adds users.
+events and durable events, and an administrator adds users. After each step, durable events that exclude a session must arrive once.
 
     dev/run rolling-upgrade OLD_TREE NEW_TREE [ROUNDS]
 
@@ -23,6 +23,7 @@ from e2e.python import asyncio_session as autobahn  # before anything else of Au
 from e2e.python import peer as peers
 from e2e.cluster.all_pairs import DURABLE_TOPIC, AllPairs
 from autobahn.wamp.exception import ApplicationError
+from e2e.cluster.excluded_sessions import EXCLUDING_TOPIC, check_excluded_sessions
 from e2e.cluster.nodes import Home, HomeNode, cluster_port
 from e2e.python.peer import Peer
 from harness.polling import until
@@ -51,6 +52,9 @@ class Upgraded(HomeNode):
         self.options = []
         shutil.rmtree(self.data)
         kept.rename(self.data)
+
+    def is_upgraded(self) -> bool:
+        return self.options == ON_DEMAND
 
     def users(self):
         realm, = json.loads(self.administer('export', 'realm1', '--json'))
@@ -129,6 +133,8 @@ async def replace_all(nodes, number, name, change, orders):
         user = f'{name}-{number}-{node.name}'.replace(' ', '-')
         rounds = await replace(nodes, node, change, user, orders)
         users.add(user)
+        addresses = {each.name: each.address('http') for each in nodes}
+        await asyncio.to_thread(check_excluded_sessions, addresses, [each.name for each in nodes if each.is_upgraded()])
         print(f'round {number}: node {node.name} {name}; {rounds} calls and events between each pair of the others', flush=True)
     return users
 
@@ -197,7 +203,9 @@ def main(old, new, rounds='1'):
         for node in (*nodes, old_node):
             node.command = pathlib.Path(old).resolve() / 'bin/starling'
             opened.callback(node.remove)
-        nodes[0].start().administer('history', 'set', 'realm1', DURABLE_TOPIC, '--durable')
+        nodes[0].start()
+        for topic in (DURABLE_TOPIC, EXCLUDING_TOPIC):
+            nodes[0].administer('history', 'set', 'realm1', topic, '--durable')
         for node in nodes[1:]:
             node.start()
         autobahn.run(upgrade(nodes, old_node, pathlib.Path(new).resolve(), int(rounds)))
