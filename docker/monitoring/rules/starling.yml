@@ -54,7 +54,7 @@ groups:
       - alert: StarlingDataUnderReplicated
         expr: >-
           starling_alarm{name="data_under_replicated"} == 1
-          unless on (cluster, namespace, job) last_over_time(starling_alarm{name=~"node_down|link_down|store_failed|disk_full"}[2m])
+          unless on (cluster, namespace, job) last_over_time(starling_alarm{name=~"node_down|link_down|store_failed|disk_full|disk_stalled"}[2m])
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -91,6 +91,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.instance }} is full: it refuses changes until there is room for {{ $labels.subject }}"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#disk-and-memory
+      - alert: StarlingDiskStalled
+        expr: max by (namespace, job, subject) (starling_alarm{name="disk_stalled"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of the node {{ $labels.subject }} does not complete its writes"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#disk-and-memory
       - alert: StarlingDiskNearlyFull
         expr: >-
@@ -283,7 +289,7 @@ groups:
       - alert: StarlingEventCopiesMissing
         expr: >-
           starling_alarm{name="event_copies_missing"} == 1
-          unless on (cluster, namespace, job) last_over_time(starling_alarm{name=~"node_down|link_down|store_failed|disk_full"}[2m])
+          unless on (cluster, namespace, job) last_over_time(starling_alarm{name=~"node_down|link_down|store_failed|disk_full|disk_stalled"}[2m])
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -434,7 +440,7 @@ groups:
       - alert: StarlingMqttReplicaMissing
         expr: >-
           starling_alarm{name="mqtt_replica_missing"} == 1
-          unless on (cluster, namespace, job) last_over_time(starling_alarm{name=~"node_down|link_down|store_failed|disk_full"}[2m])
+          unless on (cluster, namespace, job) last_over_time(starling_alarm{name=~"node_down|link_down|store_failed|disk_full|disk_stalled"}[2m])
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -443,7 +449,7 @@ groups:
       - alert: StarlingMqttCopiesMissing
         expr: >-
           starling_alarm{name="mqtt_copies_missing"} == 1
-          unless on (cluster, namespace, job) last_over_time(starling_alarm{name=~"node_down|link_down|store_failed|disk_full"}[2m])
+          unless on (cluster, namespace, job) last_over_time(starling_alarm{name=~"node_down|link_down|store_failed|disk_full|disk_stalled"}[2m])
         for: 5m
         labels: {severity: warning}
         annotations:

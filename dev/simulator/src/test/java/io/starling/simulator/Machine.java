@@ -14,6 +14,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class Machine {
 
   private static final long SYNC_NANOS_MAX = 3_000_000;
+  private static final long DELAY_STEP_NANOS = 250_000_000;
   private static final long HEAP_BYTES = 1L << 30;
   static final long DISK_BYTES = 1L << 40;
   private static final Logger LOG = new SimulationLogger();
@@ -45,6 +47,16 @@ public final class Machine {
   @Replaces(FileChannel.class)
   public static void force(FileChannel file, boolean withMetadata) {
     TimedWaits.pause(Simulation.current().random().nextLong(SYNC_NANOS_MAX));
+    SimulatedProcess process = Simulation.current().process();
+    for (long waited = 0; waited < process.syncDelay().toNanos(); waited += DELAY_STEP_NANOS) {
+      TimedWaits.pause(DELAY_STEP_NANOS);
+    }
+  }
+
+  @Replaces(Runtime.class)
+  public static void halt(Runtime runtime, int status) {
+    Simulation.current().process().kill();
+    new Semaphore(0).acquireUninterruptibly();
   }
 
   @Replaces(FileChannel.class)

@@ -25,6 +25,7 @@ public final class SimulatedProcess {
   private boolean isAlive = true;
   private boolean isFrozen;
   private long freeBytes = Machine.DISK_BYTES;
+  private Duration syncDelay = Duration.ZERO;
   private long packets;
 
   SimulatedProcess(Simulation simulation, String name) {
@@ -93,6 +94,16 @@ public final class SimulatedProcess {
     return freeBytes;
   }
 
+  /** Sets how much longer each sync takes. It also applies to those that have begun. */
+  public void setSyncDelay(Duration delay) {
+    syncDelay = delay;
+  }
+
+  /** Returns what {@link #setSyncDelay} has set. */
+  public Duration syncDelay() {
+    return syncDelay;
+  }
+
   String name() {
     return name;
   }
@@ -129,7 +140,8 @@ public final class SimulatedProcess {
     return files.size();
   }
 
-  boolean isAlive() {
+  /** Returns false once the process was killed or has halted. */
+  public boolean isAlive() {
     return isAlive;
   }
 

@@ -51,6 +51,8 @@ enum Action {
   CUT_LINK(1, Action::always, (site, host) -> site.cut(host, others(site, host).getFirst())),
   HEAL(2, Action::always, (site, _) -> site.healNetwork()),
   FILL_DISK(2, Action::runs, Site::fillDisk),
+  STALL_DISK(1, Action::runs, DiskStall::onOne),
+  STALL_ALL_DISKS(1, Action::runs, DiskStall::onAll),
   CLOCK_AHEAD(1, Action::always, (_, host) -> host.skewClock(Duration.ofSeconds(90))),
   CLOCK_BACK(1, Action::always, (_, host) -> host.skewClock(Duration.ofMinutes(-10))),
   RELOAD(1, Action::runs, (site, host) -> site.tryCall(host, "config.reload")),

@@ -170,7 +170,7 @@ final class Host {
   }
 
   boolean isUp() {
-    return isUp;
+    return isUp && process.isAlive();
   }
 
   /** Returns how many packets the node has sent and received since its start. */
@@ -180,9 +180,10 @@ final class Host {
 
   /** Starts the node unless it runs, and returns when it serves clients. */
   void start() {
-    if (isUp) {
+    if (isUp()) {
       return;
     }
+    isUp = false;
     forgetOpenDirectories();
     process = Simulation.current().newProcess(name);
     process.skewClock(clockSkew);
@@ -239,7 +240,7 @@ final class Host {
 
   /** Returns whether the node is up and not frozen. */
   boolean isRunning() {
-    return isUp && !process.isFrozen();
+    return isUp() && !process.isFrozen();
   }
 
   void skewClock(Duration skew) {

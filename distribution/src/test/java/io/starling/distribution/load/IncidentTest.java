@@ -51,6 +51,11 @@ class IncidentTest {
   }
 
   @Test
+  void stalledDisksLoseNothing() {
+    run("3: write 0, stall_all_disks 1, write 2, stall_disk 0, write 1, start 0");
+  }
+
+  @Test
   void aBackupOfAnOutdatedNodeIsNotWhole() {
     run(
         "3 task value: write 0, backup 0, stop 0, write 1, stop 1, stop 2, start 0, wait, backup 0,"

@@ -17,7 +17,7 @@ public record AlarmCause(Scope scope, List<String> alarms) {
 
   /** Some node cannot take replicas. */
   public static final AlarmCause UNAVAILABLE_NODE =
-      onAnyNode("node_down", "link_down", "store_failed", "disk_full");
+      onAnyNode("node_down", "link_down", "store_failed", "disk_full", "disk_stalled");
 
   /** Where the cause must be raised. */
   public enum Scope {

@@ -143,7 +143,9 @@ public final class Node {
     BooleanSupplier hasRoom = () -> DiskWatch.hasRoom(data.path(), administration);
     this.storedData = new ClusterData(reports, down, hasRoom);
     storedData.add("store", new StoreData(administration.store(), administration.masterRealm()));
-    this.features = new Features(List.of(losses, dataAlarms));
+    DiskStallWatch stalls =
+        new DiskStallWatch(name, data, reports, this::members, () -> readiness.state().isServing());
+    this.features = new Features(List.of(stalls, losses, dataAlarms));
     NodeContext context =
         new NodeContext(
             configuration,
@@ -213,7 +215,7 @@ public final class Node {
                 configuration.transport(), configuration.limits(), effective.developmentMode()));
     this.listeners = new OpenListeners(configuration, transport, features, data.path(), version);
     readiness.follow(
-        new ReadinessFacts(cluster, dataMonitor, storedData, news, disk),
+        new ReadinessFacts(cluster, dataMonitor, storedData, news, disk, stalls),
         listeners::isNodeSuspended);
     NodeParts parts =
         new NodeParts(

@@ -12,7 +12,8 @@ record ReadinessFacts(
     @Nullable DataMonitor monitor,
     ClusterData data,
     MemberNews news,
-    DiskWatch disk)
+    DiskWatch disk,
+    DiskStallWatch stalls)
     implements Readiness.Facts {
 
   @Override
@@ -46,5 +47,10 @@ record ReadinessFacts(
   @Override
   public boolean yieldsToOthers() {
     return disk.turnsClientsAway();
+  }
+
+  @Override
+  public boolean hasStalledDisk() {
+    return stalls.turnsClientsAway();
   }
 }

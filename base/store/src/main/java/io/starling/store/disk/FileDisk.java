@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A directory of the file system, locked by the file {@code lock} in it until closed. The lock
  * belongs to the process: it goes with it, also when the process is killed.
+ *
+ * <p>Every write and sync passes a {@link DiskTimer}.
  */
 public final class FileDisk implements Disk {
 
@@ -36,12 +39,14 @@ public final class FileDisk implements Disk {
   private final Path directory;
   private final Path realDirectory;
   private final @Nullable FileChannel lock;
+  private final DiskTimer timer;
   private final AtomicBoolean isOpen = new AtomicBoolean(true);
 
   private FileDisk(Path directory, Path realDirectory, @Nullable FileChannel lock) {
     this.directory = directory;
     this.realDirectory = realDirectory;
     this.lock = lock;
+    this.timer = DiskTimer.of(directory);
   }
 
   /**
@@ -52,7 +57,8 @@ public final class FileDisk implements Disk {
   public static FileDisk open(Path directory) throws IOException {
     Path realDirectory = reserve(directory);
     try {
-      return new FileDisk(directory, realDirectory, lock(directory));
+      return new FileDisk(
+          directory, realDirectory, DiskTimer.of(directory).call(() -> lock(directory)));
     } catch (IOException | RuntimeException failure) {
       OPEN.remove(realDirectory);
       throw failure;
@@ -102,7 +108,7 @@ public final class FileDisk implements Disk {
     if (parent != null && !Files.isDirectory(parent)) {
       make(parent);
     }
-    Files.createDirectories(directory, OwnerOnly.folder());
+    DiskTimer.of(directory).run(() -> Files.createDirectories(directory, OwnerOnly.folder()));
     if (parent != null) {
       sync(parent);
     }
@@ -129,12 +135,11 @@ public final class FileDisk implements Disk {
 
   @Override
   public DiskFile create(String name) throws IOException {
-    return new OpenFile(
-        FileChannel.open(
-            directory.resolve(name),
-            StandardOpenOption.CREATE_NEW,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE));
+    return openFile(
+        directory.resolve(name),
+        StandardOpenOption.CREATE_NEW,
+        StandardOpenOption.READ,
+        StandardOpenOption.WRITE);
   }
 
   @Override
@@ -143,7 +148,13 @@ public final class FileDisk implements Disk {
     if (!Files.exists(file)) {
       throw new NoSuchFileException(file.toString());
     }
-    return new OpenFile(FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
+    return openFile(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+  }
+
+  /** Opens a file in any directory. */
+  public static DiskFile openFile(Path file, OpenOption... options) throws IOException {
+    DiskTimer timer = DiskTimer.of(file);
+    return new OpenFile(timer.call(() -> FileChannel.open(file, options)), timer);
   }
 
   @Override
@@ -160,16 +171,18 @@ public final class FileDisk implements Disk {
 
   @Override
   public void rename(String from, String to) throws IOException {
-    Files.move(
-        directory.resolve(from),
-        directory.resolve(to),
-        StandardCopyOption.ATOMIC_MOVE,
-        StandardCopyOption.REPLACE_EXISTING);
+    timer.run(
+        () ->
+            Files.move(
+                directory.resolve(from),
+                directory.resolve(to),
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING));
   }
 
   @Override
   public void delete(String name) throws IOException {
-    Files.deleteIfExists(directory.resolve(name));
+    timer.run(() -> Files.deleteIfExists(directory.resolve(name)));
   }
 
   @Override
@@ -180,7 +193,7 @@ public final class FileDisk implements Disk {
   /** Waits until the names in any directory are on the medium. */
   public static void sync(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
+      DiskTimer.of(directory).run(() -> channel.force(true));
     }
   }
 
@@ -200,7 +213,7 @@ public final class FileDisk implements Disk {
     }
   }
 
-  private record OpenFile(FileChannel channel) implements DiskFile {
+  private record OpenFile(FileChannel channel, DiskTimer timer) implements DiskFile {
 
     @Override
     public long size() throws IOException {
@@ -221,20 +234,23 @@ public final class FileDisk implements Disk {
 
     @Override
     public void write(long position, ByteBuffer from) throws IOException {
-      long at = position;
-      while (from.hasRemaining()) {
-        at += channel.write(from, at);
-      }
+      timer.run(
+          () -> {
+            long at = position;
+            while (from.hasRemaining()) {
+              at += channel.write(from, at);
+            }
+          });
     }
 
     @Override
     public void truncate(long size) throws IOException {
-      channel.truncate(size);
+      timer.run(() -> channel.truncate(size));
     }
 
     @Override
     public void sync() throws IOException {
-      channel.force(false);
+      timer.run(() -> channel.force(false));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.starling.store.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,12 +43,9 @@ public final class SmallFile {
     Path draft =
         Files.createTempFile(
             file.getParent(), String.valueOf(file.getFileName()), ".new", OwnerOnly.file());
-    try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-      ByteBuffer bytes = ByteBuffer.wrap(content);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
+    try (DiskFile open = FileDisk.openFile(draft, StandardOpenOption.WRITE)) {
+      open.write(0, ByteBuffer.wrap(content));
+      open.sync();
     } catch (IOException e) { // Such as that of a full disk, where it would stay for ever.
       Files.delete(draft);
       throw e;

@@ -1,11 +1,11 @@
 package io.starling.administration.audit;
 
+import io.starling.store.disk.DiskFile;
 import io.starling.store.disk.FileDisk;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -55,7 +55,8 @@ public final class AuditLog implements AutoCloseable {
   private final long fileBytes;
   private final Duration keep;
   private final InstantSource clock;
-  private FileChannel file;
+  private DiskFile file;
+  private boolean isClosed;
 
   /** Behind the last line that is on the medium. */
   private long position;
@@ -69,7 +70,7 @@ public final class AuditLog implements AutoCloseable {
       long fileBytes,
       Duration keep,
       InstantSource clock,
-      FileChannel file,
+      DiskFile file,
       long position,
       long lastSeq,
       String lastHash) {
@@ -95,11 +96,11 @@ public final class AuditLog implements AutoCloseable {
     Files.createDirectories(directory);
     List<Path> files = AuditFiles.of(directory);
     Path last = files.isEmpty() ? directory.resolve(AuditFiles.name(1)) : files.getLast();
-    FileChannel file = FileChannel.open(last, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    DiskFile file = FileDisk.openFile(last, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       AuditFiles.End end = AuditFiles.endOf(last);
       file.truncate(end.position());
-      file.force(true);
+      file.sync();
       boolean hasJustBegun = end.position() == 0 && files.size() > 1;
       AuditFiles.Line before =
           (hasJustBegun ? AuditFiles.endOf(files.get(files.size() - 2)) : end).line();
@@ -151,11 +152,9 @@ public final class AuditLog implements AutoCloseable {
   }
 
   private void write(ByteBuffer line) throws IOException {
-    long end = position;
-    while (line.hasRemaining()) {
-      end += file.write(line, end);
-    }
-    file.force(false);
+    long end = position + line.remaining();
+    file.write(position, line);
+    file.sync();
     position = end;
   }
 
@@ -194,8 +193,8 @@ public final class AuditLog implements AutoCloseable {
   }
 
   private void beginFile(long seq) throws IOException {
-    FileChannel next =
-        FileChannel.open(
+    DiskFile next =
+        FileDisk.openFile(
             directory.resolve(AuditFiles.name(seq)),
             StandardOpenOption.CREATE, // An attempt that failed may have left it.
             StandardOpenOption.TRUNCATE_EXISTING,
@@ -206,7 +205,7 @@ public final class AuditLog implements AutoCloseable {
       next.close();
       throw e;
     }
-    FileChannel full = file;
+    DiskFile full = file;
     file = next;
     position = 0;
     full.close();
@@ -214,7 +213,7 @@ public final class AuditLog implements AutoCloseable {
 
   /** Returns whether it is not closed. */
   public synchronized boolean isOpen() {
-    return file.isOpen();
+    return !isClosed;
   }
 
   /** Returns the number of the last line; 0 before the first. */
@@ -224,6 +223,7 @@ public final class AuditLog implements AutoCloseable {
 
   @Override
   public synchronized void close() throws IOException {
+    isClosed = true;
     file.close();
   }
 }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A node only moves forward on this line, so the failure of one member never makes the others
- * unready. {@link State#SUSPENDED} and {@link State#DISK_FULL} hide the state of an open node for
- * as long as their cause lasts.
+ * unready. {@link State#SUSPENDED} and the two disk states hide the state of an open node for as
+ * long as their cause lasts.
  *
  * <p>Threads: safe for all.
  */
@@ -33,6 +33,8 @@ public final class Readiness {
     SUSPENDED("suspended"),
     /** The disk accepts no data, and a ready node has room. */
     DISK_FULL("disk_full"),
+    /** A write does not return, and a serving node's disk works. */
+    DISK_STALLED("disk_stalled"),
     /** The node is about to stop. */
     DRAINING("draining");
 
@@ -74,6 +76,9 @@ public final class Readiness {
 
     /** Returns whether the node's disk is full, and a ready node has room. */
     boolean yieldsToOthers();
+
+    /** Returns whether the node's disk has stalled, and a serving node's disk works. */
+    boolean hasStalledDisk();
   }
 
   private State progress = State.STARTING;
@@ -104,6 +109,9 @@ public final class Readiness {
     advance();
     if (!isOpen()) {
       return progress;
+    }
+    if (facts().hasStalledDisk()) {
+      return State.DISK_STALLED;
     }
     if (facts().yieldsToOthers()) {
       return State.DISK_FULL;

@@ -1,6 +1,7 @@
 package io.starling.node.host;
 
 import io.starling.settings.FileTrouble;
+import io.starling.store.disk.DiskTimer;
 import io.starling.store.disk.OwnerOnly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,10 +24,12 @@ public final class DataDirectory implements AutoCloseable {
 
   private final Path path;
   private final FileChannel channel;
+  private final DiskTimer timer;
 
   private DataDirectory(Path path, FileChannel channel) {
     this.path = path;
     this.channel = channel;
+    this.timer = DiskTimer.watch(path);
   }
 
   /**
@@ -103,9 +106,15 @@ public final class DataDirectory implements AutoCloseable {
     return path;
   }
 
+  /** Returns the timer of all writes and syncs in the folder. */
+  public DiskTimer timer() {
+    return timer;
+  }
+
   /** Gives the folder up. */
   @Override
   public void close() {
+    timer.close();
     try {
       channel.close();
     } catch (IOException e) {

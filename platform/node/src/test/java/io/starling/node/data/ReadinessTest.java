@@ -90,4 +90,9 @@ class ReadinessTest implements Readiness.Facts {
   public boolean yieldsToOthers() {
     return yieldsToOthers;
   }
+
+  @Override
+  public boolean hasStalledDisk() {
+    return false;
+  }
 }
