@@ -49,6 +49,7 @@ class AttemptRulesTest {
   private final List<Call> calls = new ArrayList<>();
   private Consumer<Call> behavior = _ -> {};
   private Duration drainTimeout = Duration.ZERO;
+  private int attempts = Engine.ATTEMPTS;
   private Engine engine;
   private TestNode node;
   private WampClient admin;
@@ -87,43 +88,102 @@ class AttemptRulesTest {
   /** A webhook believes only the third refusal, because broken receivers send such statuses too. */
   @ParameterizedTest
   @CsvSource({"CONSUMER, 1", "WEBHOOK, 3", "TASK, 1"})
-  void aRejectionIsFinal(Engine tested, int attempts) throws Exception {
+  void aRejectionIsFinal(Engine tested, int refusals) throws Exception {
     start(tested, "1s");
     behavior = call -> call.answer.complete(Answer.REJECT);
 
     submit(1);
 
     awaitEnd(1);
-    assertThat(calls).hasSize(attempts);
+    assertThat(calls).hasSize(refusals);
   }
 
   @ParameterizedTest
   @EnumSource
   void aPoisonJobFailsAloneAndItsNeighborsKeepAllTheirAttempts(Engine tested) throws Exception {
     start(tested, "1s");
-    // After two crashes, each neighbor fails twice by itself.
+    int crashesTogether = Engine.ATTEMPTS + 1;
+    // After these crashes, each neighbor fails twice by itself.
     behavior =
         call -> {
           if (call.job == QUICK) {
             call.answer.complete(Answer.DONE);
           } else {
-            call.answerSoon(callsOf(call.job).size() < 5 ? Answer.ERROR : Answer.DONE);
+            call.answerSoon(
+                callsOf(call.job).size() < crashesTogether + 3 ? Answer.ERROR : Answer.DONE);
           }
         };
 
     submit(4);
-    for (int crash = 1; crash <= Engine.ATTEMPTS; crash++) {
-      awaitCall(POISON, crash);
-      Thread.sleep(500);
-      process.kill();
-      startWorker();
-      Thread.sleep(100);
-      engine.submit(client, QUICK); // It keeps a webhook's circuit breaker closed.
+    int crashes = 0;
+    for (Duration end = now().plusSeconds(60); now().compareTo(end) < 0; Thread.sleep(100)) {
+      if (callsOf(POISON).size() > crashes) {
+        crashes++;
+        Thread.sleep(500);
+        crashWorker();
+        Thread.sleep(100);
+        engine.submit(client, QUICK); // It keeps a webhook's circuit breaker closed.
+      }
     }
 
     awaitEnd(1);
-    assertThat(callsOf(POISON)).hasSize(Engine.ATTEMPTS);
-    assertThat(List.of(1, 2, 3)).allSatisfy(job -> assertThat(callsOf(job)).hasSize(5));
+    assertThat(crashes).isBetween(Engine.ATTEMPTS + 2, Engine.ATTEMPTS + 3);
+    assertThat(List.of(1, 2, 3))
+        .allSatisfy(job -> assertThat(callsOf(job)).hasSize(crashesTogether + 3));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CONSUMER", "TASK"})
+  void jobsThatHaveAnAttemptLeftRunTogetherAfterCrashes(Engine tested) throws Exception {
+    attempts = 5;
+    start(tested, "1s");
+    submit(60);
+    for (int crash = 1; crash < attempts; crash++) {
+      awaitCalls(60 * crash);
+      crashWorker();
+    }
+    behavior = call -> call.answerSoon(Answer.DONE);
+
+    Thread.sleep(Duration.ofSeconds(8));
+
+    assertThat(calls.stream().filter(call -> call.answer.isDone()).count()).isEqualTo(60);
+    awaitEnd(0);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CONSUMER", "TASK"})
+  void aNewJobDoesNotWaitForSuspects(Engine tested) throws Exception {
+    attempts = 2;
+    start(tested, "1s");
+    submit(15);
+    for (int crash = 1; crash <= attempts; crash++) {
+      awaitCalls(15 * crash);
+      crashWorker();
+    }
+    Thread.sleep(Duration.ofSeconds(5));
+    assertThat(calls).as("ten suspects run, and five wait").hasSize(30 + 10);
+
+    Duration submitted = now();
+    engine.submit(client, QUICK);
+
+    assertThat(awaitCall(QUICK, 1).time.minus(submitted)).isLessThan(Duration.ofSeconds(1));
+    behavior = call -> call.answerSoon(Answer.DONE);
+    calls.subList(30, calls.size()).forEach(behavior);
+    awaitEnd(0);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aCrashRepeatsNoJobThatHasOneAttempt(Engine tested) throws Exception {
+    attempts = 1;
+    start(tested, "1s");
+    submit(3);
+    awaitCalls(3);
+
+    crashWorker();
+
+    awaitEnd(3);
+    assertThat(calls).hasSize(3);
   }
 
   @ParameterizedTest
@@ -164,7 +224,7 @@ class AttemptRulesTest {
   void theDetachedSessionOfAKilledWorkerCostsNoAttempt(Engine tested) throws Exception {
     start(tested, "100ms");
     submit(2);
-    await().until(() -> calls.size() == 2);
+    awaitCalls(2);
 
     process.kill();
     Thread.sleep(Duration.ofSeconds(25));
@@ -191,7 +251,7 @@ class AttemptRulesTest {
     admin = node.administrator();
     client = node.join(Engine.REALM, Authentication.anonymous());
     startWorker();
-    engine.create(admin, List.of(backoff));
+    engine.create(admin, attempts, List.of(backoff));
   }
 
   @AfterEach
@@ -203,6 +263,11 @@ class AttemptRulesTest {
     process = Simulation.current().newProcess("worker");
     Runnable main = engine == Engine.WEBHOOK ? () -> HttpWorker.listen(this::work) : this::register;
     CompletableFuture.runAsync(main, process::start).join();
+  }
+
+  private void crashWorker() {
+    process.kill();
+    startWorker();
   }
 
   private void register() {
@@ -235,6 +300,10 @@ class AttemptRulesTest {
 
   private List<Call> callsOf(long job) {
     return calls.stream().filter(call -> call.job == job).toList();
+  }
+
+  private void awaitCalls(int count) {
+    await().until(() -> calls.size() == count);
   }
 
   private Call awaitCall(long job, int number) {

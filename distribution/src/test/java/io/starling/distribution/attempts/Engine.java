@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A feature that delivers numbered jobs, each with three attempts and a timeout of ten seconds. */
+/** A feature that delivers numbered jobs, each with a timeout of ten seconds. */
 enum Engine {
   CONSUMER,
   WEBHOOK,
@@ -19,9 +19,9 @@ enum Engine {
   private static final String TOPIC = "app.jobs";
   private static final String NAME = "jobs";
 
-  void create(WampClient admin, List<String> backoff) {
+  void create(WampClient admin, int attempts, List<String> backoff) {
     Map<String, Object> keys =
-        new HashMap<>(Map.of("attempts", ATTEMPTS, "backoff", backoff, "timeout", "10s"));
+        new HashMap<>(Map.of("attempts", attempts, "backoff", backoff, "timeout", "10s"));
     switch (this) {
       case CONSUMER -> {
         admin
@@ -55,7 +55,7 @@ enum Engine {
   }
 
   private void createConsumer(WampClient admin, Map<String, Object> keys) {
-    keys.putAll(Map.of("name", consumerName(), "window", 10));
+    keys.putAll(Map.of("name", consumerName(), "window", 100));
     admin.call("starling.consumer.create", REALM, keys).join();
   }
 

@@ -78,7 +78,7 @@ final class Attempt {
     this.policy = policy;
     this.queue = queue;
     this.tally = tally;
-    this.turn = queue.offer(tally);
+    this.turn = queue.offer(context.machine().uptime());
     this.memory = memory;
     this.run = context.random().nextLong(1, Long.MAX_VALUE);
   }
@@ -232,7 +232,7 @@ final class Attempt {
   /** Interrupts the worker if it still has the call. Later signals must be ignored. */
   void close() {
     isClosed = true;
-    queue.ended(isAccepted);
+    queue.ended(task, isAccepted);
     context.room().endAttempt(memory + tailBytes);
     if (interrupt != null) {
       interrupt.run();

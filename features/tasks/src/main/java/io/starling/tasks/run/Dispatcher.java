@@ -107,7 +107,7 @@ final class Dispatcher {
       return Obstacle.NO_ROOM;
     }
     return application.hasWorker(procedure)
-        ? waiting.obstacle(procedure, policy.concurrency())
+        ? waiting.obstacle(procedure, policy.concurrency(), context.machine().uptime())
         : Obstacle.NO_WORKER;
   }
 
@@ -120,7 +120,9 @@ final class Dispatcher {
   }
 
   void beforeChange(Task task) {
-    waiting.remove(task);
+    if (!attempts.containsKey(task)) {
+      waiting.remove(task);
+    }
   }
 
   /** Follows a change of the table, which another node can have made. */
@@ -167,7 +169,8 @@ final class Dispatcher {
 
   /** Takes one task from a queue. Returns false if the queue has to wait. */
   private boolean advance(ProcedureQueue queue, TaskPolicy policy) {
-    Task task = queue.next(policy.concurrency());
+    long uptime = context.machine().uptime();
+    Task task = queue.next(policy.concurrency(), uptime);
     if (task == null) {
       return false;
     }
@@ -180,7 +183,10 @@ final class Dispatcher {
       return true;
     }
     Tally tally = LastError.tallyOf(task, context.log());
-    if (!queue.admits(tally)) {
+    if (queue.setAside(task, tally)) {
+      return true;
+    }
+    if (!queue.mayStart(task, uptime)) {
       return false;
     }
     int checkpointCopies = policy.detailsArg() == null ? 1 : 2;

@@ -1,5 +1,6 @@
 package io.starling.tasks.run;
 
+import io.starling.kit.attempt.Suspicion;
 import io.starling.kit.attempt.Tally;
 import io.starling.tasks.log.TaskLog;
 import io.starling.tasks.state.Fields;
@@ -28,19 +29,31 @@ record LastError(String uri, String message, Tally tally) {
       return new LastError(
           in.text(),
           in.text(),
-          new Tally(task.state().failures(), in.count(), in.count(), in.flag()));
+          new Tally(task.state().failures(), in.count(), in.count(), readSuspicion(in)));
     } catch (IOException _) {
       return null;
     }
   }
 
+  /** Older nodes write and read only the flag. */
+  private static Suspicion readSuspicion(Fields in) {
+    Suspicion flagged = in.flag() ? Suspicion.WEAK : Suspicion.NONE;
+    return in.hasNext() ? Suspicion.of(in.count()) : flagged;
+  }
+
   static Tally tallyOf(Task task, TaskLog log) {
     LastError last = of(task, log);
-    return last == null ? new Tally(task.state().failures(), 0, 0, false) : last.tally;
+    return last == null ? new Tally(task.state().failures(), 0, 0, Suspicion.NONE) : last.tally;
   }
 
   List<?> toValues() {
-    return List.of(uri, message, tally.crashes(), tally.departures(), tally.isSuspect());
+    return List.of(
+        uri,
+        message,
+        tally.crashes(),
+        tally.departures(),
+        tally.isSuspect(),
+        tally.suspicion().code());
   }
 
   String text() {

@@ -6,7 +6,7 @@ import java.util.Locale;
 enum Obstacle {
   DELAYED("the task was started with a delay"),
   RETRY("the last attempt ended without a result, and the next attempt is not due yet"),
-  ISOLATION("a worker has crashed, and its tasks run one at a time to find the cause"),
+  ISOLATION("workers have crashed, and the suspected tasks take turns to find the cause"),
   NO_WORKER("no worker that can take the task has registered the procedure; start a worker"),
   WORKERS_BUSY("every worker is at its concurrency limit; add workers"),
   CONCURRENCY("the policy's tasks.concurrency is reached; raise it if the workers have capacity"),

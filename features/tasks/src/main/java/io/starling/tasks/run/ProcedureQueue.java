@@ -41,7 +41,6 @@ final class ProcedureQueue {
   private int offered;
   private int running;
   private boolean isPaused;
-  private boolean isIsolating;
   private Obstacle refusal = Obstacle.QUEUED;
 
   ProcedureQueue(Uri procedure) {
@@ -60,7 +59,13 @@ final class ProcedureQueue {
     lane.tasks.add(task);
   }
 
+  /** Removes a task that has no attempt. */
   void remove(Task task) {
+    isolation.remove(task);
+    removeFromLane(task);
+  }
+
+  private void removeFromLane(Task task) {
     Lane lane = lanes.get(userOf(task));
     if (lane != null && lane.tasks.remove(task) && lane.tasks.isEmpty()) {
       lanes.remove(userOf(task));
@@ -75,41 +80,54 @@ final class ProcedureQueue {
   }
 
   boolean isUnused() {
-    return lanes.isEmpty() && offered + running == 0;
+    return lanes.isEmpty() && isolation.waitingCount() == 0 && offered + running == 0;
   }
 
   /** Returns the task to offer now, or null. */
-  @Nullable Task next(int concurrency) {
+  @Nullable Task next(int concurrency, long uptime) {
+    for (Task suspect = isolation.nextSuspect(uptime);
+        suspect != null;
+        suspect = isolation.nextSuspect(uptime)) {
+      isolation.admit(suspect);
+      add(suspect);
+    }
     window = Math.min(window, concurrency);
     return turns.isEmpty() || isPaused || offered >= window || offered + running >= concurrency
         ? null
         : turns.firstEntry().getValue().tasks.first();
   }
 
-  /** Returns whether the {@link #next} task can run beside the present attempts. */
-  boolean admits(Tally tally) {
-    isIsolating = !isolation.admits(tally);
-    return !isIsolating;
+  /** Lets other tasks pass the {@link #next} one if it is a suspect, and returns whether it is. */
+  boolean setAside(Task task, Tally tally) {
+    boolean isAside = isolation.setAside(task, tally);
+    if (isAside) {
+      removeFromLane(task);
+    }
+    return isAside;
+  }
+
+  boolean mayStart(Task task, long uptime) {
+    return isolation.mayStart(task, uptime);
   }
 
   boolean isAlone(Task task) {
     return isolation.isAlone(task);
   }
 
-  Obstacle obstacle(int concurrency) {
-    if (isIsolating) {
+  Obstacle obstacle(int concurrency, long uptime) {
+    if (lanes.isEmpty() ? isolation.waitingCount() > 0 : uptime < isolation.quietUntil()) {
       return Obstacle.ISOLATION;
     }
     return running >= concurrency ? Obstacle.CONCURRENCY : refusal;
   }
 
   /** Removes the {@link #next} task, and returns the turn that it has used. */
-  long offer(Tally tally) {
+  long offer(long uptime) {
     Lane lane = turns.firstEntry().getValue();
     long turn = lane.turn;
     move(lane, ++lastTurn);
-    isolation.started(lane.tasks.first(), tally);
-    remove(lane.tasks.first());
+    isolation.started(lane.tasks.first(), uptime);
+    removeFromLane(lane.tasks.first());
     offered++;
     return turn;
   }
@@ -121,7 +139,8 @@ final class ProcedureQueue {
     refusal = Obstacle.QUEUED;
   }
 
-  void ended(boolean wasAccepted) {
+  void ended(Task task, boolean wasAccepted) {
+    isolation.remove(task);
     isolation.ended();
     if (wasAccepted) {
       running--;

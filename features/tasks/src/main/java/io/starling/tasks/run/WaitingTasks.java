@@ -65,9 +65,9 @@ final class WaitingTasks {
     }
   }
 
-  Obstacle obstacle(Uri procedure, int concurrency) {
+  Obstacle obstacle(Uri procedure, int concurrency, long uptime) {
     ProcedureQueue queue = queues.get(procedure);
-    return queue == null ? Obstacle.QUEUED : queue.obstacle(concurrency);
+    return queue == null ? Obstacle.QUEUED : queue.obstacle(concurrency, uptime);
   }
 
   void wake(ProcedureQueue queue) {

@@ -43,12 +43,15 @@ class FailedAttemptsTest {
 
   @Test
   void theNextRunnerStillIsolatesSuspects() {
-    application.policies.put(KEPT, new TaskPolicy(1, DAY, null, 4, DAY, null));
+    application.policies.put(KEPT, new TaskPolicy(2, DAY, null, 4, DAY, null));
     cluster.startNodes(2);
     UUID poison = start();
     UUID healthy = start();
-    cluster.time.advance(1_000);
-    application.open().forEach(SimulatedApplication.Call::crash);
+    for (int crash = 0; crash < 3; crash++) {
+      cluster.time.advance(2_000);
+      assertThat(application.open()).hasSize(2);
+      application.open().forEach(SimulatedApplication.Call::crash);
+    }
     application.capacity = 0;
     cluster.time.advance(2_000);
 

@@ -7,8 +7,9 @@ import java.util.random.RandomGenerator;
 /**
  * Decides what a failed attempt costs, and whether and when its job runs again.
  *
- * <p>A worker that crashes fails all its jobs, although usually only one is the cause. Such crashes
- * are therefore held against a job only after it has also crashed a worker while it ran alone.
+ * <p>A worker that crashes fails all its jobs, although usually only one is the cause. A job that
+ * loses its last attempt in this way therefore comes under {@link Suspicion}, and runs again. With
+ * only one attempt it does not, because that setting is for work that must not be repeated.
  *
  * @param attempts how many attempts can fail, or {@link #UNLIMITED}
  * @param retriesErrors whether errors are retried even if they are not transient
@@ -47,22 +48,27 @@ public record AttemptRules(int attempts, Backoff backoff, boolean retriesErrors)
     if (!isFinal && verdict.cause() == Cause.DEPARTURE && before.departures() < FREE_DEPARTURES) {
       Tally excused =
           new Tally(
-              before.failures(), before.crashes(), before.departures() + 1, before.isSuspect());
+              before.failures(), before.crashes(), before.departures() + 1, before.suspicion());
       return new Ruling(Fate.RETRIED, excused, 0, false);
     }
 
     boolean isCrash = verdict.cause() == Cause.CRASH || verdict.cause() == Cause.DEPARTURE;
-    boolean isBlamed = ranAlone || !isCrash;
+    boolean isBlamed = !isCrash || isBlamedForCrash(before, ranAlone);
     int failures = before.failures() + (isBlamed ? 1 : 0);
     int crashes = before.crashes() + (isBlamed ? 0 : 1);
     int used = isCrash ? failures + crashes : failures;
+    boolean isSuspect = isCrash && used >= attempts;
     Tally tally =
-        new Tally(failures, crashes, before.departures(), isCrash && used >= attempts - 1);
+        new Tally(
+            failures,
+            crashes,
+            before.departures(),
+            isSuspect ? before.suspicion().raised() : Suspicion.NONE);
     Fate fate = isBlamed && used >= attempts ? Fate.EXHAUSTED : Fate.RETRIED;
 
     long requested = Math.max(verdict.afterMillis(), verdict.notBeforeMillis());
-    long scheduled =
-        verdict.afterMillis() > 0 ? 0 : backoff.delay(failures + crashes, random).toMillis();
+    int step = isSuspect && !isBlamed ? 1 : failures + crashes; // Most suspects are innocent.
+    long scheduled = verdict.afterMillis() > 0 ? 0 : backoff.delay(step, random).toMillis();
     return new Ruling(
         isFinal ? Fate.REJECTED : fate,
         tally,
@@ -70,8 +76,12 @@ public record AttemptRules(int attempts, Backoff backoff, boolean retriesErrors)
         requested > scheduled);
   }
 
-  /** Returns whether the loss of its worker can make a job's next attempt its last one. */
-  public boolean mayBeLast(Tally tally) {
-    return tally.failures() + tally.crashes() >= attempts - 1;
+  private boolean isBlamedForCrash(Tally tally, boolean isAlone) {
+    return isAlone || attempts == 1 || tally.suspicion() == Suspicion.PRIME;
+  }
+
+  /** Returns whether the loss of its worker can make a starting attempt its job's last one. */
+  public boolean mayBeLast(Tally tally, boolean isAlone) {
+    return isBlamedForCrash(tally, isAlone) && tally.failures() + tally.crashes() >= attempts - 1;
   }
 }

@@ -6,11 +6,15 @@ package io.starling.kit.attempt;
  * @param failures the attempts that count against the job
  * @param crashes those whose worker crashed while other jobs were running too
  * @param departures those whose worker stopped on purpose
- * @param isSuspect whether the next attempt must run in {@link Isolation}
+ * @param suspicion how {@link Isolation} separates the next attempt from others
  */
-public record Tally(int failures, int crashes, int departures, boolean isSuspect) {
+public record Tally(int failures, int crashes, int departures, Suspicion suspicion) {
 
-  public static final Tally NONE = new Tally(0, 0, 0, false);
+  public static final Tally NONE = new Tally(0, 0, 0, Suspicion.NONE);
+
+  public boolean isSuspect() {
+    return suspicion != Suspicion.NONE;
+  }
 
   public int attempts() {
     return failures + crashes + departures;
@@ -18,6 +22,6 @@ public record Tally(int failures, int crashes, int departures, boolean isSuspect
 
   /** Returns the tally of a job that has saved progress, so that departures cannot starve it. */
   public Tally afterProgress() {
-    return new Tally(failures, crashes, 0, isSuspect);
+    return new Tally(failures, crashes, 0, suspicion);
   }
 }

@@ -26,7 +26,10 @@ class RulingsTest {
     "3, ccC",
     "3, ccEEE",
     "3, EEcC",
-    "1, cC",
+    "3, cccccc",
+    "3, ccEEcccc",
+    "2, ccccEE",
+    "1, c",
     "1, DDE",
     "2, DDDCC",
     "2, DDDDDDDDDDDD"

@@ -1,6 +1,7 @@
 package io.starling.events.consumer.progress;
 
 import io.starling.kit.attempt.AttemptRules.Ruling;
+import io.starling.kit.attempt.Suspicion;
 import io.starling.kit.attempt.Tally;
 import io.starling.wamp.retry.Backoff;
 import java.io.DataInput;
@@ -67,7 +68,7 @@ public record Retry(Tally tally, long dueMillis, long requestedMillis) {
       out.writeInt(retry.attempts());
       out.writeLong(retry.dueMillis);
       out.writeLong(retry.requestedMillis);
-      out.writeBoolean(retry.tally.isSuspect());
+      out.writeByte(retry.tally.suspicion().code());
     }
   }
 
@@ -78,7 +79,8 @@ public record Retry(Tally tally, long dueMillis, long requestedMillis) {
       int attempts = in.readInt();
       long due = in.readLong();
       long requested = in.readLong();
-      retries.put(event, new Retry(new Tally(attempts, 0, 0, in.readBoolean()), due, requested));
+      Tally tally = new Tally(attempts, 0, 0, Suspicion.of(in.readByte()));
+      retries.put(event, new Retry(tally, due, requested));
     }
     return retries;
   }
@@ -108,7 +110,7 @@ public record Retry(Tally tally, long dueMillis, long requestedMillis) {
   private Retry excusing(int crashes, int departures) {
     int failures = attempts() - crashes - departures;
     return new Retry(
-        new Tally(failures, crashes, departures, tally.isSuspect()), dueMillis, requestedMillis);
+        new Tally(failures, crashes, departures, tally.suspicion()), dueMillis, requestedMillis);
   }
 
   private static List<Map.Entry<EventNumber, Retry>> inOrder(Map<EventNumber, Retry> retries) {

@@ -125,9 +125,12 @@ final class Attempts {
       return false;
     }
     boolean hasStarted = false;
-    for (Delivery next = window.next(); next != null; next = window.next()) {
+    for (Delivery next = window.next(now); next != null; next = window.next(now)) {
       start(next);
       hasStarted = true;
+    }
+    if (window.slots().quietUntil() > now) {
+      host.wakeAt(window.slots().quietUntil());
     }
     return hasStarted;
   }
@@ -138,7 +141,9 @@ final class Attempts {
       finish(delivery);
     } else if (defect == null) {
       Call call = new Call(delivery);
-      handler.call(delivery, call::timedOut, call::ended);
+      boolean mayBeLast =
+          rules.mayBeLast(delivery.retry().tally(), window.slots().isAlone(delivery));
+      handler.call(delivery, mayBeLast, call::timedOut, call::ended);
     } else {
       failed(delivery, defect);
     }

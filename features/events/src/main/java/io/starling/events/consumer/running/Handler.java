@@ -6,7 +6,6 @@ import io.starling.events.consumer.definition.CreatorRights;
 import io.starling.events.consumer.definition.Definition;
 import io.starling.events.consumer.window.Delivery;
 import io.starling.events.consumer.window.EventRef;
-import io.starling.kit.attempt.AttemptRules;
 import io.starling.kit.attempt.ErrorText;
 import io.starling.kit.delivery.LastKeyword;
 import io.starling.router.Router;
@@ -50,22 +49,21 @@ final class Handler {
   private final Surroundings surroundings;
   private final Router router;
   private final CreatorRights rights;
-  private final AttemptRules rules;
 
   Handler(Definition definition, Surroundings surroundings) {
     this.definition = definition;
     this.surroundings = surroundings;
     this.router = surroundings.router();
     this.rights = surroundings.rightsOf(definition);
-    this.rules = definition.document().rules();
   }
 
   /**
    * Calls the procedure with an event.
    *
+   * @param mayBeLast whether the call should wait for a detached worker, instead of failing
    * @param onOverdue runs if the call times out and its key must wait for the outcome
    */
-  void call(Delivery delivery, Runnable onOverdue, Consumer<CallOutcome> then) {
+  void call(Delivery delivery, boolean mayBeLast, Runnable onOverdue, Consumer<CallOutcome> then) {
     ConsumerDocument document = definition.document();
     KeptEvent event = delivery.event().event();
     String keyword = document.detailsArg();
@@ -74,7 +72,7 @@ final class Handler {
             ? event.payload()
             : LastKeyword.append(event.payload(), keyword, details(delivery));
     Map<String, Object> attributes = new LinkedHashMap<>(traceOf(event));
-    attributes.put(CallRequest.CALLER_RETRIES, !rules.mayBeLast(delivery.retry().tally()));
+    attributes.put(CallRequest.CALLER_RETRIES, !mayBeLast);
     CallOptions options = OPTIONS.withAttributes(attributes);
     router
         .client()

@@ -1,11 +1,9 @@
 package io.starling.events.consumer.window;
 
 import io.starling.kit.attempt.Isolation;
-import io.starling.kit.attempt.Tally;
 
 /**
- * Limits a consumer's calls in flight. The limit drops while workers are busy, and is one while an
- * isolated attempt runs.
+ * Limits a consumer's calls in flight. The limit drops while workers are busy.
  *
  * <p>Threads: one at a time.
  */
@@ -13,26 +11,31 @@ public final class CallSlots {
 
   private final int size;
   private int limit;
-  private final Isolation<Delivery> isolation = new Isolation<>();
+  private final Isolation<Delivery> isolation;
 
-  CallSlots(int size) {
+  CallSlots(int size, Isolation<Delivery> isolation) {
+    this.isolation = isolation;
     this.size = size;
     this.limit = size;
   }
 
   /** Takes a slot for an event, and returns whether one was free. */
-  boolean tryOpen(Delivery next) {
-    Tally tally = next.retry().tally();
-    if (open() >= limit || !isolation.admits(tally)) {
+  boolean tryOpen(Delivery next, long now) {
+    if (open() >= limit || !isolation.mayStart(next, now)) {
       return false;
     }
-    isolation.started(next, tally);
+    isolation.started(next, now);
     return true;
   }
 
   /** Returns whether no other event has been open at the same time as this open event. */
   public boolean isAlone(Delivery delivery) {
     return isolation.isAlone(delivery);
+  }
+
+  /** Returns the time until which calls can be held back for a suspect. */
+  public long quietUntil() {
+    return isolation.quietUntil();
   }
 
   void close() {

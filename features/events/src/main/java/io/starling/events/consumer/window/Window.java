@@ -2,6 +2,7 @@ package io.starling.events.consumer.window;
 
 import io.starling.events.consumer.progress.EventSet;
 import io.starling.events.consumer.progress.Retry;
+import io.starling.kit.attempt.Isolation;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.port.CallOutcome.Failure;
 import java.util.ArrayDeque;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Only events that can run soon are <em>held</em> in memory. Delayed events, and events that are
  * parked because an earlier event of their lane has failed, are references in a {@link
  * WaitingIndex}. {@link #recall} holds them again, and the caller then loads them from the history.
+ * A suspect whose retry is due waits in {@link Isolation}, and blocks only its own lane.
  *
  * <p>Threads: one at a time.
  */
@@ -77,6 +79,7 @@ public final class Window {
     }
   }
 
+  private final Isolation<Delivery> isolation = new Isolation<>();
   private final CallSlots slots;
   private final WaitingIndex index;
   private final Function<EventRef, Retry> retries;
@@ -104,7 +107,7 @@ public final class Window {
    * @param retries returns an event's earlier failures
    */
   public Window(int size, WaitingIndex index, Function<EventRef, Retry> retries) {
-    this.slots = new CallSlots(size);
+    this.slots = new CallSlots(size, isolation);
     this.index = index;
     this.retries = retries;
     this.delayed = index.byDueTime();
@@ -203,6 +206,7 @@ public final class Window {
       bytes -= delivery.ref().bytes();
     }
     delivery.setEvent(null);
+    isolation.remove(delivery);
   }
 
   private void awaitRetry(Delivery delivery) {
@@ -231,12 +235,7 @@ public final class Window {
    * @return whether it has stopped early, so that the caller's thread can do other work
    */
   public boolean recall(long now, long wallMillis, LongPredicate reserve) {
-    while (!retrying.isEmpty()
-        && retrying.element().retry().dueMillis() <= now
-        && isBelow(2)
-        && reserve.test(retrying.element().ref().bytes())) {
-      hold(retrying.remove());
-    }
+    recallRetries(now, reserve);
     if (!isBelow(0.5)) {
       return false; // Larger batches need fewer reads.
     }
@@ -248,6 +247,29 @@ public final class Window {
       enter(deliveryOf(delayed.remove().ref(), turns++));
     }
     return left == 0;
+  }
+
+  private void recallRetries(long now, LongPredicate reserve) {
+    while (!retrying.isEmpty() && retrying.element().retry().dueMillis() <= now) {
+      Delivery due = retrying.element();
+      if (!isolation.setAside(due, due.retry().tally()) && !tryHold(due, reserve)) {
+        break;
+      }
+      retrying.remove();
+    }
+    Delivery suspect = isolation.nextSuspect(now);
+    while (suspect != null && tryHold(suspect, reserve)) {
+      isolation.admit(suspect);
+      suspect = isolation.nextSuspect(now);
+    }
+  }
+
+  private boolean tryHold(Delivery retry, LongPredicate reserve) {
+    boolean fits = isBelow(2) && reserve.test(retry.ref().bytes());
+    if (fits) {
+      hold(retry);
+    }
+    return fits;
   }
 
   private void refill(Lane lane, LongPredicate reserve) {
@@ -306,8 +328,8 @@ public final class Window {
   // ---------------------------------------------------------------------------- calling
 
   /** Opens the next event and returns it; null if no event can start now. */
-  public @Nullable Delivery next() {
-    return !ready.isEmpty() && slots.tryOpen(ready.element()) ? ready.remove() : null;
+  public @Nullable Delivery next(long now) {
+    return !ready.isEmpty() && slots.tryOpen(ready.element(), now) ? ready.remove() : null;
   }
 
   public boolean hasReady() {
@@ -372,7 +394,11 @@ public final class Window {
 
   /** Returns whether so many events have failed that no further ones are started. */
   public boolean isSaturated() {
-    return retrying.size() >= RETRYING_MAX || lanes.size() >= RETRYING_MAX + 2 * EVENTS_MAX;
+    return failedCount() >= RETRYING_MAX || lanes.size() >= RETRYING_MAX + 2 * EVENTS_MAX;
+  }
+
+  private int failedCount() {
+    return retrying.size() + isolation.waitingCount();
   }
 
   public boolean isEmpty() {
@@ -381,7 +407,7 @@ public final class Window {
 
   /** Returns whether any event is delayed, parked or waiting for a retry. */
   public boolean hasWaiting() {
-    return !retrying.isEmpty() || index.size() > 0;
+    return failedCount() > 0 || index.size() > 0;
   }
 
   /** Returns whether an event waits only for a call that has timed out. */
@@ -400,7 +426,8 @@ public final class Window {
         delayed.isEmpty() || isSaturated()
             ? Long.MAX_VALUE
             : delayed.first().dueMillis() - wallMillis;
-    return unblocked.isEmpty() ? Math.min(retry, delay) : 0;
+    long suspect = isolation.millisToNextSuspect(now);
+    return unblocked.isEmpty() ? Math.min(Math.min(retry, suspect), delay) : 0;
   }
 
   /** Returns the size of the held events. */
@@ -410,7 +437,7 @@ public final class Window {
 
   /** Returns the memory for keeping track of waiting events. */
   public long bookkeepingBytes() {
-    return index.chargedBytes() + BOOKKEEPING_BYTES * retrying.size();
+    return index.chargedBytes() + BOOKKEEPING_BYTES * failedCount();
   }
 
   /** Returns the number of events whose delay had not ended at the last {@link #recall}. */
@@ -429,7 +456,8 @@ public final class Window {
 
   /** Returns the earliest time at which an unprocessed event became due; 0 if none is due. */
   public long oldestDueMillis(long wallMillis) {
-    Stream<EventRef> inMemory = Stream.concat(held.stream(), retrying.stream()).map(Delivery::ref);
+    Stream<Delivery> failed = Stream.concat(retrying.stream(), isolation.waiting());
+    Stream<EventRef> inMemory = Stream.concat(held.stream(), failed).map(Delivery::ref);
     Stream<EventRef> inIndex =
         Stream.concat(Stream.of(delayed), lanes.values().stream().map(lane -> lane.parked))
             .filter(queue -> !queue.isEmpty())

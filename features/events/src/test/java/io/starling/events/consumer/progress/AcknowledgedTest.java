@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.events.consumer.window.WindowTest;
 import io.starling.kit.attempt.RetrySchedule;
+import io.starling.kit.attempt.Suspicion;
 import io.starling.kit.attempt.Tally;
 import io.starling.router.history.api.Place;
 import io.starling.wamp.uri.Uri;
@@ -26,11 +27,11 @@ class AcknowledgedTest {
     Map<EventNumber, Retry> retries =
         Map.of(
             event,
-            new Retry(new Tally(1, 2, 3, true), 7, 0),
+            new Retry(new Tally(1, 2, 3, Suspicion.STRONG), 7, 0),
             new EventNumber(1, 5),
-            new Retry(new Tally(0, 1, 0, false), 8, 8));
+            new Retry(new Tally(0, 1, 0, Suspicion.NONE), 8, 8));
     Acknowledged saved = new Acknowledged(open.read(), open.open(), retries, 0);
-    Retry counted = new Retry(new Tally(6, 0, 0, true), 7, 0);
+    Retry counted = new Retry(new Tally(6, 0, 0, Suspicion.STRONG), 7, 0);
 
     assertThat(Acknowledged.ofBlob(saved.toBlob()).retries()).isEqualTo(retries);
     assertThat(Blob.read(saved.toBlob(), Acknowledged::read).retries())
@@ -66,14 +67,14 @@ class AcknowledgedTest {
     Acknowledged open = upTo(1, 9, 4L, 7L);
     EventNumber fourth = new EventNumber(1, 4);
     EventNumber seventh = new EventNumber(1, 7);
-    Retry third = new Retry(new Tally(3, 0, 0, true), 2_000, 0);
+    Retry third = new Retry(new Tally(3, 0, 0, Suspicion.STRONG), 2_000, 0);
     Acknowledged lost =
         new Acknowledged(open.read(), open.open(), Map.of(fourth, third, seventh, third), 0);
     Acknowledged own =
         new Acknowledged(
             open.read(),
             upTo(1, 9, 4L).open(),
-            Map.of(fourth, new Retry(new Tally(1, 0, 0, false), 9_000, 0)),
+            Map.of(fourth, new Retry(new Tally(1, 0, 0, Suspicion.NONE), 9_000, 0)),
             0);
     Report saved =
         new Report("billing", "a", 1, 1, false, lost, null, Report.State.NEW, Backlog.NONE, 0);

@@ -8,6 +8,7 @@ import io.starling.events.consumer.progress.Blob;
 import io.starling.events.consumer.progress.EventNumber;
 import io.starling.events.consumer.progress.Retry;
 import io.starling.events.consumer.window.EventRef.Origin;
+import io.starling.kit.attempt.Suspicion;
 import io.starling.kit.attempt.Tally;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
@@ -96,7 +97,7 @@ public class WindowTest {
 
     List<Delivery> openLoaded() {
       List<Delivery> open = new ArrayList<>();
-      for (Delivery next = window.next(); next != null; next = window.next()) {
+      for (Delivery next = window.next(0); next != null; next = window.next(0)) {
         open.add(next);
       }
       return open;
@@ -114,7 +115,8 @@ public class WindowTest {
     }
 
     void fail(Delivery delivery, long due) {
-      Retry retry = new Retry(new Tally(delivery.retry().attempts() + 1, 0, 0, false), due, 0);
+      Retry retry =
+          new Retry(new Tally(delivery.retry().attempts() + 1, 0, 0, Suspicion.NONE), due, 0);
       progress.failed(delivery.ref().number(), retry);
       window.failed(delivery, retry);
     }
