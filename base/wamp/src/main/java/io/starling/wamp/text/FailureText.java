@@ -26,6 +26,9 @@ public final class FailureText {
   private static final Set<String> NAMED_BY_CLASS =
       Set.of("UnknownHostException", "NoSuchFileException", "AccessDeniedException");
 
+  /** Netty's message for any certificate that is refused during a BoringSSL handshake. */
+  private static final String OPENSSL_WRAPPER = "General OpenSslEngine problem";
+
   private static final int WRAPPERS_MAX = 16;
 
   private FailureText() {}
@@ -55,7 +58,8 @@ public final class FailureText {
       Throwable cause = current.getCause();
       String message = current.getMessage();
       // Netty appends the address to a connect error's message, even if that is null.
-      boolean isEmpty = message == null || message.startsWith("null: ");
+      boolean isEmpty =
+          message == null || message.startsWith("null: ") || message.equals(OPENSSL_WRAPPER);
       if (cause == null || !(isEmpty || cause.toString().equals(message))) {
         break;
       }
