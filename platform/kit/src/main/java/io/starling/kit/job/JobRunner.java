@@ -10,6 +10,7 @@ import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentId;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.loop.GuardedWork;
@@ -207,7 +208,7 @@ public final class JobRunner<T, J extends Job> {
     jobs().forEach(job -> all.addAll(job.statuses()));
     for (Document<T> document : owned()) {
       if (document.isPaused() && job(document) == null && failure(key(document)) == null) {
-        subjects(document).forEach(it -> all.add(new Status(it, Status.State.PAUSED, "")));
+        subjects(document).forEach(it -> all.add(new Evidence().paused(true).statusOf(it)));
       }
     }
     return all;
@@ -220,7 +221,7 @@ public final class JobRunner<T, J extends Job> {
       FailedStart last = failure(key(document));
       if (last != null) {
         subjects(document)
-            .forEach(it -> all.add(new Status(it, Status.State.BLOCKED, last.problem())));
+            .forEach(it -> all.add(new Evidence().obstacle(last.problem()).statusOf(it)));
       }
     }
     return all;

@@ -15,6 +15,11 @@ public final class Contact {
   /** A job that sends only on demand has no work after this long, and cannot see a repair. */
   private static final Duration FAILURE_KEPT = Duration.ofMinutes(5);
 
+  /**
+   * With a request's usual timeout of 30 seconds, this reports a silent partner within a minute.
+   */
+  private static final Duration GRACE = Duration.ofSeconds(15);
+
   private enum Outcome {
     NONE,
     SUCCEEDED,
@@ -22,7 +27,8 @@ public final class Contact {
     FAILED
   }
 
-  private record Exchange(Outcome outcome, long nanos, @Nullable String failure) {}
+  /** A failure is reported from {@code reportFrom}. Both times are values of the clock. */
+  private record Exchange(Outcome outcome, long at, @Nullable String failure, long reportFrom) {}
 
   /** How long a partner can stay silent, and the problem after that time. */
   private record Silence(Duration limit, String problem) {}
@@ -34,7 +40,7 @@ public final class Contact {
   private Contact(@Nullable Silence silence, LongSupplier clock) {
     this.silence = silence;
     this.clock = clock;
-    this.latest = new Exchange(Outcome.NONE, clock.getAsLong(), null);
+    this.latest = new Exchange(Outcome.NONE, clock.getAsLong(), null, 0);
   }
 
   /**
@@ -57,7 +63,9 @@ public final class Contact {
 
   /** Records that the partner has accepted a request. The absence of an error is not enough. */
   public void succeeded() {
-    latest = new Exchange(Outcome.SUCCEEDED, clock.getAsLong(), null);
+    if (silence != null || latest.outcome == Outcome.FAILED) { // Senders call this for each item.
+      set(Outcome.SUCCEEDED, null);
+    }
   }
 
   /**
@@ -65,7 +73,7 @@ public final class Contact {
    * heartbeats make it fail when the partner is silent.
    */
   public void connected() {
-    latest = new Exchange(Outcome.CONNECTED, clock.getAsLong(), null);
+    set(Outcome.CONNECTED, null);
   }
 
   /**
@@ -74,18 +82,37 @@ public final class Contact {
    * @param cause without secrets
    */
   public void failed(String cause) {
-    latest = new Exchange(Outcome.FAILED, clock.getAsLong(), cause);
+    set(Outcome.FAILED, cause);
+  }
+
+  /**
+   * Records a failure that may concern only one request. It is reported unless a success follows
+   * within 15 seconds.
+   */
+  public synchronized void requestFailed(String cause) {
+    long now = clock.getAsLong();
+    Exchange last = latest;
+    boolean continues = last.outcome == Outcome.FAILED && now - last.at < FAILURE_KEPT.toNanos();
+    long reportFrom = continues ? last.reportFrom : now + GRACE.toNanos();
+    latest = new Exchange(Outcome.FAILED, now, cause, reportFrom);
+  }
+
+  private synchronized void set(Outcome outcome, @Nullable String failure) {
+    long now = clock.getAsLong();
+    latest = new Exchange(outcome, now, failure, now);
   }
 
   /** Returns the current failure or silence; null if there is none. */
   public @Nullable String problem() {
     Exchange last = latest;
-    Duration age = Duration.ofNanos(clock.getAsLong() - last.nanos);
+    long now = clock.getAsLong();
+    Duration age = Duration.ofNanos(now - last.at);
+    String failure = now - last.reportFrom >= 0 ? last.failure : null;
     if (silence == null) {
-      return age.compareTo(FAILURE_KEPT) < 0 ? last.failure : null;
+      return age.compareTo(FAILURE_KEPT) < 0 ? failure : null;
     }
     return switch (last.outcome) {
-      case FAILED -> last.failure;
+      case FAILED -> failure;
       case CONNECTED -> null;
       case NONE, SUCCEEDED -> age.compareTo(silence.limit) < 0 ? null : silence.problem;
     };

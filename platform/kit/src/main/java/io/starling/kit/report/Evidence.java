@@ -44,8 +44,22 @@ public final class Evidence {
 
   /** Adds a partner. The job needs all of its partners. */
   public Evidence partner(Contact contact) {
-    isConnecting |= contact.isAwaitingFirstAnswer();
-    return obstacle(contact.problem());
+    return connecting(contact.isAwaitingFirstAnswer()).obstacle(contact.problem());
+  }
+
+  /** Says whether the job has yet to open something that it needs. That raises no alarm. */
+  public Evidence connecting(boolean isUnfinished) {
+    isConnecting |= isUnfinished;
+    return this;
+  }
+
+  /** Adds a part that works on its own, so that the progress of other parts cannot hide a stall. */
+  public Evidence part(String label, Evidence part) {
+    hasWork |= part.hasWork;
+    String problem = part.problem();
+    return problem == null || problem.equals(Status.CONNECTING)
+        ? connecting(problem != null)
+        : obstacle(label + ": " + problem);
   }
 
   /** Adds something that is known to stop the job or a part of it. Null adds nothing. */

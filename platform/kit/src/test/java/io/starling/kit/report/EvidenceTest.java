@@ -65,6 +65,25 @@ class EvidenceTest {
   }
 
   @Test
+  void aFailedRequestCountsOnlyIfNoSuccessFollows() {
+    service.requestFailed("status 500");
+    assertThat(alarm(after(ofSeconds(14), service))).isNull();
+    service.succeeded();
+    service.requestFailed("status 500");
+    assertThat(alarm(after(ofSeconds(14), service))).isNull();
+    service.requestFailed("status 401");
+    assertThat(alarm(after(ofSeconds(1), service))).isEqualTo("status 401");
+  }
+
+  @Test
+  void aFlowingPartDoesNotHideAStalledOne() {
+    Evidence job = new Evidence().rate(9).part("a", after(Duration.ZERO, broker));
+    assertThat(job.problem()).isEqualTo(Status.CONNECTING);
+    job.part("b", new Evidence().waiting(ofMinutes(1), "a slow disk"));
+    assertThat(alarm(job)).startsWith("b: ").endsWith("a slow disk");
+  }
+
+  @Test
   void dueItemsBlockAJobOnlyWhileNothingCompletes() {
     Evidence evidence = new Evidence().items(1).completed(ofDays(1));
     assertThat(evidence.waiting(ofSeconds(29), "new").state()).isEqualTo(State.FLOWING);
