@@ -1,18 +1,14 @@
 package io.starling.connectors.call;
 
-import java.time.Duration;
+import io.starling.kit.report.Contact;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /** The calls of one connector on this node. It outlives edits of the connector. Thread-safe. */
 public final class CallCounts {
 
-  /** An outage is reported for this long after the last call that it has failed. */
-  private static final Duration OUTAGE_KEPT = Duration.ofMinutes(5);
-
-  /** This many errors of the service in a row are an outage, although it responds. */
+  /** This many errors of the service in a row are reported at once. */
   private static final int ERRORS_IN_A_ROW = 5;
 
   /** What an error says about the service. */
@@ -25,15 +21,13 @@ public final class CallCounts {
     UNREACHABLE
   }
 
-  private record Outage(String cause, long at) {}
-
   private final AtomicInteger inFlight = new AtomicInteger();
   private final LongAdder results = new LongAdder();
   private final LongAdder errors = new LongAdder();
   private final AtomicLong failuresInARow = new AtomicLong();
   private final AttemptLog attempts = new AttemptLog();
+  private final Contact service = Contact.onDemand(System::nanoTime);
   private volatile String lastError = "";
-  private volatile @Nullable Outage outage;
 
   /** Creates counts of zero. */
   public CallCounts() {}
@@ -46,9 +40,7 @@ public final class CallCounts {
     inFlight.decrementAndGet();
     results.increment();
     failuresInARow.set(0);
-    if (outage != null) {
-      outage = null;
-    }
+    service.succeeded();
   }
 
   /** Counts an error of the caller, which says nothing about the service. */
@@ -61,14 +53,17 @@ public final class CallCounts {
     failed();
     lastError = cause;
     long inARow = failuresInARow.updateAndGet(count -> meaning == Meaning.REFUSED ? 0 : count + 1);
-    boolean isOutage = meaning == Meaning.UNREACHABLE || inARow >= ERRORS_IN_A_ROW;
-    outage = isOutage ? new Outage(cause, System.nanoTime()) : null;
+    if (meaning == Meaning.REFUSED) {
+      service.succeeded();
+    } else if (meaning == Meaning.UNREACHABLE || inARow >= ERRORS_IN_A_ROW) {
+      service.failed(cause);
+    } else {
+      service.requestFailed(cause);
+    }
   }
 
-  /** Returns why calls fail; null if the service works, or was last called long ago. */
-  @Nullable String outage() {
-    Outage last = outage;
-    return last == null || System.nanoTime() - last.at > OUTAGE_KEPT.toNanos() ? null : last.cause;
+  Contact service() {
+    return service;
   }
 
   /** Returns the recent calls, which only a webhook records. */

@@ -9,6 +9,7 @@ import io.starling.connectors.oauth.TokenEndpoint;
 import io.starling.kit.Messaging;
 import io.starling.kit.document.Document;
 import io.starling.kit.http.Upstreams;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.Status;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One version of a connector on this node: its connections, its login and its breaker. */
@@ -48,6 +48,10 @@ public final class RunningConnector implements AutoCloseable {
       LossCause.live("unreachable", "the service was unreachable", "see starling connector status");
 
   private static final Set<Long> LOGIN_REFUSALS = Set.of(401L, 403L);
+
+  /** A lookup can find nothing, but a webhook has only one URL. */
+  private static final Set<Long> WEBHOOK_REFUSALS = Set.of(401L, 403L, 404L, 405L);
+
   private static final int CAUSES_MAX = 5;
 
   /** An issuer's error description can be of any length. */
@@ -156,7 +160,7 @@ public final class RunningConnector implements AutoCloseable {
     boolean isUnsent = "no".equals(failure.kwargs().get("dispatched"));
     boolean isOutage = isUnsent && failure.error().equals(WampUris.UNAVAILABLE);
     // A webhook's consumer retries, so nothing is lost yet.
-    if (isOutage && !document().procedures().getFirst().isWebhook()) {
+    if (isOutage && !isWebhook()) {
       losses.count(subject(), UNREACHABLE, 1);
     }
     boolean isCallersOwn = (isUnsent && !isOutage) || failure.error().equals(WampUris.CANCELED);
@@ -169,10 +173,15 @@ public final class RunningConnector implements AutoCloseable {
     }
   }
 
-  private static CallCounts.Meaning meaning(Failure failure) {
+  private boolean isWebhook() {
+    return document().procedures().getFirst().isWebhook();
+  }
+
+  private CallCounts.Meaning meaning(Failure failure) {
+    Set<Long> ofAllCalls = isWebhook() ? WEBHOOK_REFUSALS : LOGIN_REFUSALS;
     boolean isAboutTheCall =
         failure.kwargs().get("status") instanceof Long status
-            ? status / 100 == 4 && !LOGIN_REFUSALS.contains(status)
+            ? status / 100 == 4 && !ofAllCalls.contains(status)
             : failure.error().equals(WampUris.PAYLOAD_SIZE_EXCEEDED);
     return isAboutTheCall ? CallCounts.Meaning.REFUSED : CallCounts.Meaning.FAILED;
   }
@@ -193,19 +202,12 @@ public final class RunningConnector implements AutoCloseable {
     client.lost().forEach((service, cause) -> lost.add(service + " is unreachable: " + cause));
     operations.forEach(
         (uri, own) -> own.lost().values().forEach(cause -> lost.add(silence(uri) + cause)));
-    String outage =
-        lost.isEmpty()
-            ? counts.outage()
-            : lost.stream().limit(CAUSES_MAX).collect(Collectors.joining("; "));
-
-    if (document.isPaused()) {
-      return new Status(subject(), Status.State.PAUSED, "");
+    Evidence evidence = new Evidence().paused(document.isPaused()).items(counts.inFlight());
+    lost.stream().limit(CAUSES_MAX).forEach(evidence::obstacle);
+    if (lost.isEmpty()) { // Otherwise the latest call would repeat one of these causes.
+      evidence.partner(counts.service());
     }
-    if (outage != null) {
-      return new Status(subject(), Status.State.BLOCKED, outage);
-    }
-    return new Status(
-        subject(), counts.inFlight() > 0 ? Status.State.FLOWING : Status.State.IDLE, "");
+    return evidence.statusOf(subject());
   }
 
   private String silence(Uri procedure) {
