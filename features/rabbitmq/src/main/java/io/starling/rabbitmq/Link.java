@@ -1,11 +1,12 @@
 package io.starling.rabbitmq;
 
+import io.starling.kit.report.Contact;
+import io.starling.kit.report.Evidence;
 import io.starling.router.loop.GuardedWork;
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ abstract sealed class Link permits Sender, Receiver {
   final Broker broker;
   private final String label;
   private final Thread thread;
-  private volatile @Nullable String outage;
+  private final Contact contact = Contact.continuous("RabbitMQ", Duration.ZERO, System::nanoTime);
   private volatile boolean isConnected;
   private volatile boolean isStopping;
   private volatile long stopDeadline;
@@ -49,8 +50,8 @@ abstract sealed class Link permits Sender, Receiver {
   /** Opens a connection and works with it. It is called again unless the link is stopping. */
   abstract void serve() throws AmqpException, InterruptedException;
 
-  /** Returns why messages do not flow although the link is connected; null if they do. */
-  abstract @Nullable String blockage();
+  /** Returns the facts about the entry's messages. */
+  abstract Evidence evidence();
 
   /** Returns how many messages have been sent or received, and are not acknowledged yet. */
   abstract int inFlight();
@@ -81,14 +82,8 @@ abstract sealed class Link permits Sender, Receiver {
     }
   }
 
-  /** Returns why the entry does not work, with its label; null if it works or is starting. */
-  final @Nullable String problem() {
-    String reason = outage == null ? blockage() : outage;
-    return reason == null ? null : label + ": " + RuleCounts.shorten(reason);
-  }
-
-  boolean isConnected() {
-    return isConnected;
+  final void addTo(Evidence ofRule) {
+    ofRule.part(label, evidence().partner(contact).connecting(!isConnected).items(inFlight()));
   }
 
   /** Returns the name of the connection in RabbitMQ's management interface. */
@@ -102,14 +97,18 @@ abstract sealed class Link permits Sender, Receiver {
   }
 
   final void connected() {
-    if (outage != null) {
+    if (contact.problem() != null) {
       LOG.atInfo()
           .addKeyValue("rule", rule.subject().name())
           .addKeyValue("entry", label)
           .log("a RabbitMQ rule is connected again");
     }
-    outage = null;
+    contact.connected();
     isConnected = true;
+  }
+
+  final String reasonOf(AmqpException failure) {
+    return RuleCounts.shorten(broker.withoutSecrets(failure.reason()));
   }
 
   final boolean isStopping() {
@@ -162,21 +161,21 @@ abstract sealed class Link permits Sender, Receiver {
     try {
       serve();
     } catch (AmqpException e) {
-      String reason = broker.withoutSecrets(e.reason());
-      if (!isStopping && !reason.equals(outage)) {
+      String reason = reasonOf(e);
+      if (!isStopping && !reason.equals(contact.problem())) {
         LOG.atWarn()
             .addKeyValue("rule", rule.subject().name())
             .addKeyValue("entry", label)
             .addKeyValue("error", reason)
             .log("a RabbitMQ rule is disconnected");
       }
-      outage = reason;
+      contact.failed(reason);
     } catch (RuntimeException bug) {
       LOG.atError()
           .addKeyValue("rule", rule.subject().name())
           .setCause(bug)
           .log("a RabbitMQ rule has failed");
-      outage = "internal error: " + bug;
+      contact.failed(RuleCounts.shorten("internal error: " + bug));
     }
   }
 }

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Connects the rules to the node: their procedures, metrics, status and alarm. */
@@ -138,19 +137,10 @@ final class RabbitFeature implements Feature {
   }
 
   private Map<String, String> problems() {
-    Map<String, String> all = new TreeMap<>();
-    for (Document<Rule> rule : rules.documents().all()) {
-      RuleJob job = rules.runner().job(rule);
-      String problem = job == null ? null : job.problem();
-      if (problem != null) {
-        all.put(rule.id(), "RabbitMQ rule " + rule.id() + " is blocked: " + problem);
-      }
-    }
-    for (Status failed : rules.runner().failedStarts()) {
-      String name = failed.subject().name();
-      all.put(name, "RabbitMQ rule " + name + " " + failed.detail());
-    }
-    return all;
+    return Status.alarms(
+        statuses(),
+        Subject::name,
+        it -> "RabbitMQ rule " + it.subject().name() + " is blocked: " + it.detail());
   }
 
   @Override

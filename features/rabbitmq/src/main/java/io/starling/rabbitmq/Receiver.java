@@ -1,5 +1,6 @@
 package io.starling.rabbitmq;
 
+import io.starling.kit.report.Evidence;
 import io.starling.rabbitmq.AmqpEvent.Delivered;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.RefusalKind;
@@ -37,7 +38,6 @@ final class Receiver extends Link {
   /** Accounts for the properties and headers of a message. */
   private static final int OVERHEAD_BYTES = 512;
 
-  private static final long STALL_NANOS = Duration.ofSeconds(30).toNanos();
   private static final long ROOM_CHECK_NANOS = Duration.ofMillis(200).toNanos();
 
   /** A delivery that is not settled yet. */
@@ -112,10 +112,14 @@ final class Receiver extends Link {
   }
 
   @Override
-  @Nullable String blockage() {
-    return refusal == null && inFlight > 0 && System.nanoTime() - batchStart > STALL_NANOS
-        ? "a slow disk or subscriber has blocked the queue's messages for 30 seconds"
-        : refusal;
+  Evidence evidence() {
+    String reason = refusal;
+    Evidence evidence = new Evidence().obstacle(reason == null ? null : RuleCounts.shorten(reason));
+    if (inFlight > 0) {
+      Duration age = Duration.ofNanos(System.nanoTime() - batchStart);
+      evidence.waiting(age, "a slow disk or subscriber has blocked the queue's messages");
+    }
+    return evidence;
   }
 
   @Override

@@ -2,12 +2,12 @@ package io.starling.rabbitmq;
 
 import io.starling.kit.history.Backlog;
 import io.starling.kit.job.Job;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
 import io.starling.router.history.api.Place;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: safe for all.
  */
 final class RuleJob implements Job {
-
-  /** The problem of a rule whose first attempt to connect has not ended. */
-  static final String CONNECTING = "connecting";
 
   private final Rule rule;
   private final RuleContext context;
@@ -110,19 +107,6 @@ final class RuleJob implements Job {
     return positions;
   }
 
-  /** Returns why entries do not work; null if all work, or are connecting for the first time. */
-  @Nullable String problem() {
-    if (links.isEmpty()) {
-      return "node "
-          + context.cluster().nodeName()
-          + " has no rabbitmq.connections."
-          + rule.connection()
-          + " in its configuration";
-    }
-    List<String> problems = links.stream().map(Link::problem).filter(Objects::nonNull).toList();
-    return problems.isEmpty() ? null : String.join("; ", problems);
-  }
-
   int inFlight() {
     return links.stream().mapToInt(Link::inFlight).sum();
   }
@@ -133,13 +117,14 @@ final class RuleJob implements Job {
   }
 
   Status status() {
-    String problem = problem();
-    if (problem != null || !links.stream().allMatch(Link::isConnected)) {
-      return new Status(
-          context.subject(), Status.State.BLOCKED, problem == null ? CONNECTING : problem);
+    Evidence evidence = new Evidence().rate(context.counts().rate());
+    if (links.isEmpty()) {
+      evidence.obstacle(
+          "node %s has no rabbitmq.connections.%s in its configuration"
+              .formatted(context.cluster().nodeName(), rule.connection()));
     }
-    boolean hasWork = context.counts().rate() > 0 || inFlight() > 0;
-    return new Status(context.subject(), hasWork ? Status.State.FLOWING : Status.State.IDLE, "");
+    links.forEach(link -> link.addTo(evidence));
+    return evidence.statusOf(context.subject());
   }
 
   /** Returns the columns of the status that only this node knows. */

@@ -9,6 +9,7 @@ import io.starling.kit.job.JobReports;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
+import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ record RuleStatus(Rules rules, JobReports<Rule> reports, Losses losses) {
     row.put("paused", rule.isPaused());
     row.putAll(reports.row(answers, rule, Rules.subject(rule), "unknown"));
     if ("starting".equals(row.get("state"))) {
-      row.put("problem", RuleJob.CONNECTING);
+      row.put("problem", Status.CONNECTING);
     }
     Map<String, String> checkpoint = new HashMap<>(rules.runner().checkpoint(rule));
     if (row.remove(CHECKPOINT) instanceof Map<?, ?> latest) {

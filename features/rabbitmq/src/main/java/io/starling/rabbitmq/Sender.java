@@ -6,6 +6,8 @@ import io.starling.kit.history.DurableHistories;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.outbox.Outbox.Entry;
 import io.starling.kit.outbox.Pacing;
+import io.starling.kit.report.Contact;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.LossCause;
 import io.starling.rabbitmq.SendBuffer.Item;
 import io.starling.router.history.api.Place;
@@ -59,6 +61,10 @@ final class Sender extends Link {
   private final Outbox<Item, Place> outbox = new Outbox<>(PACING, System::nanoTime, new Random());
   private final SendBuffer buffer;
   private final EventSource source;
+
+  /** RabbitMQ accepts the connection even if it then refuses or returns every message. */
+  private final Contact deliveries = Contact.onDemand(System::nanoTime);
+
   private final NavigableMap<Long, Sent> unconfirmed = new TreeMap<>();
   private long lastTag;
   private volatile @Nullable String blockedByBroker;
@@ -151,17 +157,20 @@ final class Sender extends Link {
   }
 
   @Override
-  boolean isConnected() {
-    return super.isConnected() && source.isReading();
-  }
-
-  @Override
   int inFlight() {
     return outbox.inFlight();
   }
 
   @Override
-  @Nullable String blockage() {
+  Evidence evidence() {
+    Evidence evidence = new Evidence().connecting(!source.isReading());
+    String blockage = blockage();
+    return blockage == null
+        ? evidence.partner(deliveries)
+        : evidence.obstacle(RuleCounts.shorten(blockage));
+  }
+
+  private @Nullable String blockage() {
     Outbox.Blocker<Item> first = outbox.blocker();
     String alarm = blockedByBroker;
     if (alarm != null) {
@@ -188,6 +197,9 @@ final class Sender extends Link {
     } catch (AmqpException e) {
       takeAnswers(answers);
       if (!e.isInvalidRequest() || unconfirmed.size() != 1) {
+        if (!unconfirmed.isEmpty()) {
+          deliveries.requestFailed(reasonOf(e));
+        }
         throw e;
       }
       failed(unconfirmed.pollFirstEntry().getValue().item(), broker.withoutSecrets(e.reason()));
@@ -282,15 +294,13 @@ final class Sender extends Link {
       if (!confirm.isAccepted()) {
         refused(sent.item());
       } else if (sent.isReturned()) {
-        String key = sent.message().routingKey();
-        failed(
-            sent.item(),
-            "no queue is bound to exchange '"
-                + entry.exchange()
-                + "' for routing key '"
-                + key
-                + "'");
+        String reason =
+            "no queue is bound to exchange '%s' for routing key '%s'"
+                .formatted(entry.exchange(), sent.message().routingKey());
+        deliveries.requestFailed(RuleCounts.shorten(reason));
+        failed(sent.item(), reason);
       } else {
+        deliveries.succeeded();
         rule.counts().sent.increment();
         buffer.done(sent.item());
       }
