@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
 /** The alarms of bridges. */
 final class BridgeAlarms {
@@ -38,18 +37,13 @@ final class BridgeAlarms {
   private Map<String, String> clones() {
     Map<String, String> alarms = new TreeMap<>();
     Instant oldest = Instant.now().minus(HOLD);
-    forEachSpan(
-        (id, span) -> {
-          Instant seen = span.ledger().cloneSeenAt();
-          if (seen != null && seen.isAfter(oldest)) {
-            alarms.put(id.toString(), describe(id) + CLONE_ADVICE);
-          }
-        });
+    for (Span span : bridges.spans()) {
+      Instant seen = span.ledger().cloneSeenAt();
+      if (seen != null && seen.isAfter(oldest)) {
+        alarms.put(span.id().toString(), describe(span.id()) + CLONE_ADVICE);
+      }
+    }
     return alarms;
-  }
-
-  private void forEachSpan(BiConsumer<SpanId, Span> action) {
-    bridges.spans().forEach(span -> action.accept(span.id(), span));
   }
 
   private Map<String, String> misconfigured() {
@@ -59,19 +53,10 @@ final class BridgeAlarms {
   }
 
   private Map<String, String> down() {
-    Map<String, String> alarms = new TreeMap<>();
-    forEachSpan(
-        (id, span) -> {
-          SpanState state = span.state();
-          if (state.needsAttention()) {
-            alarms.put(id.toString(), describe(id) + " " + state.describe());
-          }
-        });
-    for (Status failed : bridges.runner().failedStarts()) {
-      SpanId id = SpanId.of(failed.subject());
-      alarms.put(id.toString(), describe(id) + " " + failed.detail());
-    }
-    return alarms;
+    return Status.alarms(
+        bridges.runner().statuses(),
+        subject -> SpanId.of(subject).toString(),
+        status -> describe(SpanId.of(status.subject())) + " is blocked: " + status.detail());
   }
 
   private static String describe(SpanId id) {

@@ -39,7 +39,9 @@ record BridgeExplainer(Bridges bridges) implements Explainer {
     if (bridge.isPaused()) {
       return fails(text + "is paused", "starling bridge resume " + bridge.id());
     }
-    return new BridgeStatus(bridges).isOpen(bridge.content().id(shared))
+    BridgeStatus status = new BridgeStatus(bridges);
+    SpanId span = bridge.content().id(shared);
+    return status.isOpen(span) || status.hasRefusedEntries(span)
         ? fails(text + "has not registered it", "see REFUSED in `starling bridge status`")
         : fails(text + "is down", "see PROBLEM in `starling bridge status`");
   }

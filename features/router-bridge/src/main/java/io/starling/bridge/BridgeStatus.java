@@ -69,6 +69,10 @@ final class BridgeStatus {
     return SpanState.Kind.OPEN.label().equals(reportOn(span).get("state"));
   }
 
+  boolean hasRefusedEntries(SpanId span) {
+    return reportOn(span).get("refused") instanceof Map<?, ?> refused && !refused.isEmpty();
+  }
+
   private Map<?, ?> reportOn(SpanId span) {
     return bridges.reports().columns(answers, span.subject(), _ -> true);
   }

@@ -22,6 +22,11 @@ interface Crossing {
     return null;
   }
 
+  /** Returns why the receiving router refuses the entry's live events; null if it does not. */
+  default @Nullable String refusal() {
+    return null;
+  }
+
   /** Gives up the event that holds up the others, and returns its description; null if none. */
   default @Nullable String skip() {
     return null;

@@ -3,6 +3,7 @@ package io.starling.bridge;
 import io.starling.client.Registration;
 import io.starling.client.SessionListener;
 import io.starling.client.Subscription;
+import io.starling.kit.report.Evidence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,6 @@ final class Crossings implements AutoCloseable {
   private static final class Entry {
 
     final String label;
-    final boolean isDurable;
     final Supplier<Crossing> factory;
     volatile @Nullable Crossing crossing;
 
@@ -44,9 +44,8 @@ final class Crossings implements AutoCloseable {
     /** The router's answer to the latest request, until {@link #begin} has taken it. */
     @Nullable CompletableFuture<?> answer;
 
-    Entry(String label, boolean isDurable, Supplier<Crossing> factory) {
+    Entry(String label, Supplier<Crossing> factory) {
       this.label = label;
-      this.isDurable = isDurable;
       this.factory = factory;
     }
 
@@ -59,9 +58,6 @@ final class Crossings implements AutoCloseable {
 
     @Nullable String blockage() {
       Crossing present = crossing;
-      if (isDurable && refusal != null) {
-        return label + " is refused: " + refusal;
-      }
       return present == null ? null : present.blockage();
     }
   }
@@ -80,8 +76,8 @@ final class Crossings implements AutoCloseable {
    * @param label names it in the status
    * @param factory creates the crossing, again for each retry
    */
-  void add(String label, boolean isDurable, Supplier<Crossing> factory) {
-    entries.add(new Entry(label, isDurable, factory));
+  void add(String label, Supplier<Crossing> factory) {
+    entries.add(new Entry(label, factory));
   }
 
   /**
@@ -143,6 +139,10 @@ final class Crossings implements AutoCloseable {
     for (Entry entry : entries) {
       Object handle = entry.handle;
       String reason = handle == null ? entry.refusal : revoked.get(handle);
+      Crossing crossing = entry.crossing;
+      if (reason == null && crossing != null) {
+        reason = crossing.refusal();
+      }
       if (reason != null) {
         refused.put(entry.label, reason);
       }
@@ -159,9 +159,10 @@ final class Crossings implements AutoCloseable {
         .sum();
   }
 
-  /** Returns why durable events cannot cross, for each entry that is blocked. */
-  List<String> blockages() {
-    return entries.stream().map(Entry::blockage).filter(Objects::nonNull).toList();
+  /** Adds the entries that are refused or blocked. */
+  void addTo(Evidence evidence) {
+    refused().forEach((label, reason) -> evidence.obstacle(label + " is refused: " + reason));
+    entries.forEach(entry -> evidence.obstacle(entry.blockage()));
   }
 
   /** Gives up the event that blocks each entry, and returns their descriptions. */

@@ -5,6 +5,7 @@ import io.starling.client.EventHandler;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
 import io.starling.kit.outbox.Outbox;
+import io.starling.kit.report.Contact;
 import io.starling.kit.report.LossCause;
 import io.starling.wamp.message.Passthru;
 import io.starling.wamp.message.PublishOptions;
@@ -39,6 +40,7 @@ final class EventCrossing implements Crossing, EventHandler {
   private final @Nullable RetainedMirror mirror;
   private final @Nullable Durability durability;
   private final ChainedOptions plainOptions;
+  private final Contact receiver = Contact.onDemand(System::nanoTime);
   private final Outbox<EventSender.Item, String> outbox =
       new Outbox<>(EventSender.PACING, System::nanoTime, new Random());
   private final EventSender sender = new EventSender(outbox);
@@ -108,7 +110,7 @@ final class EventCrossing implements Crossing, EventHandler {
     } else if (mirror == null
         && event.details().attributes().isEmpty()
         && event.details().passthru() == null) {
-      sender.add(new LiveEvent(way, event, plainOptions), null);
+      sender.add(new LiveEvent(way, event, plainOptions, receiver), null);
     } else {
       addLive(event);
     }
@@ -127,7 +129,8 @@ final class EventCrossing implements Crossing, EventHandler {
     if (mirror != null && mirror.crossing(event)) {
       next.put(RetainedMirror.OPTION, mirror.id());
     }
-    sender.add(new LiveEvent(way, event, options(event.details().passthru(), next)), null);
+    sender.add(
+        new LiveEvent(way, event, options(event.details().passthru(), next), receiver), null);
   }
 
   private void addDurable(Event event, Durability entry) throws InterruptedException {
@@ -216,6 +219,11 @@ final class EventCrossing implements Crossing, EventHandler {
   @Override
   public @Nullable String blockage() {
     return sender.blockage();
+  }
+
+  @Override
+  public @Nullable String refusal() {
+    return receiver.problem();
   }
 
   @Override

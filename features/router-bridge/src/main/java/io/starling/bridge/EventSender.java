@@ -201,7 +201,10 @@ final class EventSender {
     Blocker<Item> blocker = outbox.blocker();
     return blocker == null
         ? null
-        : blocker.entry().message().describe() + " is refused: " + blocker.problem();
+        : blocker.entry().message().describe()
+            + " is refused: "
+            + blocker.problem()
+            + ". Fix the cause, or drop the event with 'starling bridge skip'";
   }
 
   /** Gives up the event that holds up the others, and returns its description; null if none. */

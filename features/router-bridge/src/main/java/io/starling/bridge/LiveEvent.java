@@ -1,14 +1,18 @@
 package io.starling.bridge;
 
 import io.starling.client.Event;
+import io.starling.kit.report.Contact;
 import io.starling.kit.report.LossCause;
 import io.starling.router.port.RefusalKind;
 
 /** An event that crosses at most once. It waits for a rate limit; any other failure loses it. */
 final class LiveEvent extends OutgoingEvent {
 
-  LiveEvent(Way way, Event event, ChainedOptions options) {
+  private final Contact receiver;
+
+  LiveEvent(Way way, Event event, ChainedOptions options, Contact receiver) {
     super(way, event, options);
+    this.receiver = receiver;
   }
 
   @Override
@@ -18,6 +22,7 @@ final class LiveEvent extends OutgoingEvent {
 
   @Override
   public void accepted() {
+    receiver.succeeded();
     way.traffic().event();
   }
 
@@ -28,6 +33,9 @@ final class LiveEvent extends OutgoingEvent {
 
   @Override
   public void lost(Refusal refusal) {
+    if (refusal.kind() == RefusalKind.FORBIDDEN) {
+      receiver.requestFailed(refusal.text());
+    }
     LossCause cause =
         switch (refusal.cause()) {
           case UNREPRESENTABLE -> BridgeLosses.UNREPRESENTABLE;

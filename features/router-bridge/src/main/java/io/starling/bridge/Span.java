@@ -8,6 +8,8 @@ import io.starling.kit.document.RealmBindings;
 import io.starling.kit.history.BacklogLosses;
 import io.starling.kit.history.Clearings;
 import io.starling.kit.history.DurableHistories;
+import io.starling.kit.report.Contact;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Status;
 import io.starling.kit.secret.SecretMask;
@@ -33,7 +35,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,8 +56,6 @@ final class Span {
 
   /** After an outage of this length, the remote side is tried less often. */
   private static final Duration LONG_OUTAGE = Duration.ofMinutes(10);
-
-  private static final String NOT_YET = "not connected yet";
 
   /** What all spans of a node use. */
   record Services(
@@ -86,12 +85,13 @@ final class Span {
   private final Backoff.Retries soon = retries(Duration.ofMillis(200), Duration.ofSeconds(10));
   private final Backoff.Retries later = retries(Duration.ofMinutes(1), Duration.ofMinutes(1));
   private final Thread thread;
+  private final Contact remote =
+      Contact.continuous("the remote router", Duration.ZERO, System::nanoTime);
 
   /** The entries of the current or the latest connection. */
   private volatile Crossings crossings = new Crossings();
 
-  /** Why there is no connection; null while there is one. */
-  private volatile @Nullable String outageReason = NOT_YET;
+  private volatile boolean isConnected;
 
   /** When the connection was opened or lost. */
   private volatile Instant since = Instant.now();
@@ -160,7 +160,8 @@ final class Span {
         }
       }
     } catch (InterruptedException _) {
-      outageReason = "stopped";
+      isConnected = false;
+      remote.failed("stopped");
       outage.stop();
     }
   }
@@ -267,19 +268,15 @@ final class Span {
   private void addEntries(Crossings all, End here, End there) {
     for (Share share : shared.topics()) {
       Names names = share.names();
-      boolean isDurable = share.delivery() == Delivery.DURABLE;
       if (share.direction().isOut()) {
         Way way = new Way(here, there, names, ledger.out());
         all.add(
-            "topic " + names.from() + asLocalUser(),
-            isDurable,
-            () -> events(way, share, Direction.OUT, here));
+            "topic " + names.from() + asLocalUser(), () -> events(way, share, Direction.OUT, here));
       }
       if (share.direction().isIn()) {
         Way way = new Way(there, here, names.reversed(), ledger.in());
         all.add(
             "topic " + names.to() + " on the remote router",
-            isDurable,
             () -> events(way, share, Direction.IN, here));
       }
     }
@@ -287,11 +284,11 @@ final class Span {
       Names names = share.names();
       if (share.direction().isOut()) {
         Way way = new Way(there, here, names.reversed(), ledger.in());
-        all.add("procedure " + names.to() + " on the remote router", false, () -> calls(way));
+        all.add("procedure " + names.to() + " on the remote router", () -> calls(way));
       }
       if (share.direction().isIn()) {
         Way way = new Way(here, there, names, ledger.out());
-        all.add("procedure " + names.from() + asLocalUser(), false, () -> calls(way));
+        all.add("procedure " + names.from() + asLocalUser(), () -> calls(way));
       }
     }
   }
@@ -344,7 +341,8 @@ final class Span {
 
   private void connected() {
     since = Instant.now();
-    outageReason = null;
+    remote.connected();
+    isConnected = true;
     LOG.atInfo()
         .addKeyValue("bridge", bridge.name())
         .addKeyValue("realm", shared.realm())
@@ -354,17 +352,18 @@ final class Span {
   private void disconnected(String failure) {
     String reason =
         UrlSecrets.hiddenWithQueriesIn(SecretMask.forData(shared.secrets()).hide(failure));
-    if (outageReason == null) {
+    if (isConnected) {
       since = Instant.now();
     }
-    if (!reason.equals(outageReason)) {
+    if (!reason.equals(remote.problem())) {
       LOG.atWarn()
           .addKeyValue("bridge", bridge.name())
           .addKeyValue("realm", shared.realm())
           .addKeyValue("error", reason)
           .log("a bridge is down");
     }
-    outageReason = reason;
+    isConnected = false;
+    remote.failed(reason);
   }
 
   // ------------------------------------------------------------------------------ state
@@ -383,11 +382,20 @@ final class Span {
 
   /** Returns the state in the terms that all features share. */
   Status status() {
-    SpanState state = state();
-    Status.State healthy = ledger.rate() > 0 ? Status.State.FLOWING : Status.State.IDLE;
-    return state.needsAttention() || state.kind() != SpanState.Kind.OPEN
-        ? new Status(id.subject(), Status.State.BLOCKED, state.describe())
-        : new Status(id.subject(), healthy, "");
+    return evidence(isConnected).statusOf(id.subject());
+  }
+
+  private Evidence evidence(boolean isUp) {
+    String detachment = detachment();
+    if (detachment != null) {
+      return new Evidence().obstacle(detachment);
+    }
+    Evidence evidence = new Evidence().partner(remote).connecting(!isUp).rate(ledger.rate());
+    if (isUp) {
+      crossings.addTo(evidence);
+      evidence.obstacle(window.problem());
+    }
+    return evidence;
   }
 
   /** Returns the store entry with this span's positions, unless the store has them. */
@@ -402,23 +410,15 @@ final class Span {
 
   /** Returns the current state. */
   SpanState state() {
-    String reason = outageReason;
-    Crossings all = crossings;
-    Instant second = since.truncatedTo(ChronoUnit.SECONDS);
-    String refusal = detachment();
-    if (refusal != null) {
-      return new SpanState(SpanState.Kind.DETACHED, second, refusal, Map.of(), true);
-    }
-    if (reason != null) {
-      return new SpanState(SpanState.Kind.DOWN, second, reason, Map.of(), !reason.equals(NOT_YET));
-    }
-    List<String> blockages =
-        Stream.concat(all.blockages().stream(), Stream.ofNullable(window.problem())).toList();
-    Map<String, String> refused = all.refused();
-    return blockages.isEmpty()
-        ? new SpanState(SpanState.Kind.OPEN, second, null, refused, !refused.isEmpty())
-        : new SpanState(
-            SpanState.Kind.BLOCKED, second, String.join("; ", blockages), refused, true);
+    boolean isUp = isConnected;
+    String problem = evidence(isUp).problem();
+    SpanState.Kind failing =
+        isUp || detachment() != null ? SpanState.Kind.BLOCKED : SpanState.Kind.DOWN;
+    return new SpanState(
+        problem == null ? SpanState.Kind.OPEN : failing,
+        since.truncatedTo(ChronoUnit.SECONDS),
+        problem,
+        isUp ? crossings.refused() : Map.of());
   }
 
   /** Gives up the event that blocks each entry, and returns their descriptions. */

@@ -96,12 +96,18 @@ class BridgeTest {
             .formatted(shared));
   }
 
-  /** Opens a bridge to another node, and waits until what it shares can cross. */
+  /** Opens a bridge to another node, and waits until its entries can cross or are refused. */
   static void open(SmallNode from, String url, String document) {
     WampClient root = from.joinAsRoot();
     String there = document.replaceAll("wss://[^\"]+", url);
     root.call("starling.bridge.load", there).join();
-    await().until(() -> status(root).get("state").equals("open"));
+    await()
+        .until(
+            () -> status(root),
+            row ->
+                row.get("state").equals("open")
+                    || (row.get("refused") instanceof Map<?, ?> refused
+                        && refused.toString().contains("wamp.error")));
   }
 
   static Map<?, ?> status(WampClient root) {
@@ -403,6 +409,7 @@ class BridgeTest {
 
     Map<?, ?> status = status(plant.joinAsRoot());
 
+    assertThat(status.get("state")).isEqualTo("blocked");
     assertThat(status.get("refused").toString()).contains("org.other", "wamp.error.not_authorized");
     assertThat(plant.feature().conditions().getFirst().wrong().get())
         .containsOnlyKeys("b com.shop");

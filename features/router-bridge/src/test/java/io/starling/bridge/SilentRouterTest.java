@@ -50,7 +50,7 @@ class SilentRouterTest {
                 })) {
       WampClient root = node.joinAsRoot();
       root.call("starling.bridge.load", INCOMING.replace("wss://x", other.url())).join();
-      await().until(() -> "open".equals(BridgeTest.status(root).get("state")));
+      await().until(() -> "blocked".equals(BridgeTest.status(root).get("state")));
       assertThat(BridgeTest.status(root).get("refused").toString()).contains("has not answered");
 
       answers.take().run();

@@ -107,7 +107,7 @@ final class DocumentLoads {
         .untilAsserted(
             () ->
                 assertThat(tenant.call("bridge.status").toString())
-                    .doesNotContain("starting", "not connected yet"));
+                    .doesNotContain("starting", "connecting"));
   }
 
   /**
