@@ -12,6 +12,7 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
@@ -111,7 +112,7 @@ final class FaultyFeature implements Feature {
   public List<Status> statuses() {
     return stores.get(FaultyKind.ALWAYS_FLOWING).all().stream()
         .map(document -> new Subject(document.realm(), "always_flowing", document.id()))
-        .map(subject -> new Status(subject, Status.State.FLOWING, ""))
+        .map(subject -> new Evidence().items(1).statusOf(subject))
         .toList();
   }
 

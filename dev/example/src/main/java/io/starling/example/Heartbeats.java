@@ -16,6 +16,7 @@ import io.starling.kit.job.Job;
 import io.starling.kit.job.JobReports;
 import io.starling.kit.job.JobRunner;
 import io.starling.kit.report.ClusterReport;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -56,7 +57,15 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
 
     @Override
     public List<Status> statuses() {
-      return List.of(new Status(subject, Status.State.FLOWING, ""));
+      return List.of(status());
+    }
+
+    /** A job that talks to another system also adds a {@code Contact}. */
+    Status status() {
+      return new Evidence()
+          .items(1)
+          .obstacle(schedule.isDone() ? "the timer has stopped" : null)
+          .statusOf(subject);
     }
   }
 
@@ -86,7 +95,7 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
             "heartbeat.status",
             timers,
             Subject::toString,
-            (document, _) -> timers.job(document) == null ? null : Map.of("state", "flowing"));
+            (document, _) -> columns(timers.job(document)));
     this.beatCounts = node.reports().add("heartbeat.beats", _ -> beats.sum());
     store.open();
   }
@@ -131,6 +140,10 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
   public void start(Router started) {
     router.complete(started);
     timers.start();
+  }
+
+  private static @Nullable Map<String, @Nullable Object> columns(@Nullable Timer timer) {
+    return timer == null ? null : Map.of("state", timer.status().state().label());
   }
 
   /** Called on the node that owns the heartbeat. */

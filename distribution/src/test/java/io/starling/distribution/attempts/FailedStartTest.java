@@ -2,6 +2,7 @@ package io.starling.distribution.attempts;
 
 import static io.starling.simulator.VirtualWait.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.starling.kit.ClusterReports;
 import io.starling.kit.FeatureException;
@@ -12,6 +13,7 @@ import io.starling.kit.job.Job;
 import io.starling.kit.job.JobReports;
 import io.starling.kit.job.JobRunner;
 import io.starling.kit.report.ClusterReport;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
@@ -58,7 +60,7 @@ class FailedStartTest {
 
     @Override
     public List<Status> statuses() {
-      return List.of(new Status(SUBJECT, Status.State.IDLE, ""));
+      return List.of(new Evidence().statusOf(SUBJECT));
     }
   }
 
@@ -96,7 +98,8 @@ class FailedStartTest {
   @Test
   void isBlockedAndRetriedWithBackOffUntilItStarts() {
     assertThat(runner.statuses())
-        .containsExactly(new Status(SUBJECT, Status.State.BLOCKED, PROBLEM));
+        .extracting(Status::subject, Status::state, Status::detail)
+        .containsExactly(tuple(SUBJECT, Status.State.BLOCKED, PROBLEM));
     assertThat(reports.row(reports.ask(), ORDERS, SUBJECT, "unknown"))
         .isEqualTo(Map.of("node", "a", "state", "blocked", "problem", PROBLEM));
 

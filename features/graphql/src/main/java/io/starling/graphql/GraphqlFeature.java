@@ -17,6 +17,7 @@ import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.document.DocumentShapes;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.ClusterReport;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
@@ -205,7 +206,7 @@ final class GraphqlFeature implements Feature {
       Counts counts = served.endpoint().counts();
       Map<String, Object> row = new HashMap<>(Map.of(LAST_ERROR, counts.lastError()));
       Stream.of(Counts.Of.values()).forEach(count -> row.put(count.label(), counts.get(count)));
-      row.put("state", state(served).label());
+      row.put("state", statusOf(served).state().label());
       report.put(served.subject().toString(), row);
     }
 
@@ -214,15 +215,14 @@ final class GraphqlFeature implements Feature {
 
   @Override
   public List<Status> statuses() {
-    return endpoints.all().stream().map(it -> new Status(it.subject(), state(it), "")).toList();
+    return endpoints.all().stream().map(GraphqlFeature::statusOf).toList();
   }
 
-  private static Status.State state(Endpoints.Served served) {
-    if (served.isPaused()) {
-      return Status.State.PAUSED;
-    }
-    boolean hasSubscribers = served.endpoint().counts().get(Counts.Of.SUBSCRIPTIONS) > 0;
-    return hasSubscribers ? Status.State.FLOWING : Status.State.IDLE;
+  private static Status statusOf(Endpoints.Served served) {
+    return new Evidence()
+        .paused(served.isPaused())
+        .items(served.endpoint().counts().get(Counts.Of.SUBSCRIPTIONS))
+        .statusOf(served.subject());
   }
 
   @Override

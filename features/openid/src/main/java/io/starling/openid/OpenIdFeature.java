@@ -34,7 +34,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -381,14 +380,10 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
   }
 
   private Map<String, String> failures(UnaryOperator<String> wording) {
-    Map<String, String> failures = new TreeMap<>();
-    for (Status status : statuses()) {
-      if (status.state() == Status.State.BLOCKED) {
-        Subject provider = status.subject();
-        failures.put(subjectOf(provider.realm(), provider.name()), wording.apply(status.detail()));
-      }
-    }
-    return failures;
+    return Status.alarms(
+        statuses(),
+        provider -> subjectOf(provider.realm(), provider.name()),
+        status -> wording.apply(status.detail()));
   }
 
   private static String subjectOf(Uri realm, String provider) {

@@ -3,10 +3,11 @@ package io.starling.openid;
 import io.starling.kit.Feature;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.kit.report.Contact;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.wamp.text.FailureText;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -15,8 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +45,6 @@ final class ProviderHealth {
           "realm",
           "provider",
           "outcome");
-
-  /** A failure is reported for this long, unless a request succeeds first. */
-  private static final Duration FAILURE_LIFETIME = Duration.ofMinutes(5);
 
   /** The end of a login or a refresh. */
   enum Outcome {
@@ -76,11 +74,12 @@ final class ProviderHealth {
   private final Map<Outcome, Long> logins = new ConcurrentHashMap<>();
   private final Map<Outcome, Long> refreshes = new ConcurrentHashMap<>();
   private final Map<Refusal, Failure> refusals = new ConcurrentHashMap<>();
-  private volatile @Nullable Failure failure;
+  private final Contact contact;
 
   ProviderHealth(Subject subject, InstantSource clock) {
     this.subject = subject;
     this.clock = clock;
+    this.contact = Contact.onDemand(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
   }
 
   void countLogin(Outcome outcome) {
@@ -92,20 +91,20 @@ final class ProviderHealth {
   }
 
   void succeeded() {
-    failure = null;
+    contact.succeeded();
   }
 
   /** Records a failure. Only the first one of an outage is logged. */
   void failed(Exception cause) {
     String reason = FailureText.of(cause);
-    if (failure() == null) {
+    if (contact.problem() == null) {
       LOG.atWarn()
           .addKeyValue("realm", subject.realm())
           .addKeyValue("provider", subject.name())
           .addKeyValue("error", reason)
           .log("a request to an OpenID provider failed");
     }
-    failure = new Failure(reason, clock.instant());
+    contact.failed(reason);
   }
 
   /** Records a refusal. At most one of each kind is logged per second. */
@@ -130,19 +129,8 @@ final class ProviderHealth {
     refusals.forEach((kind, latest) -> action.accept(kind, latest.at + " " + latest.reason));
   }
 
-  /** Returns why the latest request has failed, or null. */
-  @Nullable String failure() {
-    Failure latest = failure;
-    return latest != null && clock.instant().isBefore(latest.at.plus(FAILURE_LIFETIME))
-        ? latest.reason
-        : null;
-  }
-
   Status status() {
-    String reason = failure();
-    return reason == null
-        ? new Status(subject, Status.State.IDLE, "")
-        : new Status(subject, Status.State.BLOCKED, reason);
+    return new Evidence().partner(contact).statusOf(subject);
   }
 
   List<Feature.Measure> measures() {

@@ -202,11 +202,9 @@ final class PolicyFeature implements Feature, DocumentHandler<Stored> {
   }
 
   private static Status statusOf(Counted policy) {
-    Status.State state = policy.isPaused ? Status.State.PAUSED : PolicyStatus.state(policy.counts);
-    return new Status(
-        new Subject(policy.realm, "policy", policy.name),
-        state,
-        state == Status.State.BLOCKED ? PolicyStatus.NO_CALLEE : "");
+    return PolicyStatus.evidence(policy.counts)
+        .paused(policy.isPaused)
+        .statusOf(new Subject(policy.realm, "policy", policy.name));
   }
 
   @Override

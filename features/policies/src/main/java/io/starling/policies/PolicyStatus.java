@@ -1,5 +1,6 @@
 package io.starling.policies;
 
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Status.State;
 import io.starling.router.policy.PolicyCounts;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PolicyStatus {
 
-  static final String NO_CALLEE = "calls are waiting for a procedure that has no callee";
+  private static final String NO_CALLEE = "calls are waiting for a procedure that has no callee";
 
   private static final List<String> LABEL_COUNTS = List.of("results", "errors", "micros");
 
@@ -35,11 +36,10 @@ final class PolicyStatus {
 
   private PolicyStatus() {}
 
-  static State state(PolicyCounts counts) {
-    if (counts.isStarved()) {
-      return State.BLOCKED;
-    }
-    return counts.retryBudget().openCalls() > 0 ? State.FLOWING : State.IDLE;
+  static Evidence evidence(PolicyCounts counts) {
+    return new Evidence()
+        .obstacle(counts.isStarved() ? NO_CALLEE : null)
+        .items(counts.retryBudget().openCalls());
   }
 
   static Map<String, Object> report(PolicyCounts counts) {
@@ -55,7 +55,7 @@ final class PolicyStatus {
                         "errors", variant.errors().sum(),
                         "micros", TimeUnit.NANOSECONDS.toMicros(variant.nanos().sum()))));
     return Map.of(
-        "state", state(counts).label(),
+        "state", evidence(counts).state().label(),
         "waiting", (long) counts.waiting(),
         "waited", counts.count(Event.WAITED),
         "shed", counts.count(Event.SHED),

@@ -9,6 +9,7 @@ import io.starling.kit.document.DocumentHandler;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.job.JobRunner;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.security.directory.Realm;
@@ -85,7 +86,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
   Optional<Status> state(Document<OutboxKeys> outbox) {
     Relay relay = runner.job(outbox);
     return relay == null && outbox.isPaused()
-        ? Optional.of(new Status(subject(outbox), Status.State.PAUSED, ""))
+        ? Optional.of(new Evidence().paused(true).statusOf(subject(outbox)))
         : Optional.ofNullable(relay).map(Relay::status);
   }
 

@@ -9,6 +9,7 @@ import io.starling.kit.Metrics;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,14 +88,10 @@ final class PostgresFeature implements Feature {
   }
 
   private Map<String, String> blocked() {
-    Map<String, String> all = new TreeMap<>();
-    for (Status status : statuses()) {
-      if (status.state() == Status.State.BLOCKED) {
-        String name = status.subject().name();
-        all.put(name, "the outbox " + name + " is blocked: " + status.detail());
-      }
-    }
-    return all;
+    return Status.alarms(
+        statuses(),
+        Subject::name,
+        it -> "the outbox " + it.subject().name() + " is blocked: " + it.detail());
   }
 
   private Map<String, String> withFailedRows() {

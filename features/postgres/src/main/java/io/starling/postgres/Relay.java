@@ -6,6 +6,8 @@ import io.starling.kit.RealmStore;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.job.Job;
+import io.starling.kit.report.Contact;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
 import io.starling.postgres.Ownership.Access;
 import io.starling.router.port.MemoryAccount;
@@ -61,6 +63,7 @@ final class Relay implements Job {
   private final MemoryAccount memory;
   private final Ownership ownership;
   private final RelayConnection connection;
+  private final Contact contact;
   private final Thread thread = Thread.ofVirtual().name("starling-postgres").unstarted(this::run);
   private final Backoff.Retries retries = BACKOFF.start(new Random());
   private long nextCount = System.nanoTime();
@@ -72,7 +75,8 @@ final class Relay implements Job {
   private boolean isIdle;
 
   private volatile boolean isStopping;
-  private volatile @Nullable Status status;
+  private volatile long rowsInLastBatch;
+  private volatile String note = "";
   private volatile Table.@Nullable Counts counts;
 
   Relay(
@@ -103,28 +107,30 @@ final class Relay implements Job {
             databases.pollInterval(document.content()),
             System::nanoTime);
     this.connection = new RelayConnection(databases, document.content());
+    this.contact =
+        Contact.continuous(
+            "the database or the router",
+            databases.pollInterval(document.content()),
+            System::nanoTime);
     this.memory = messaging.budget().account(document.realm(), MemoryHolder.BRIDGES);
   }
 
   void start() {
-    if (document.isPaused()) {
-      report(Status.State.PAUSED, "");
-    }
     thread.start();
   }
 
   /** Returns null until the first attempt has ended, or is overdue. */
   @Nullable Status status() {
-    Status last = status;
-    boolean isBlocked = last != null && last.state() == Status.State.BLOCKED;
-    return isBlocked || !connection.isOverdue()
-        ? last
-        : new Status(
-            Outboxes.subject(document),
-            Status.State.BLOCKED,
-            "the database has not answered for "
-                + AnswerTimer.PATIENCE.toSeconds()
-                + " s; check the server, the network and locks on the table");
+    Evidence evidence =
+        new Evidence().paused(document.isPaused()).partner(contact).items(rowsInLastBatch);
+    if (connection.isOverdue()) {
+      evidence.obstacle(
+          "the database has not answered for "
+              + AnswerTimer.PATIENCE.toSeconds()
+              + " s; check the server, the network and locks on the table");
+    }
+    Status status = evidence.note(note).statusOf(Outboxes.subject(document));
+    return status.detail().equals(Status.CONNECTING) ? null : status;
   }
 
   /** Returns null while the table cannot be counted. */
@@ -192,7 +198,7 @@ final class Relay implements Job {
         pause(blocked("another process of this cluster has the lease"));
       }
     }
-    report(Status.State.PAUSED, "");
+    note = "";
     while (!isStopping) {
       LockSupport.park();
     }
@@ -235,6 +241,7 @@ final class Relay implements Job {
       if (System.nanoTime() - nextCount >= 0) {
         confirmIdle(table);
       }
+      contact.succeeded();
       return pause;
     }
     isIdle = false;
@@ -242,7 +249,7 @@ final class Relay implements Job {
       case Access.Granted _ -> isWanted() ? moveRows(table, publisher) : Duration.ZERO;
       case Access.Undecided _ -> {
         table.commit();
-        report(Status.State.IDLE, "");
+        polled(0);
         yield databases.pollInterval(document.content());
       }
       case Access.Refused(String reason) -> {
@@ -258,7 +265,7 @@ final class Relay implements Job {
     isIdle = ownership.check(table) instanceof Access.Granted;
     table.commit();
     nextCount = System.nanoTime() + COUNT_PERIOD.toNanos();
-    report(Status.State.IDLE, warnings());
+    polled(0);
   }
 
   /** Dead rows that cannot be vacuumed make even an empty table slow to search. */
@@ -298,7 +305,7 @@ final class Relay implements Job {
       return blocked(batch.refusal);
     }
     retries.reset();
-    report(batch.hasProgress() ? Status.State.FLOWING : Status.State.IDLE, warnings());
+    polled(batch.done.size() + batch.errors.size());
     if (batch.hasProgress()) {
       return batch.refusal == null ? Duration.ZERO : retries.next();
     }
@@ -332,15 +339,16 @@ final class Relay implements Job {
 
   private Duration blocked(String problem) {
     if (document.isPaused()) {
-      report(Status.State.PAUSED, "the table is not reserved yet: " + problem);
-    } else {
-      report(Status.State.BLOCKED, problem);
+      note = "the table is not reserved yet: " + problem;
     }
+    contact.failed(problem);
     return retries.next();
   }
 
-  private void report(Status.State state, String detail) {
-    status = new Status(Outboxes.subject(document), state, detail);
+  private void polled(long movedRows) {
+    rowsInLastBatch = movedRows;
+    note = warnings();
+    contact.succeeded();
   }
 
   @Override

@@ -10,8 +10,9 @@ import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.kit.attempt.ErrorText;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
-import io.starling.kit.report.Subject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -97,24 +98,21 @@ final class ConsumerAlarms {
 
   /** Returns a consumer's state for {@code starling status}. */
   static Status status(Definition definition, Snapshot numbers) {
-    Subject subject = definition.subject();
-    String letters = Objects.requireNonNullElse(deadLetters(definition, numbers), "");
-    String waits = numbers.state().waits();
-    if (definition.pause() == Definition.Pause.BY_OPERATOR) {
-      return new Status(subject, Status.State.PAUSED, letters);
+    Evidence evidence =
+        new Evidence()
+            .paused(definition.pause() == Definition.Pause.BY_OPERATOR)
+            .obstacle(definition.isPaused() ? pausedByWorker(definition) : numbers.state().waits())
+            .note(Objects.requireNonNullElse(deadLetters(definition, numbers), ""));
+    if (numbers.rate() > 0) {
+      evidence.completed(Duration.ZERO);
     }
-    if (definition.isPaused() || waits != null) {
-      return new Status(
-          subject,
-          Status.State.BLOCKED,
-          waits == null || definition.isPaused() ? pausedByWorker(definition) : waits);
+    if (numbers.retrying() > 0) {
+      evidence.retrying("events are waiting for a retry; see the last error");
     }
-    if (numbers.retrying() > 0 && numbers.rate() == 0) {
-      return new Status(
-          subject, Status.State.BLOCKED, "events are waiting for a retry; see the last error");
+    if (numbers.oldestMillis() != 0 && numbers.inFlight() == 0) {
+      evidence.waiting(Duration.ofSeconds(numbers.oldestSeconds()), "no worker has taken an event");
     }
-    return new Status(
-        subject, numbers.oldestMillis() == 0 ? Status.State.IDLE : Status.State.FLOWING, letters);
+    return evidence.items(numbers.inFlight()).statusOf(definition.subject());
   }
 
   /** A consumer that is blocked before it has read any event raises the alarm at once. */
