@@ -19,16 +19,16 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 
 /** A whole node with all installed features, and a session of its bootstrap administrator. */
-record Member(String name, Node node, WampClient root) implements AutoCloseable {
+public record Member(String name, Node node, WampClient root) implements AutoCloseable {
 
   /** The outcome of a call: an error's URI and text, or a value. */
-  record Reply(String error, Object value, Object warnings) {
+  public record Reply(String error, Object value, Object warnings) {
 
     boolean isError() {
       return error != null;
     }
 
-    Object orFail() {
+    public Object orFail() {
       if (isError()) {
         throw new AssertionError("the call failed: " + error);
       }
@@ -36,7 +36,7 @@ record Member(String name, Node node, WampClient root) implements AutoCloseable 
     }
   }
 
-  static Member start(Path directory, String name, String yaml, String... settings)
+  public static Member start(Path directory, String name, String yaml, String... settings)
       throws IOException {
     Path file =
         Files.writeString(
@@ -85,7 +85,7 @@ record Member(String name, Node node, WampClient root) implements AutoCloseable 
     }
   }
 
-  Reply call(String procedure, Object... args) {
+  public Reply call(String procedure, Object... args) {
     return call(root, procedure, List.of(args), Map.of());
   }
 

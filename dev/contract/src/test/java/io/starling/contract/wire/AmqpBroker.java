@@ -2,6 +2,7 @@ package io.starling.contract.wire;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.impl.AMQCommand;
+import com.rabbitmq.client.impl.AMQContentHeader;
 import com.rabbitmq.client.impl.AMQImpl;
 import com.rabbitmq.client.impl.Frame;
 import com.rabbitmq.client.impl.LongStringHelper;
@@ -34,6 +35,16 @@ public final class AmqpBroker {
 
     /** Returns the text with which a login is refused, or null to accept it. */
     String refusal(String credentials);
+
+    /** Returns whether the user can publish and consume. */
+    default boolean isPermitted() {
+      return true;
+    }
+
+    /** Returns whether the queue exists. A message for a missing queue is returned. */
+    default boolean hasQueue() {
+      return true;
+    }
   }
 
   private final Wire wire;
@@ -56,7 +67,7 @@ public final class AmqpBroker {
       do {
         frame = Frame.readFrom(wire.in(), () -> Integer.MAX_VALUE);
       } while (frame.getType() == AMQP.FRAME_HEARTBEAT || !command.handleFrame(frame));
-      Method answer = answer(command, handler);
+      Method answer = answer(frame.getChannel(), command, handler);
       if (answer != null) {
         send(frame.getChannel(), answer);
       }
@@ -86,7 +97,7 @@ public final class AmqpBroker {
             });
   }
 
-  private Method answer(AMQCommand command, Handler handler) {
+  private Method answer(int channel, AMQCommand command, Handler handler) throws IOException {
     return switch (command.getMethod()) {
       case AMQImpl.Connection.StartOk login -> {
         String refusal = handler.refusal(login.getResponse().toString());
@@ -99,6 +110,16 @@ public final class AmqpBroker {
       case AMQImpl.Channel.Open _ -> new AMQImpl.Channel.OpenOk(LongStringHelper.asLongString(""));
       case AMQImpl.Channel.Close _ -> new AMQImpl.Channel.CloseOk();
       case AMQImpl.Confirm.Select _ -> new AMQImpl.Confirm.SelectOk();
+      case AMQImpl.Basic.Consume _, AMQImpl.Basic.Publish _ when !handler.isPermitted() ->
+          new AMQImpl.Channel.Close(AMQP.ACCESS_REFUSED, "ACCESS_REFUSED", 0, 0);
+      case AMQImpl.Basic.Consume _, AMQImpl.Queue.Declare _ when !handler.hasQueue() ->
+          new AMQImpl.Channel.Close(AMQP.NOT_FOUND, "NOT_FOUND", 0, 0);
+      case AMQImpl.Basic.Publish message when !handler.hasQueue() -> {
+        String key = message.getRoutingKey();
+        send(channel, new AMQImpl.Basic.Return(AMQP.NO_ROUTE, "NO_ROUTE", "", key));
+        sendContent(channel, command.getContentHeader(), command.getContentBody());
+        yield new AMQImpl.Basic.Ack(++published, false);
+      }
       case AMQImpl.Queue.Declare queue -> new AMQImpl.Queue.DeclareOk(queue.getQueue(), 0, 0);
       case AMQImpl.Basic.Qos _ -> new AMQImpl.Basic.QosOk();
       case AMQImpl.Basic.Consume consume
@@ -124,9 +145,13 @@ public final class AmqpBroker {
   /** Sends a message to the client's consumer. */
   public synchronized void deliver(byte[] body) throws IOException {
     send(consumerChannel, new AMQImpl.Basic.Deliver("consumer", ++delivered, false, "", "source"));
-    send(new AMQP.BasicProperties().toFrame(consumerChannel, body.length));
+    sendContent(consumerChannel, new AMQP.BasicProperties(), body);
+  }
+
+  private void sendContent(int channel, AMQContentHeader header, byte[] body) throws IOException {
+    send(header.toFrame(channel, body.length));
     for (int from = 0, step = FRAME_SIZE / 2; from < body.length; from += step) {
-      Frame part = new Frame(AMQP.FRAME_BODY, consumerChannel);
+      Frame part = new Frame(AMQP.FRAME_BODY, channel);
       part.getOutputStream().write(body, from, Math.min(step, body.length - from));
       send(part);
     }
