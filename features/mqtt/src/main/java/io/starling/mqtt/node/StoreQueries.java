@@ -36,7 +36,7 @@ record StoreQueries(StoreThread sessions) {
     return sessions.store().table().mailboxes().stream()
         .mapMulti(
             (mailbox, found) -> {
-              SessionRecord record = mailbox.session();
+              SessionRecord record = sessions.store().table().sessionOrDisplaced(mailbox);
               if (record != null
                   && which.test(mailbox.id(), record)
                   && isCurrent(record.owner(), realm)

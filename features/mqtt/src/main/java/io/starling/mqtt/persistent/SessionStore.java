@@ -213,18 +213,20 @@ public final class SessionStore implements Closeable {
   }
 
   /**
-   * Ends a session and closes its connection.
+   * Ends a session and closes its connection. The tombstone names the user of a displaced record,
+   * if there is one, which ends that conflict on all nodes.
    *
    * @param then learns whether all responsive nodes have the change
    * @return the number of discarded messages
    */
   public long delete(long id, Consumer<Boolean> then) {
-    SessionRecord record = table.mailbox(id).session();
+    SessionRecord record = table.sessionOrDisplaced(table.mailbox(id));
     long discarded = 0;
     if (record != null) {
+      SessionRecord newest = Objects.requireNonNullElse(table.displaced().find(id), record);
       discarded =
           connections.end(
-              id, record, new SessionRecord.Version(replica.clock().next(), 0, host.origin()));
+              id, newest, new SessionRecord.Version(replica.clock().next(), 0, host.origin()));
       host.lost(record.owner().realm(), record.owner().clientId(), Loss.SESSION_ENDED, discarded);
       connections.abandonedGroups().clear(record);
     }

@@ -135,6 +135,41 @@ final class RecreatedUserTest {
     assertThatTheNewUserGetsOnlyTheirMessage();
   }
 
+  @Test
+  void deletingTheSessionFreesTheClientIdIfTheNewUserWasLost() {
+    recreateAndQueue();
+    visit(oldUser, c);
+
+    assertThatADeletionFreesTheClientId();
+  }
+
+  @Test
+  void deletingTheSessionFreesTheClientIdAfterTheOldUsersSessionHasEnded() {
+    recreateAndQueue();
+    visit(oldUser, c);
+    deleteSession();
+
+    assertThatADeletionFreesTheClientId();
+  }
+
+  private void assertThatADeletionFreesTheClientId() {
+    cluster.nodes().forEach(node -> node.learn("ann", OLD, true));
+    heal();
+
+    deleteSession();
+
+    SimulatedDevice device = deviceOf(OLD);
+    connect(device, a);
+    publish("later", b);
+    assertThat(device.received()).containsExactly("q1 later 1");
+    assertThat(cluster.losses()).isEqualTo(Map.of(Loss.SESSION_ENDED, 1L));
+  }
+
+  private void deleteSession() {
+    c.process().execute(store -> store.delete(oldUser.id(), _ -> {}));
+    cluster.run(3000);
+  }
+
   private SimulatedDevice deviceOf(NameHistory user) {
     Owner owner = new Owner("realm", 0, "ann", "device", user.heldSinceMillis(), "user");
     return new SimulatedDevice(cluster, owner, "t/#", 1);

@@ -125,6 +125,12 @@ public final class SessionTable {
     return displaced;
   }
 
+  /** Returns the record that occupies a client id, even if it has lost to a tombstone, or null. */
+  public @Nullable SessionRecord sessionOrDisplaced(Mailbox mailbox) {
+    SessionRecord session = mailbox.session();
+    return session == null ? displaced.find(mailbox.id()) : session;
+  }
+
   /** Returns the table's recent past. */
   public ChangeHistory history() {
     return history;
