@@ -24,6 +24,16 @@ class ClusterReadinessTest {
     run("dead");
   }
 
+  @Test
+  void anEmptyNodeWithASlowClockTakesTheClustersLoginSecret() {
+    run("clock");
+  }
+
+  @Test
+  void aRestoredNodeStartsItsClusterEvenIfItMayNotBootstrap() {
+    run("restore");
+  }
+
   private static void run(String scenario) {
     Sweeps.run(ReadinessScenarios.class, folder, scenario);
   }

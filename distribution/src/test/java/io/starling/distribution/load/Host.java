@@ -245,7 +245,9 @@ final class Host {
 
   void skewClock(Duration skew) {
     clockSkew = skew;
-    process.skewClock(skew);
+    if (isUp) {
+      process.skewClock(skew);
+    }
   }
 
   /** Copies the data directory at one instant, as a volume snapshot does. */
@@ -288,6 +290,11 @@ final class Host {
     Path file =
         Files.copy(backupFile, data.resolveSibling("backup"), StandardCopyOption.REPLACE_EXISTING);
     wipe();
+    loadOver(file, options);
+  }
+
+  /** Runs {@code starling backup load} on the data directory of a killed node. */
+  void loadOver(Path file, String... options) {
     forgetOpenDirectories();
     Stream<String> line =
         Stream.of("backup", "load", file.toString(), "--data-dir", data.toString());

@@ -2,11 +2,13 @@ package io.starling.distribution.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.node.NodeInternals;
 import io.starling.simulator.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** The scenarios of {@link ClusterReadinessTest}. */
@@ -27,6 +29,8 @@ public final class ReadinessScenarios implements Callable<Void> {
     switch (scenario) {
       case "full" -> fullDisk();
       case "dead" -> deadMember();
+      case "clock" -> slowClock();
+      case "restore" -> restore();
       default -> throw new IllegalArgumentException(scenario);
     }
     assertThat(items.missing(fleet.hosts.getFirst())).isEmpty();
@@ -34,10 +38,12 @@ public final class ReadinessScenarios implements Callable<Void> {
   }
 
   private void start(int nodes) throws Exception {
+    start(nodes, EnumSet.complementOf(EnumSet.of(ItemKind.VALUE, ItemKind.SESSION)));
+  }
+
+  private void start(int nodes, Set<ItemKind> kinds) throws Exception {
     fleet = new Fleet(folder, nodes, new Random());
-    items =
-        new StoredItems(
-            fleet.cluster, EnumSet.complementOf(EnumSet.of(ItemKind.VALUE, ItemKind.SESSION)));
+    items = new StoredItems(fleet.cluster, kinds);
     for (Host host : fleet.hosts) {
       items.writeAt(host);
     }
@@ -70,6 +76,33 @@ public final class ReadinessScenarios implements Callable<Void> {
 
     assertThat(Simulation.current().elapsed().minus(before)).isLessThan(Duration.ofSeconds(20));
     replace(fleet.hosts.getFirst());
+  }
+
+  private void slowClock() throws Exception {
+    start(1);
+    Host first = fleet.hosts.getFirst();
+    byte[] key = NodeInternals.derivedKey(first.node());
+    Host empty = Host.member(folder, 1, 0).with("bootstrap: false");
+    empty.skewClock(Duration.ofMinutes(-10));
+
+    items.writeAt(fleet.start(empty)); // It serves at once.
+    fleet.awaitReady(empty);
+
+    assertThat(NodeInternals.derivedKey(first.node())).isEqualTo(key);
+    assertThat(NodeInternals.derivedKey(empty.node())).isEqualTo(key);
+  }
+
+  /** A supervisor has started the nodes on empty disks before the operator loads the backup. */
+  private void restore() throws Exception {
+    start(1, EnumSet.of(ItemKind.HISTORY, ItemKind.STORE));
+    Path backup = fleet.cluster.backUp();
+    fleet.kill(fleet.hosts.getFirst());
+    Host restored = fleet.start(Host.member(folder, 1, 1, 2).with("bootstrap: false"));
+    fleet.kill(restored).loadOver(backup, "--force");
+    Host empty = fleet.start(Host.member(folder, 2, 1, 2).with("bootstrap: false"));
+
+    fleet.awaitReady(fleet.start(restored));
+    fleet.awaitReady(empty);
   }
 
   private void replace(Host host) throws Exception {

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.client.CallRequest;
-import io.starling.client.PublishRequest;
-import io.starling.client.SessionListener;
-import io.starling.client.WampClient;
+import io.starling.client.ConnectionException;
 import io.starling.simulator.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -243,11 +241,8 @@ public final class Replacement implements Callable<Void> {
     Thread.sleep(Duration.ofSeconds(20));
 
     assertThat(fleet.cluster.isReady(empty)).isFalse();
-    try (WampClient client =
-        fleet.cluster.join(empty, REALM, Application.USER, new SessionListener() {})) {
-      PublishRequest command = PublishRequest.to(ItemKind.COMMANDS).withArgs(0).withAcknowledge();
-      assertThatThrownBy(client.publish(command)::join).hasMessageContaining("has not joined");
-    }
+    assertThatThrownBy(() -> new Visit(fleet.cluster, empty).close())
+        .hasCauseInstanceOf(ConnectionException.class);
 
     first.start();
     fleet.awaitReady(empty);
@@ -469,14 +464,14 @@ public final class Replacement implements Callable<Void> {
     Host empty = Host.member(folder, 1, 0, 1);
     CompletableFuture<?> started =
         CompletableFuture.runAsync(() -> fleet.start(empty), Thread::startVirtualThread);
-    while (!empty.hasInStore(Deployment.ORDERS)) {
+    while (!empty.hasInStore("declared")) { // The node applies its file once it has the store.
       Thread.sleep(1);
     }
-    Thread.sleep(random.nextInt(5, 15));
     fleet.kill(first);
     started.join();
     Thread.sleep(Duration.ofSeconds(20));
     items.writeAt(empty);
+    assertThat(empty.data().resolve("mqtt-sessions/before-joining")).exists();
     fleet.start(first);
     Thread.sleep(Duration.ofSeconds(5));
     assertThat(items.missing(first)).isEmpty();

@@ -52,7 +52,8 @@ public interface ClusterNodes {
 
   /**
    * Returns whether this node must not act as an owner now; see {@link
-   * io.starling.kit.assignment.Fence}. It is cheap, so ask directly before each action.
+   * io.starling.kit.assignment.Fence}. An empty node is also fenced until it has joined its
+   * cluster. It is cheap, so ask directly before each action.
    */
   boolean isFenced();
 

@@ -108,7 +108,7 @@ final class Administration implements AutoCloseable {
   private final Bootstrap bootstrap;
 
   private Administration(
-      Configuration configuration, Path data, Store store, @Nullable AuditLog audit) {
+      Configuration configuration, Path data, NewDisk disk, Store store, @Nullable AuditLog audit) {
     this.store = store;
     this.audit = audit;
     SecuritySettings security = configuration.security();
@@ -130,7 +130,10 @@ final class Administration implements AutoCloseable {
     this.quota = durable.limit(limits, values.node());
     this.secrets = new DurableSecrets(durable);
     this.revoked = new RevokedTokens(secrets, Clock.systemUTC());
-    this.loginSecret = LoginSecretFile.moveTo(secrets, data);
+    this.loginSecret =
+        disk.needsExistingCluster(configuration.node())
+            ? LoginSecret.following(secrets)
+            : LoginSecretFile.moveTo(secrets, data);
     this.tickets = Wiring.tickets(security, directory, secrets, Clock.systemUTC());
     revoked.follow(tickets.keys());
     tickets.follow(revoked);
@@ -183,7 +186,7 @@ final class Administration implements AutoCloseable {
    *
    * @throws NodeException when it cannot be read
    */
-  static Administration open(Configuration configuration, Path data) {
+  static Administration open(Configuration configuration, Path data, NewDisk disk) {
     Store store = null;
     AuditLog audit = null;
     try {
@@ -204,7 +207,7 @@ final class Administration implements AutoCloseable {
                 auditing.keep(),
                 InstantSource.system());
       }
-      return new Administration(configuration, data, store, audit);
+      return new Administration(configuration, data, disk, store, audit);
     } catch (IOException | RuntimeException e) {
       close(audit, store);
       if (e instanceof IOException || e instanceof DocumentException) {

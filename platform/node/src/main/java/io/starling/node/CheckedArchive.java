@@ -1,7 +1,6 @@
 package io.starling.node;
 
 import io.starling.administration.backup.EventArchive;
-import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.DataReport;
 import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
@@ -22,7 +21,7 @@ import java.util.function.Supplier;
 record CheckedArchive(
     EventArchive archive,
     Supplier<DataReport> report,
-    Supplier<ClusterContact> contact,
+    BooleanSupplier hasJoined,
     BooleanSupplier isBehind,
     Uri masterRealm)
     implements EventArchive {
@@ -60,7 +59,7 @@ record CheckedArchive(
 
   private Set<String> gapsOfThisNode() {
     Set<String> gaps = new TreeSet<>();
-    if (contact.get() == ClusterContact.AWAITED) {
+    if (!hasJoined.getAsBoolean()) {
       gaps.add("this node has started with an empty disk, and has not joined its cluster yet");
     }
     if (isBehind.getAsBoolean()) {

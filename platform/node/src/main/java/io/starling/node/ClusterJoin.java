@@ -6,32 +6,59 @@ import io.starling.store.StoreException;
 import io.starling.wamp.text.DurationText;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The wait of a starting node for the data and routes of the other members.
+ * The wait of a starting node for the data and routes of the other members. If an empty node does
+ * not get them in time, it starts with a closed {@link JoinGate}, and joins later.
  *
- * @param exclusion completes with the reason if this node learns that it cannot be a member
- * @param needsTime is run every few seconds during the wait
+ * <p>Threads: one at a time.
  */
-record ClusterJoin(
-    ClusterNode cluster,
-    Administration administration,
-    NewDisk disk,
-    CompletableFuture<String> exclusion,
-    Runnable needsTime) {
+final class ClusterJoin {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
+
+  private final ClusterNode cluster;
+  private final Administration administration;
+  private final NewDisk disk;
+  private final ExistingCluster existing;
+  private final JoinGate gate;
+  private final Duration limit;
+  private long unreachedNanos;
+
+  /**
+   * Prepares the wait.
+   *
+   * @param limit how long the node waits for members that it cannot reach
+   */
+  ClusterJoin(
+      ClusterNode cluster,
+      Administration administration,
+      NewDisk disk,
+      ExistingCluster existing,
+      JoinGate gate,
+      Duration limit) {
+    this.cluster = cluster;
+    this.administration = administration;
+    this.disk = disk;
+    this.existing = existing;
+    this.gate = gate;
+    this.limit = limit;
+  }
 
   /**
    * Receives the other members' data, applies the configured realms to it, and waits for routes.
    *
-   * @param limit how long the cluster waits for members, for the log
+   * @param exclusion completes with the reason if this node learns that it cannot be a member
+   * @param needsTime is run every few seconds during the wait
    * @throws NodeException if the cluster refuses this node, or has removed it
    */
-  void run(Duration limit) {
+  void run(CompletableFuture<String> exclusion, Runnable needsTime) {
+    Consumer<String> progress = awaited -> stillWaits(awaited, needsTime);
     try {
-      boolean isComplete = cluster.awaitMembers(this::stillWaits);
+      boolean isComplete = cluster.awaitMembers(progress);
       if (exclusion.isDone()) {
         throw new NodeException(exclusion.join());
       }
@@ -41,16 +68,50 @@ record ClusterJoin(
         if (refused != null) {
           throw new NodeException(refused);
         }
+      }
+      boolean hasJoined = gate.isOpen() || existing.isReached(cluster);
+      declare();
+      cluster.awaitRoutes(progress);
+      if (!hasJoined) {
+        unreachedNanos = System.nanoTime();
+        LOG.atWarn().log(existing.advice());
+        return;
+      }
+      if (!isComplete) {
         LOG.atWarn()
             .addKeyValue("waited", DurationText.of(limit))
             .log("data from other nodes did not arrive in time; serving clients without it");
       }
-      declare();
-      cluster.awaitRoutes(this::stillWaits);
+      gate.open();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NodeException("interrupted while waiting for other nodes", e);
     }
+  }
+
+  /** Opens the gate if the cluster was reached after the start, and returns whether it is open. */
+  boolean tryToFinish() {
+    if (gate.isOpen()) {
+      return true;
+    }
+    if (!existing.isReached(cluster)) {
+      unreachedNanos = System.nanoTime();
+    } else if (cluster.routes().outOfReach().isEmpty()
+        || System.nanoTime() - unreachedNanos > limit.toNanos()) {
+      try {
+        cluster.awaitRoutes(_ -> {}); // This also fetches the retained events.
+        gate.open();
+        LOG.atInfo().log("this node has joined its cluster");
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    return gate.isOpen();
+  }
+
+  /** Returns why the gate is closed, or null if it is open. */
+  @Nullable String obstacle() {
+    return gate.isOpen() ? null : existing.advice();
   }
 
   /**
@@ -76,7 +137,7 @@ record ClusterJoin(
     }
   }
 
-  private void stillWaits(String awaited) {
+  private static void stillWaits(String awaited, Runnable needsTime) {
     LOG.atInfo()
         .addKeyValue("from", awaited)
         .log("waiting for data from other nodes before accepting clients");

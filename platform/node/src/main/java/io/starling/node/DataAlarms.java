@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives alarms, metrics and the cause of readers' losses from the latest {@link DataReport}.
@@ -39,7 +40,7 @@ final class DataAlarms implements Feature {
 
   private volatile Map<Subject, List<LostRange>> gaps = Map.of();
   private volatile Set<Subject> wereUnderReplicated = Set.of();
-  private volatile boolean awaitsCluster;
+  private volatile Map<String, String> notJoined = Map.of();
 
   /**
    * Creates the alarms.
@@ -68,8 +69,8 @@ final class DataAlarms implements Feature {
     }
   }
 
-  void setAwaitsCluster(boolean awaits) {
-    awaitsCluster = awaits;
+  void setJoinObstacle(@Nullable String obstacle) {
+    notJoined = obstacle == null ? Map.of() : Map.of(node, obstacle);
   }
 
   /** Returns what may have lost all replicas of some items with replaced disks. */
@@ -93,10 +94,7 @@ final class DataAlarms implements Feature {
             .causedBy(AlarmCause.UNAVAILABLE_NODE),
         new Condition(
             "data_unreachable", Severity.CRITICAL, () -> texts(unreachable, this::unreachableText)),
-        new Condition(
-            "cluster_not_joined",
-            Severity.WARNING,
-            () -> awaitsCluster ? Map.of(node, ExistingCluster.WAITING) : Map.of()),
+        new Condition("cluster_not_joined", Severity.WARNING, () -> notJoined),
         new Condition("cluster_settings_missing", Severity.CRITICAL, this::abandonedCluster));
   }
 

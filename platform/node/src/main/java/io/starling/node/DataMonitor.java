@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a recent {@link DataReport}, requests repairs, and runs the {@link ReplicaWait} of a
- * starting node.
+ * starting node. Before that wait, it retries an unfinished {@link ClusterJoin}.
  *
  * <p>It collects a report when the members change, and at growing intervals while data is at risk.
  * A report opens a link to every node, so only the longest-running node does that in a large
@@ -46,15 +46,15 @@ final class DataMonitor {
   private final ClusterData data;
   private final DownMembers members;
   private final NewDisk disk;
-  private final ExistingCluster existing;
+  private final ClusterJoin join;
   private final DataAlarms alarms;
   private final ReplicaWait wait;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final GuardedWork ticks = new GuardedWork("starling-data-monitor");
 
   private volatile boolean isReady;
-  private volatile boolean wasStranded;
   private volatile boolean mayBeCutOff;
+  private boolean hasJoined;
   private boolean hadContact;
   private @Nullable View view;
   private DataReport latest = DataReport.EMPTY;
@@ -68,34 +68,20 @@ final class DataMonitor {
       ClusterData data,
       DownMembers members,
       NewDisk disk,
-      ExistingCluster existing,
+      ClusterJoin join,
       DataAlarms alarms) {
     this.cluster = cluster;
     this.data = data;
     this.members = members;
     this.disk = disk;
-    this.existing = existing;
+    this.join = join;
     this.alarms = alarms;
     this.wait = new ReplicaWait(node, disk.isNew());
-    this.wasStranded = existing.isRequired();
     this.mayBeCutOff = !disk.hasMetMember();
   }
 
   /** Waits for the first check, so that a node with nothing to rebuild is ready at once. */
   void start() {
-    if (existing.isRequired()) {
-      wasStranded = !existing.isReached(cluster);
-      if (wasStranded) {
-        LOG.atWarn().log(ExistingCluster.WAITING);
-      }
-    } else if (isStranded()) {
-      wasStranded = true;
-      LOG.atWarn()
-          .log(
-              "this node has an empty data directory, and is not ready until it reaches a node in"
-                  + " cluster.join; to start a new cluster, add this node's own address to that"
-                  + " list");
-    }
     tick();
     Thread.ofVirtual().name("starling-data-monitor").start(this::run);
   }
@@ -106,14 +92,7 @@ final class DataMonitor {
   }
 
   ClusterContact contact() {
-    if (!isReady && (wasStranded || isStranded())) {
-      return ClusterContact.AWAITED;
-    }
     return mayBeCutOff ? ClusterContact.POSSIBLE : ClusterContact.SETTLED;
-  }
-
-  private boolean isStranded() {
-    return disk.isNew() && cluster.isStranded();
   }
 
   void stop() {
@@ -132,7 +111,9 @@ final class DataMonitor {
 
   private void tick() {
     try {
-      if (!disk.hasMetMember()) {
+      hasJoined = join.tryToFinish();
+      alarms.setJoinObstacle(join.obstacle());
+      if (hasJoined && !disk.hasMetMember()) {
         updateContact();
       }
       members.update();
@@ -202,8 +183,6 @@ final class DataMonitor {
 
   private void check(View now) {
     boolean mayRepair = now.allowsRepair || (!isReady && wait.needsRepair(latest));
-    boolean hasJoined = isReady || !wasStranded || joinsLate(now);
-    alarms.setAwaitsCluster(existing.isRequired() && !hasJoined);
     boolean isShort =
         !latest.underReplicated().isEmpty()
             && (disk.isNew() || latest.unknown().isEmpty() || !now.missing.isEmpty());
@@ -217,9 +196,6 @@ final class DataMonitor {
     if (!isReady && hasJoined && wait.isOver(latest, mayRepair, checkedNanos)) {
       disk.markFilled();
       isReady = true;
-      if (wasStranded) {
-        LOG.atInfo().log("this node has joined its cluster");
-      }
     } else if (!isReady && hasJoined && checkedNanos - loggedNanos >= LOG_INTERVAL.toNanos()) {
       loggedNanos = checkedNanos;
       LOG.atInfo()
@@ -229,25 +205,5 @@ final class DataMonitor {
           .addKeyValue("down", latest.missing())
           .log("this node is not ready until the cluster's data has all its replicas");
     }
-  }
-
-  /** Repeats the last steps of {@link ClusterJoin}, which also fetch the retained events. */
-  private boolean joinsLate(View now) {
-    if (existing.isRequired() && !existing.isReached(cluster)) {
-      return false;
-    }
-    if (now.members.size() == 1) {
-      // Its own address may have appeared in the DNS.
-      return !cluster.isStranded() && cluster.members().size() == 1;
-    }
-    try {
-      if (cluster.hasCaughtUp()) {
-        cluster.awaitRoutes(_ -> {});
-        return true;
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-    return false;
   }
 }

@@ -6,35 +6,48 @@ import io.starling.kit.report.NodeAnswers;
 import io.starling.node.config.NodeSettings;
 
 /**
- * Finds out whether an empty node has reached the cluster that it must join. Any other link could
- * lead to more empty nodes, which would form a second cluster.
+ * Finds out whether an empty node has reached the cluster that it must join. With {@code
+ * node.bootstrap: false}, other empty nodes do not count, because they would form a second cluster.
  *
  * <p>Threads: safe for all.
  */
 final class ExistingCluster {
 
-  static final String WAITING =
-      "this node has an empty data directory, and is not ready until it reaches a node with data;"
-          + " to start a new cluster, set node.bootstrap to true";
-
   private static final String HAS_DATA = "data.filled";
 
   private final boolean isRequired;
+  private final NewDisk disk;
   private final NodeReports reports;
 
   ExistingCluster(NodeSettings settings, NewDisk disk, NodeReports reports) {
-    this.isRequired = disk.isNew() && !settings.bootstrap();
+    this.isRequired = disk.needsExistingCluster(settings);
+    this.disk = disk;
     this.reports = reports;
     reports.addQuery(HAS_DATA, _ -> !disk.isNew());
   }
 
-  /** Returns whether this node started empty, and must not start a new cluster. */
-  boolean isRequired() {
-    return isRequired;
+  /** Explains the wait to an operator. */
+  String advice() {
+    return "this node has an empty data directory, and refuses applications until it reaches "
+        + (isRequired
+            ? "a node with data; to start a new cluster, set node.bootstrap to true"
+            : "a node in cluster.join; to start a new cluster, add this node's own address to that"
+                + " list");
+  }
+
+  /** Returns whether this node has its cluster's store, or may start a new cluster. It blocks. */
+  boolean isReached(ClusterNode cluster) {
+    if (isRequired) {
+      return cluster.hasCaughtUp() && hasCaughtUpWithData(cluster);
+    }
+    // The members are read last, because a new member also ends the stranded state.
+    return disk.hasMetMember()
+        || cluster.hasCaughtUp()
+        || (!cluster.isStranded() && cluster.members().size() == 1);
   }
 
   /** Asks all nodes, and blocks. An older version cannot answer, and is assumed to have data. */
-  boolean isReached(ClusterNode cluster) {
+  private boolean hasCaughtUpWithData(ClusterNode cluster) {
     NodeAnswers answers;
     try {
       answers = reports.ask(HAS_DATA);

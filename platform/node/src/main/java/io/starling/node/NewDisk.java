@@ -2,6 +2,7 @@ package io.starling.node;
 
 import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.OwnGeneration;
+import io.starling.node.config.NodeSettings;
 import io.starling.node.host.GenerationFile;
 import io.starling.node.host.NodeException;
 import io.starling.settings.FileTrouble;
@@ -27,8 +28,8 @@ final class NewDisk {
 
   /** Inspects a data directory, before its store is opened. */
   NewDisk(Path data, boolean isClustered) {
-    this.marker = data.resolve("joining");
-    this.aloneMarker = data.resolve("never-linked");
+    this.marker = data.resolve(GenerationFile.JOINING);
+    this.aloneMarker = data.resolve(GenerationFile.NEVER_LINKED);
     try {
       if (!isClustered) {
         Files.deleteIfExists(marker);
@@ -63,6 +64,11 @@ final class NewDisk {
 
   boolean isNew() {
     return isNew;
+  }
+
+  /** Returns whether this node started empty, and must not start a new cluster. */
+  boolean needsExistingCluster(NodeSettings settings) {
+    return isNew && !settings.bootstrap();
   }
 
   boolean hasMetMember() {

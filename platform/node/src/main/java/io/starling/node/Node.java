@@ -77,10 +77,12 @@ public final class Node {
   private final Readiness readiness = new Readiness();
   private final DataDirectory data;
   private final NewDisk newDisk;
+  private final JoinGate gate;
   private final Administration administration;
   private final Logins logins;
   private final Features features;
   private final ClusterData storedData;
+  private final @Nullable ClusterJoin join;
   private final @Nullable DataMonitor dataMonitor;
   private final MemberNews news;
   private final @Nullable ClusterNode cluster;
@@ -105,7 +107,8 @@ public final class Node {
         isDrill ? OutboundPolicy.DEFAULT.closed(Drill.REASON) : Wiring.outbound(effective);
     IssuerClient issuerClient = Wiring.issuerClient(configuration, outbound);
     this.newDisk = new NewDisk(data.path(), configuration.clusterListener() != null);
-    this.administration = Administration.open(used, data.path());
+    this.gate = new JoinGate(newDisk);
+    this.administration = Administration.open(used, data.path(), newDisk);
     if (effective.developmentMode()) {
       administration.bootstrap().keepToken();
     }
@@ -152,6 +155,8 @@ public final class Node {
             administration,
             newDisk.generation(),
             news,
+            this::isFenced,
+            gate::whenJoined,
             this::connect,
             this::loop,
             outbound,
@@ -194,10 +199,15 @@ public final class Node {
       features.add(disk);
     }
     ExistingCluster existing = new ExistingCluster(configuration.node(), newDisk, reports);
-    this.dataMonitor =
-        cluster == null
-            ? null
-            : new DataMonitor(name, cluster, storedData, down, newDisk, existing, dataAlarms);
+    if (cluster == null) {
+      this.join = null;
+      this.dataMonitor = null;
+    } else {
+      Duration wait = configuration.cluster().waitForOthers();
+      this.join = new ClusterJoin(cluster, administration, newDisk, existing, gate, wait);
+      this.dataMonitor =
+          new DataMonitor(name, cluster, storedData, down, newDisk, join, dataAlarms);
+    }
     this.router = router(limits);
     router.keepHistories(histories);
     router.keepIdsTo(administration.loginSecret().hmac("ids"));
@@ -213,9 +223,10 @@ public final class Node {
             limits,
             Wiring.transport(
                 configuration.transport(), configuration.limits(), effective.developmentMode()));
-    this.listeners = new OpenListeners(configuration, transport, features, data.path(), version);
+    this.listeners =
+        new OpenListeners(configuration, transport, features, gate, data.path(), version);
     readiness.follow(
-        new ReadinessFacts(cluster, dataMonitor, storedData, news, disk, stalls),
+        new ReadinessFacts(cluster, dataMonitor, gate, storedData, news, disk, stalls),
         listeners::isNodeSuspended);
     NodeParts parts =
         new NodeParts(
@@ -288,7 +299,7 @@ public final class Node {
   }
 
   boolean isFenced() {
-    return news.isFenced();
+    return !gate.isOpen() || news.isFenced();
   }
 
   private boolean isLinkedTo(UUID member) {
@@ -328,7 +339,7 @@ public final class Node {
     return new CheckedArchive(
         new CombinedArchive(storedData.archives()),
         storedData::report,
-        this::clusterContact,
+        gate::isOpen,
         readiness::isBehind,
         administration.masterRealm());
   }
@@ -356,7 +367,7 @@ public final class Node {
         limits,
         new Ports(
             directory,
-            logins.port(),
+            gate.guard(logins.port(), administration.masterRealm(), logins.origin()),
             features.authorizer(new DirectoryAuthorizer(directory)),
             administration.procedures().and(features.services()),
             cluster == null ? RemoteRoutes.NONE : cluster.routes(),
@@ -393,15 +404,14 @@ public final class Node {
     }
     monitoring.start();
     listeners.open(type -> type == ListenerSettings.Type.ADMIN_HTTP, effective, admin);
-    if (cluster != null) {
-      new ClusterJoin(cluster, administration, newDisk, news.excluded(), needsTime)
-          .run(configuration.cluster().waitForOthers());
+    if (join != null) {
+      join.run(news.excluded(), needsTime);
       news.publishBy(router);
     }
     DepartureFile.discard(data.path());
     features.start(router);
     storedData.start();
-    documents.declare(effective.configuration().realms());
+    gate.whenJoined(() -> documents.declare(effective.configuration().realms()));
     listeners.open(OpenListeners::isForClients, effective, admin);
     if (dataMonitor != null) {
       dataMonitor.start();
@@ -411,7 +421,7 @@ public final class Node {
   /** Takes up what may change while the node runs. */
   private void takeUp(Configuration written) {
     administration.declare(written);
-    documents.declare(written.realms());
+    gate.whenJoined(() -> documents.declare(written.realms()));
     router.logSlowCalls(written.log().slowCalls());
   }
 

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -68,6 +69,8 @@ record NodeContext(
     Administration administration,
     OwnGeneration generation,
     MemberNews members,
+    BooleanSupplier fence,
+    Executor whenJoined,
     ActingSession.Connector connector,
     Supplier<EventLoop> loops,
     OutboundPolicy outbound,
@@ -91,7 +94,8 @@ record NodeContext(
     Uri master = administration.masterRealm();
     SecurityDirectory directory = administration.directory();
     SecretStore secrets = administration.secrets();
-    DocumentContext documents = DocumentContext.of(secrets, master, directory, namedSecrets, data);
+    DocumentContext documents =
+        DocumentContext.of(secrets, master, directory, namedSecrets, data, whenJoined);
     RealmStore realms = new RealmStore(master, directory, secrets, documents, losses);
     NodeCredentials credentials =
         new NodeCredentials(
@@ -234,7 +238,7 @@ record NodeContext(
 
   @Override
   public boolean isFenced() {
-    return members.isFenced();
+    return fence.getAsBoolean();
   }
 
   /** A stopping node keeps at least half of its time for copying the data. */

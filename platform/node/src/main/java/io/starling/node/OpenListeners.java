@@ -53,6 +53,7 @@ final class OpenListeners {
   private final Configuration configuration;
   private final NettyTransport transport;
   private final Feature features;
+  private final JoinGate gate;
   private final Path data;
   private final String version;
   private final Map<String, List<String>> addresses = new ConcurrentHashMap<>();
@@ -78,11 +79,13 @@ final class OpenListeners {
       Configuration configuration,
       NettyTransport transport,
       Feature features,
+      JoinGate gate,
       Path data,
       String version) {
     this.configuration = configuration;
     this.transport = transport;
     this.features = features;
+    this.gate = gate;
     this.data = data;
     this.version = version;
     for (ListenerSettings settings : configuration.listeners().values()) {
@@ -145,6 +148,7 @@ final class OpenListeners {
     HttpRoutes routes =
         new HttpRoutes(name).withFrontPage(FrontPages.ofClients(version, settings.path()));
     features.addTo(routes);
+    gate.guard(routes);
     if (settings.mqtt().realm() != null) {
       routes.addWebSocket(settings.mqtt().path(), mqtt(settings.mqtt().realm()));
     }

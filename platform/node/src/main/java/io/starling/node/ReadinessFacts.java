@@ -1,7 +1,6 @@
 package io.starling.node;
 
 import io.starling.cluster.ClusterNode;
-import io.starling.kit.data.ClusterContact;
 import io.starling.node.data.Readiness;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 record ReadinessFacts(
     @Nullable ClusterNode cluster,
     @Nullable DataMonitor monitor,
+    JoinGate gate,
     ClusterData data,
     MemberNews news,
     DiskWatch disk,
@@ -18,8 +18,7 @@ record ReadinessFacts(
 
   @Override
   public boolean hasReachedCluster() {
-    return (cluster == null || cluster.isReady())
-        && (monitor == null || monitor.contact() != ClusterContact.AWAITED);
+    return (cluster == null || cluster.isReady()) && gate.isOpen();
   }
 
   @Override

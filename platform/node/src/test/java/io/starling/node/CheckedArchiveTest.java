@@ -3,7 +3,6 @@ package io.starling.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.administration.backup.CombinedArchive;
-import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.DataReport;
 import io.starling.kit.report.Subject;
 import io.starling.wamp.uri.Uri;
@@ -20,11 +19,11 @@ class CheckedArchiveTest {
 
   private boolean isBehind;
 
-  private List<String> gaps(DataReport report, ClusterContact contact) throws IOException {
+  private List<String> gaps(DataReport report, boolean hasJoined) throws IOException {
     return new CheckedArchive(
             new CombinedArchive(Map.of()),
             () -> report,
-            () -> contact,
+            () -> hasJoined,
             () -> isBehind,
             Uri.of("master"))
         .write(List.of(SHOP), _ -> {})
@@ -33,18 +32,15 @@ class CheckedArchiveTest {
 
   @Test
   void anEmptyNodeThatWaitsForItsClusterHasNoCompleteBackup() throws IOException {
-    assertThat(gaps(DataReport.EMPTY, ClusterContact.AWAITED)).hasSize(1);
-    assertThat(gaps(DataReport.EMPTY, ClusterContact.SETTLED)).isEmpty();
+    assertThat(gaps(DataReport.EMPTY, false)).hasSize(1);
+    assertThat(gaps(DataReport.EMPTY, true)).isEmpty();
   }
 
   @Test
   void aNodeThatIsBehindHasNoCompleteBackup() throws IOException {
     isBehind = true;
 
-    assertThat(gaps(DataReport.EMPTY, ClusterContact.SETTLED))
-        .singleElement()
-        .asString()
-        .contains("not caught up");
+    assertThat(gaps(DataReport.EMPTY, true)).singleElement().asString().contains("not caught up");
   }
 
   @Test
@@ -55,7 +51,7 @@ class CheckedArchiveTest {
     DataReport report =
         new DataReport(List.of(row), Set.of("a", "b"), Map.of(), Set.of(), List.of("a", "b"));
 
-    assertThat(gaps(report, ClusterContact.SETTLED))
+    assertThat(gaps(report, true))
         .containsExactly(
             "history orders in shop has at least 100 items that no reachable node stores");
   }

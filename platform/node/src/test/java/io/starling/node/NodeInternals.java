@@ -78,6 +78,11 @@ public final class NodeInternals {
     return node.isFenced();
   }
 
+  /** Returns a key that follows from the login secret, as generated webhook keys do. */
+  public static byte[] derivedKey(Node node) {
+    return node.administration().loginSecret().hmac("test");
+  }
+
   public static UUID id(Node node) {
     return node.administration().nodeId();
   }

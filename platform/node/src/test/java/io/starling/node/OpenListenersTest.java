@@ -39,7 +39,7 @@ class OpenListenersTest {
           }
         };
 
-    var _ = new OpenListeners(configuration, null, mqtt, data, "test");
+    var _ = new OpenListeners(configuration, null, mqtt, null, data, "test");
 
     assertThat(served).containsExactlyInAnyOrder("plant", "web");
   }

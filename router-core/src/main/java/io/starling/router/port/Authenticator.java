@@ -45,6 +45,14 @@ public interface Authenticator {
     return null;
   }
 
+  /**
+   * Returns whether a HELLO gets {@link Postpone} at once. The router asks before it looks for the
+   * realm, because a node may not know yet which realms exist.
+   */
+  default boolean postpones(Uri realm, Origin origin) {
+    return false;
+  }
+
   /** Who has chosen the realm of an attempt. */
   enum RealmChoice {
     /** An HTTP endpoint, an MQTT listener or a renewal. The session cannot be in another realm. */

@@ -44,6 +44,10 @@ final class Greeting extends Unjoined {
       refuse(WampUris.INVALID_URI, "not a valid realm: " + uri);
       return;
     }
+    if (connection.sessions.authenticator().postpones(uri, connection.origin())) {
+      connection.postpone();
+      return;
+    }
     LocalRealm realm = connection.sessions.realm(uri);
 
     if (realm == null || !connection.origin().admits(uri)) {

@@ -28,6 +28,7 @@ public final class LoginSecret {
   private static final Uri NO_REALM = Uri.of("");
 
   private volatile byte[] key;
+  private volatile boolean isStored;
 
   private LoginSecret(byte[] secret) {
     this.key = keyOf(secret);
@@ -55,21 +56,8 @@ public final class LoginSecret {
    * @param made what is kept when there is none yet
    */
   public static LoginSecret in(SecretStore secrets, Supplier<byte[]> made) {
-    byte[] own = RandomBytes.of(BYTES); // Holds while the one that is kept cannot be read.
-    LoginSecret secret = new LoginSecret(own);
-    boolean[] isKept = new boolean[1];
-    secrets.follow(
-        KIND,
-        together ->
-            together.forEach(
-                kept -> {
-                  SecretStore.Entry entry = kept.after();
-                  if (entry != null) {
-                    isKept[0] = true;
-                    secret.key = keyOf(decode(entry.value()));
-                  }
-                }));
-    if (!isKept[0]) {
+    LoginSecret secret = following(secrets);
+    if (!secret.isStored) {
       String text = JSONObjectUtils.toJSONString(Map.of(KIND, encode(made.get())));
       secrets.change(
           writing -> {
@@ -77,6 +65,26 @@ public final class LoginSecret {
             return true;
           });
     }
+    return secret;
+  }
+
+  /**
+   * Returns the stored secret, which is random until the store has one. It stores none, because the
+   * earlier of two secrets wins, and a slow clock would replace the cluster's.
+   */
+  public static LoginSecret following(SecretStore secrets) {
+    LoginSecret secret = new LoginSecret(RandomBytes.of(BYTES));
+    secrets.follow(
+        KIND,
+        together ->
+            together.forEach(
+                kept -> {
+                  SecretStore.Entry entry = kept.after();
+                  if (entry != null) {
+                    secret.isStored = true;
+                    secret.key = keyOf(decode(entry.value()));
+                  }
+                }));
     return secret;
   }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,8 @@ public final class HttpRoutes {
 
   private record Prefix(String path, Map<String, Handler> handlers) {}
 
+  private record Diversion(BooleanSupplier isServing, Handler handler) {}
+
   private final String listener;
   private final Map<String, Map<String, Handler>> exact = new ConcurrentHashMap<>();
 
@@ -79,6 +82,7 @@ public final class HttpRoutes {
   private volatile @Nullable FrontPage front;
   private volatile @Nullable Handler others;
   private volatile LoginCookieHeaders.@Nullable Issuer cookieIssuer;
+  private volatile @Nullable Diversion diversion;
   private volatile int bodySize;
 
   /** Makes routes that serve nothing yet. */
@@ -148,6 +152,11 @@ public final class HttpRoutes {
       }
     }
     return null;
+  }
+
+  /** Has one handler answer in place of all routes, even unknown ones, unless a condition holds. */
+  public void divertUnless(BooleanSupplier isServing, Handler handler) {
+    diversion = new Diversion(isServing, handler);
   }
 
   /** Sets what adds login cookies to the responses to WAMP WebSocket handshakes. */
@@ -251,6 +260,10 @@ public final class HttpRoutes {
   }
 
   Match find(HttpMethod method, String path) {
+    Diversion diverted = diversion;
+    if (diverted != null && !diverted.isServing.getAsBoolean()) {
+      return new Match.Found(diverted.handler);
+    }
     Handler changing = exact.containsKey(path) ? null : dynamicAt(path);
     if (changing != null) {
       return new Match.Found(changing);

@@ -116,11 +116,6 @@ public final class SessionOutlet implements Outlet {
       return Taken.AT_ONCE;
     }
 
-    if (sessions.host().clusterContact() == ClusterContact.AWAITED) {
-      sessions.host().lost(realm, null, Loss.NOT_JOINED, 1);
-      then.accept(NOT_JOINED);
-      return Taken.LATER;
-    }
     if (pendingBytes.get() > pendingMax) {
       sessions.host().lost(realm, null, Loss.STORAGE_FAILED, 1);
       if (event.isAcknowledged()) {

@@ -7,6 +7,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param store replicates the documents to all nodes
  * @param hasRealm whether a realm exists
  * @param data the node's data folder; null if crashes while loading need not be recorded
+ * @param whenJoined runs a step at once, or when an empty node has joined its cluster
  */
 public record DocumentContext(
     SecretStore store,
@@ -23,12 +25,13 @@ public record DocumentContext(
     Predicate<Uri> hasRealm,
     Predicate<Uri> isPrototype,
     NamedSecrets secrets,
-    @Nullable Path data) {
+    @Nullable Path data,
+    Executor whenJoined) {
 
   /** Creates a context without prototypes or a data folder. */
   public DocumentContext(
       SecretStore store, Uri masterRealm, Predicate<Uri> hasRealm, NamedSecrets secrets) {
-    this(store, masterRealm, hasRealm, _ -> false, secrets, null);
+    this(store, masterRealm, hasRealm, _ -> false, secrets, null, Runnable::run);
   }
 
   /** Returns the context of a directory's realms. */
@@ -37,7 +40,8 @@ public record DocumentContext(
       Uri masterRealm,
       SecurityDirectory directory,
       NamedSecrets secrets,
-      @Nullable Path data) {
+      @Nullable Path data,
+      Executor whenJoined) {
     return new DocumentContext(
         store,
         masterRealm,
@@ -47,7 +51,8 @@ public record DocumentContext(
           return realm != null && realm.definition().prototype();
         },
         secrets,
-        data);
+        data,
+        whenJoined);
   }
 
   /** Returns the reading of a realm's stored document. */

@@ -150,6 +150,14 @@ public final class DocumentEditor<T> {
   }
 
   /**
+   * Runs {@link #loadFile}, on an empty node only once it has joined its cluster. Otherwise the
+   * file would create a second version of a stored document, without its pause state and positions.
+   */
+  public void loadFileWhenJoined(String text, String origin) {
+    context.whenJoined().execute(() -> loadFile(text, origin));
+  }
+
+  /**
    * Loads a file of the configuration; see {@link #loadDeclared}. A change at run time, such as a
    * deleted realm, must not stop a node's start. A file that only the cluster's state refuses is
    * therefore ignored, and gets a {@linkplain DocumentStore#problems problem}.
@@ -163,8 +171,8 @@ public final class DocumentEditor<T> {
         master,
         origin,
         reason -> {
-          parseNow(text, new Request(null, master, false, false), Findings.ofFile(), _ -> true);
           store.report(new DocumentId(master, origin), "the file is ignored: " + reason);
+          parseNow(text, new Request(null, master, false, false), Findings.ofFile(), _ -> true);
         });
   }
 

@@ -172,7 +172,8 @@ final class DocumentSection<T> implements RealmSection {
         },
         context.isPrototype(),
         context.secrets(),
-        null);
+        null,
+        context.whenJoined());
   }
 
   /** Parses the documents at some indexes. */

@@ -1,7 +1,6 @@
 package io.starling.kit.member;
 
 import io.starling.kit.ClusterNodes;
-import io.starling.kit.data.ClusterContact;
 import java.util.Set;
 
 /**
@@ -14,21 +13,17 @@ public record Attendance(ClusterNodes cluster, Peers peers) {
 
   /** Counts the {@linkplain ClusterNodes#awaitedMembers awaited members} that are not peers. */
   public int missing() {
-    return Math.max(countAbsent(cluster.awaitedMembers()), awaitsCluster() ? 1 : 0);
+    return countAbsent(cluster.awaitedMembers());
   }
 
   /** Returns whether any member is not a peer, even one that is no longer awaited. */
   public boolean mayMemberReturn() {
-    return countAbsent(cluster.memberNames()) > 0 || awaitsCluster();
+    return countAbsent(cluster.memberNames()) > 0;
   }
 
   /** Returns whether a node is up, and about to become a peer. */
   public boolean expectsPeer() {
     return countAbsent(cluster.nodes()) > 0;
-  }
-
-  private boolean awaitsCluster() {
-    return cluster.clusterContact() == ClusterContact.AWAITED;
   }
 
   private int countAbsent(Set<String> names) {

@@ -112,7 +112,8 @@ class DisabledDocumentTest {
                         ? new Room(room)
                         : method.invoke(entries, args));
     var context =
-        new DocumentContext(limited, SHOP, _ -> true, _ -> false, NamedSecrets.NONE, data);
+        new DocumentContext(
+            limited, SHOP, _ -> true, _ -> false, NamedSecrets.NONE, data, Runnable::run);
     var store = new DocumentStore<>(new NoteKind(), context, _ -> {});
     store.open();
     return store;

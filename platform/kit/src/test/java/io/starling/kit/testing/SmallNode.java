@@ -459,7 +459,8 @@ public final class SmallNode
   /** Returns what the node gives its feature. */
   public FeatureContext context() {
     NamedSecrets named = namedSecrets();
-    DocumentContext documents = DocumentContext.of(secrets, MASTER, directory, named, null);
+    DocumentContext documents =
+        DocumentContext.of(secrets, MASTER, directory, named, null, Runnable::run);
     return new FeatureContext(
         cluster,
         this,

@@ -23,7 +23,7 @@ public final class Readiness {
   public enum State {
     /** Not all listeners are open. */
     STARTING("starting"),
-    /** Clients can connect, but would not find the cluster's users or routes. */
+    /** The listeners are open, but the node lacks the cluster's users or routes. */
     CONNECTING("joining"),
     /** The node serves clients, but replacing the next node could lose data. */
     REPLICATING("joining"),

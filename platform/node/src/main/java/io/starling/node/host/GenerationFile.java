@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,6 +20,12 @@ import java.util.regex.Pattern;
  * {@code restored ID MILLIS}. A cluster that was never restored has no file.
  */
 public final class GenerationFile {
+
+  /** Marks a data directory that started empty, until it has received its replicas. */
+  public static final String JOINING = "joining";
+
+  /** Marks a data directory that started empty, until it has met another member. */
+  public static final String NEVER_LINKED = "never-linked";
 
   private static final String NAME = "generation";
   private static final String EMPTY = "empty";
@@ -36,7 +43,9 @@ public final class GenerationFile {
     // A slow clock must not make the restore seem older than the cluster that made the backup.
     long since = Math.max(System.currentTimeMillis(), backupCreated.toEpochMilli());
     save(new Generation(Kind.RESTORED, new SecureRandom().nextLong(1, Long.MAX_VALUE), since));
-    Files.deleteIfExists(file.resolveSibling(MemberFile.NAME));
+    for (String name : List.of(MemberFile.NAME, JOINING, NEVER_LINKED)) {
+      Files.deleteIfExists(file.resolveSibling(name));
+    }
   }
 
   /** Replaces the file. */
