@@ -117,6 +117,7 @@ class NodeRemovalTest {
 
       try (EventNode b = onNewDisk("b").start(a)) {
         await().until(() -> !Files.exists(b.data.resolve("joining")));
+        assertThat(a.done("cluster members")).containsPattern("b +replaced").contains("forget ID");
         b.done("cluster leave");
         await().until(() -> !a.done("cluster members --json").contains("\"b\""));
       }

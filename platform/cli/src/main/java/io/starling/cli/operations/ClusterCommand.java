@@ -57,6 +57,11 @@ public final class ClusterCommand {
         terminal.print("this node is not in a cluster");
       } else {
         Table.aligned(rows(known, Instant.now()), terminal.width()).forEach(terminal::print);
+        if (known.stream().anyMatch(member -> isReplaced((Map<?, ?>) member))) {
+          terminal.print(
+              "A replaced member is a node's earlier disk. To remove it, run 'starling cluster"
+                  + " forget ID'.");
+        }
       }
     }
     return ExitCode.DONE;
@@ -130,6 +135,10 @@ public final class ClusterCommand {
   }
 
   /** Returns the members for people. */
+  private static boolean isReplaced(Map<?, ?> member) {
+    return Boolean.TRUE.equals(member.get("replaced"));
+  }
+
   private static List<List<String>> rows(List<?> members, Instant now) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("MEMBER", "STATE", "ADDRESS", "STARTED", "NOT LINKED TO", "ID"));
@@ -139,7 +148,7 @@ public final class ClusterCommand {
       rows.add(
           List.of(
               member.get("name") + (Boolean.TRUE.equals(member.get("self")) ? " *" : ""),
-              String.valueOf(member.get("state")),
+              isReplaced(member) ? "replaced" : String.valueOf(member.get("state")),
               text(member.get("address")),
               member.get("started_at") instanceof Long since
                   ? Ages.since(since, now) + " ago"
