@@ -47,6 +47,7 @@ class AttemptRulesTest {
   @TempDir private Path folder;
 
   private final List<Call> calls = new ArrayList<>();
+  private final List<Call> crashed = new ArrayList<>();
   private Consumer<Call> behavior = _ -> {};
   private Duration drainTimeout = Duration.ZERO;
   private int attempts = Engine.ATTEMPTS;
@@ -102,15 +103,13 @@ class AttemptRulesTest {
   @EnumSource
   void aPoisonJobFailsAloneAndItsNeighborsKeepAllTheirAttempts(Engine tested) throws Exception {
     start(tested, "1s");
-    int crashesTogether = Engine.ATTEMPTS + 1;
-    // After these crashes, each neighbor fails twice by itself.
+    // Apart from the crashes, each neighbor fails twice by itself.
     behavior =
         call -> {
           if (call.job == QUICK) {
             call.answer.complete(Answer.DONE);
           } else {
-            call.answerSoon(
-                callsOf(call.job).size() < crashesTogether + 3 ? Answer.ERROR : Answer.DONE);
+            call.answerSoon(answersTo(call.job) < 2 ? Answer.ERROR : Answer.DONE);
           }
         };
 
@@ -128,8 +127,7 @@ class AttemptRulesTest {
 
     awaitEnd(1);
     assertThat(crashes).isBetween(Engine.ATTEMPTS + 2, Engine.ATTEMPTS + 3);
-    assertThat(List.of(1, 2, 3))
-        .allSatisfy(job -> assertThat(callsOf(job)).hasSize(crashesTogether + 3));
+    assertThat(List.of(1, 2, 3)).allSatisfy(job -> assertThat(answersTo(job)).isEqualTo(3));
   }
 
   @ParameterizedTest
@@ -266,6 +264,7 @@ class AttemptRulesTest {
   }
 
   private void crashWorker() {
+    calls.stream().filter(call -> !call.answer.isDone()).forEach(crashed::add);
     process.kill();
     startWorker();
   }
@@ -300,6 +299,10 @@ class AttemptRulesTest {
 
   private List<Call> callsOf(long job) {
     return calls.stream().filter(call -> call.job == job).toList();
+  }
+
+  private long answersTo(long job) {
+    return callsOf(job).stream().filter(it -> it.answer.isDone() && !crashed.contains(it)).count();
   }
 
   private void awaitCalls(int count) {
