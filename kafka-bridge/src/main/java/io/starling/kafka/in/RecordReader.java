@@ -12,6 +12,7 @@ import io.starling.wamp.message.Untyped;
 import io.starling.wamp.serializer.ValueCodec;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class RecordReader {
 
   private static final List<String> VALUE = List.of("record", "value");
+
+  /** Schema Registry's serializers start a value with a zero byte and a four-byte schema id. */
+  private static final int SCHEMA_PREFIX = 5;
 
   private final Content content;
   private final Map<String, Object> broker;
@@ -77,7 +81,7 @@ public final class RecordReader {
     if (args == null && kwargs == null) {
       return codec == null || read.value() == null
           ? Payload.of(value(read.value(), _ -> {}))
-          : codec.argument(read.value());
+          : codec.argument(withoutSchemaId(read.value()));
     }
     Context counted = new Context(context, memory);
     return Payload.of(
@@ -125,8 +129,23 @@ public final class RecordReader {
       return null;
     }
     return codec != null
-        ? codec.read(encoded, memory)
+        ? codec.read(withoutSchemaId(encoded), memory)
         : content.format() == Content.Format.BINARY ? encoded : checkedText(encoded);
+  }
+
+  /** A number after the prefix is refused, because a short Avro value can look like one. */
+  private byte[] withoutSchemaId(byte[] value) {
+    if (content.format() != Content.Format.JSON || value.length <= SCHEMA_PREFIX || value[0] != 0) {
+      return value;
+    }
+    if ("{[\"".indexOf(value[SCHEMA_PREFIX]) < 0) {
+      throw new IllegalArgumentException(
+          "the value looks like Avro or Protobuf with Schema Registry's schema "
+              + ByteBuffer.wrap(value).getInt(1)
+              + ", which the node cannot decode; write the topic as JSON, or set encoding: binary"
+              + " and decode it in the receiver");
+    }
+    return Arrays.copyOfRange(value, SCHEMA_PREFIX, value.length);
   }
 
   private static String checkedText(byte[] encoded) {

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.DocumentText;
 import io.starling.documents.Findings;
+import io.starling.documents.expression.ExpressionException;
 import io.starling.kafka.link.TestConnections;
 import io.starling.kafka.rule.RuleDocument;
 import io.starling.kafka.rule.RuleReader;
+import io.starling.router.port.IngressEvent;
 import io.starling.router.port.Reservation;
 import io.starling.wamp.message.Receivers;
+import io.starling.wamp.serializer.PayloadReader;
+import io.starling.wamp.serializer.Serializers;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -30,14 +35,17 @@ class EventMakerTest {
   }
 
   private Receivers receivers(String options, String value) {
+    return event(options, value).options().receivers();
+  }
+
+  private IngressEvent event(String options, String value) {
     EventMaker maker =
         new EventMaker(
             read(options).incoming().getFirst(), "n", TestConnections.of("default", "n", Map.of()));
     try (Reservation memory = maker.memory()) {
-      return maker
-          .event(new ConsumerRecord<>("a", 0, 0, null, value.getBytes(UTF_8)), memory)
-          .options()
-          .receivers();
+      return maker.event(
+          new ConsumerRecord<>("a", 0, 0, null, value == null ? null : value.getBytes(UTF_8)),
+          memory);
     }
   }
 
@@ -52,6 +60,31 @@ class EventMakerTest {
 
     read(list + ": ");
     assertThat(findings.faults("")).singleElement().asString().contains(list);
+  }
+
+  private List<?> args(String options, String value) {
+    return new PayloadReader(Serializers.NESTING_LIMIT)
+        .args(event(options, value).payload(), _ -> {});
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "eligible_authid: '{{record.value.to}}'"})
+  void schemaRegistrysJsonIsReadAndItsOtherFormatsAreNamed(String options) {
+    String prefix = "\0\0\0\1\7";
+    assertThat(args(options, prefix + "{\"to\": \"a\"}")).isEqualTo(List.of(Map.of("to", "a")));
+
+    // Avro's string "ann" and its number 25, which looks like JSON, and a Protobuf message.
+    for (String value : List.of("\6ann", "2", "\0\10\1")) {
+      assertThatThrownBy(() -> args(options, prefix + value))
+          .hasMessageContainingAll("schema 263", "Avro or Protobuf", "encoding: binary");
+    }
+  }
+
+  @Test
+  void aTombstoneIsANullArgumentAndHasNoFields() {
+    assertThat(args("", null)).singleElement().isNull();
+    assertThatThrownBy(() -> args("retain: '{{record.value.keep}}'", null))
+        .isInstanceOf(ExpressionException.class);
   }
 
   @Test
