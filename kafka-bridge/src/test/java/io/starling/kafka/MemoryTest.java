@@ -7,12 +7,17 @@ import static org.awaitility.Awaitility.await;
 import io.starling.kafka.link.ProducerBuffer;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Reservation;
+import io.starling.router.port.ServiceCall;
+import io.starling.router.port.Services;
 import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** What waits for an unreachable broker stays within the node's memory. */
@@ -47,6 +52,45 @@ class MemoryTest {
       await().atMost(Duration.ofMinutes(2)).until(() -> router.measured("spooled") == 2);
       assertThat(router.budget.used()).isEqualTo(others.bytes());
     }
+  }
+
+  @Test
+  void callsThatTimeOutAreReleased() throws IOException {
+    try (LateBroker broker = new LateBroker();
+        BridgedRouter router = new BridgedRouter(broker.address())) {
+      router.load(
+          """
+          {id: ask, calls: [{match: {realm: realm1, procedure: com.ask},
+            action: {topic: asked, options: {timeout: 1}}, reply: {topic: answered}}]}
+          """);
+      Services.Service service =
+          await()
+              .until(
+                  () -> router.bridge().services().find(Uri.of("realm1"), Uri.of("com.ask")),
+                  Objects::nonNull);
+
+      List<WeakReference<ServiceCall>> calls = List.of(call(service), call(service));
+
+      await().until(() -> router.measured("call.timeouts") == 2);
+      await()
+          .pollInterval(Duration.ofMillis(500))
+          .until(
+              () -> {
+                System.gc();
+                return calls.stream().allMatch(call -> call.refersTo(null));
+              });
+    }
+  }
+
+  private static WeakReference<ServiceCall> call(Services.Service service) {
+    ServiceCall call =
+        (ServiceCall)
+            Proxy.newProxyInstance(
+                ServiceCall.class.getClassLoader(),
+                new Class<?>[] {ServiceCall.class},
+                (_, _, _) -> null);
+    service.handle(call);
+    return new WeakReference<>(call);
   }
 
   @Test

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -65,7 +65,7 @@ final class Exchange implements Services.Service, AutoCloseable {
 
   private final AtomicLong called = new AtomicLong();
   private final Map<String, Open> open = new ConcurrentHashMap<>();
-  private final ExecutorService sending;
+  private final ThreadPoolExecutor sending;
   private final Replies replies;
 
   Exchange(CallRule rule, Connection connection, Traffic traffic, String node) {
@@ -80,7 +80,12 @@ final class Exchange implements Services.Service, AutoCloseable {
             reply.error() == null ? List.of(reply.id()) : List.of(reply.id(), reply.error()),
             node);
     this.sending =
-        Executors.newSingleThreadExecutor(
+        new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
             Thread.ofVirtual().name("kafka-call-" + rule.document()).factory());
     this.replies = new Replies(rule.document(), connection, reply.topic(), this::replied);
   }
@@ -105,28 +110,35 @@ final class Exchange implements Services.Service, AutoCloseable {
     String id = own + called.incrementAndGet();
     CompletableFuture<Runnable> answer = new CompletableFuture<>();
     open.put(id, new Open(call, answer));
-    answer.completeOnTimeout(
-        () -> timedOut(call), rule.timeout().toMillis(), TimeUnit.MILLISECONDS);
     CompletableFuture<Void> _ =
         answer.thenAccept(
             given -> {
               open.remove(id);
               given.run();
             });
-    sending.execute(() -> ask(id, call));
+    Runnable request = () -> ask(id);
+    try {
+      sending.execute(request);
+    } finally { // A call that meets a closing rule must end too.
+      answer.completeOnTimeout(
+          () -> timedOut(call, request), rule.timeout().toMillis(), TimeUnit.MILLISECONDS);
+    }
   }
 
-  private void timedOut(ServiceCall call) {
+  private void timedOut(ServiceCall call, Runnable request) {
+    sending.remove(request); // The queue does not move until Kafka is reached.
     traffic.failed(Count.CALL_TIMEOUTS, call.procedure() + ": no reply in time");
     call.error(WampUris.TIMEOUT, "no reply from Kafka within " + rule.timeout().toMillis() + " ms");
   }
 
-  private void ask(String id, ServiceCall call) {
+  private void ask(String id) {
     try {
       replies.awaitStart();
-      if (!open.containsKey(id)) {
+      Open waiting = open.get(id);
+      if (waiting == null) {
         return; // Nobody waits any more.
       }
+      ServiceCall call = waiting.call;
       ProducerRecord<byte[], byte[]> request =
           requests.make(
               rule.request(),
