@@ -15,6 +15,7 @@ module io.starling.kafka.feature {
   requires transitive io.starling.wamp;
   requires info.picocli;
   requires io.starling.cli;
+  requires org.slf4j;
 
   exports io.starling.kafka.feature;
 }

@@ -3,6 +3,7 @@ package io.starling.kafka;
 import io.starling.documents.json.Json;
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.RuleKind;
+import io.starling.kafka.link.IgnoredProperties;
 import io.starling.kafka.rule.RuleReader;
 import io.starling.kit.document.Reading;
 import java.util.HashMap;
@@ -23,6 +24,11 @@ public final class KafkaBridgeProvider implements BrokerBridge.Provider {
   @Override
   public BrokerBridge open(BrokerBridge.Surroundings surroundings) {
     return new KafkaBridge(surroundings);
+  }
+
+  @Override
+  public Map<String, String> ignoredProperties(Map<String, String> properties) {
+    return IgnoredProperties.in(properties);
   }
 
   @Override

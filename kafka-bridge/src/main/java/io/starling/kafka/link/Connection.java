@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Connection implements AutoCloseable {
 
-  private static final Set<String> OF_PRODUCERS = withOwnClasses(ProducerConfig::configNames);
-  private static final Set<String> OF_CONSUMERS = withOwnClasses(ConsumerConfig::configNames);
+  static final Set<String> OF_PRODUCERS = withOwnClasses(ProducerConfig::configNames);
+  static final Set<String> OF_CONSUMERS = withOwnClasses(ConsumerConfig::configNames);
 
   /** The password in the property {@code sasl.jaas.config}. */
   private static final Pattern PASSWORD =
@@ -128,7 +128,6 @@ public final class Connection implements AutoCloseable {
   private Producer<byte[], byte[]> makeProducer() {
     outbound.requireOpen(KafkaException::new);
     Map<String, Object> settings = new HashMap<>();
-    settings.put(ProducerConfig.ACKS_CONFIG, "all");
     settings.put(ProducerConfig.LINGER_MS_CONFIG, "5");
     settings.put(ProducerConfig.BATCH_SIZE_CONFIG, String.valueOf(ProducerBuffer.BATCH_SIZE));
     // A broker that does not know a topic yet may refuse a batch and take the next one. It then
@@ -138,6 +137,7 @@ public final class Connection implements AutoCloseable {
     settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, "1000");
     settings.putAll(ofClient(OF_PRODUCERS, OF_CONSUMERS));
     settings.put(TokenLogin.OUTBOUND, outbound);
+    settings.put(ProducerConfig.ACKS_CONFIG, "all");
     settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, "true");
     return withOwnClasses(
         () -> new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()));

@@ -228,6 +228,16 @@ class KafkaLoginTest {
   }
 
   @Test
+  void withTlsThatOnlyThePropertiesAskFor() throws Exception {
+    String properties =
+        "{security.protocol: SASL_SSL, sasl.mechanism: PLAIN, ssl.truststore.type: PEM, ssl.truststore.location: %s}"
+            .formatted(directory.resolve("ca.pem"));
+
+    assertThat(write("TLS", PASSWORD, "mechanism: plain}\n      properties: " + properties))
+        .containsKey("offset");
+  }
+
+  @Test
   void withAProofOfThePassword() throws Exception {
     assertThat(write("SCRAM", PASSWORD, "}")).containsEntry("topic", "logins");
     assertThat(write("SCRAM", PASSWORD, "mechanism: scram-sha-256}")).containsKey("offset");

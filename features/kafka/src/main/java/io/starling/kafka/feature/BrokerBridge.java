@@ -43,6 +43,9 @@ public interface BrokerBridge extends Feature {
 
     /** Parses rules without a node, as if all connections and topic names were defined. */
     RuleKind.@Nullable Rules parse(Map<String, @Nullable Object> document, Reading reading);
+
+    /** Returns advice for each of a connection's properties that has no effect, by its name. */
+    Map<String, String> ignoredProperties(Map<String, String> properties);
   }
 
   /**

@@ -5,11 +5,18 @@ import io.starling.settings.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to Kafka: {@code kafka.clients.NAME}. */
 public record KafkaClientSettings(
-    @Key(doc = "Bootstrap brokers, such as `kafka1:9092`.") List<String> brokers,
+    @Key(
+            fallback = "[]",
+            doc =
+                "Bootstrap brokers, such as `kafka1:9092`. Required unless `properties` has"
+                    + " `bootstrap.servers`.")
+        List<String> brokers,
     @Key(
             unset = "not encrypted",
             doc = "TLS for broker connections. `{}` trusts the default certificate authorities.")
@@ -25,22 +32,53 @@ public record KafkaClientSettings(
     @Key(inline = true, doc = "The spool for events that wait while Kafka is unreachable.")
         SpoolSettings spool) {
 
-  /** Refuses passwords that would be shown. */
+  private static final String SERVERS = "bootstrap.servers";
+  private static final String PROTOCOL = "security.protocol";
+
+  /** Takes the settings that are missing from the properties. */
   public KafkaClientSettings {
-    brokers = List.copyOf(brokers);
-    properties = Map.copyOf(properties);
+    Map<String, String> shown = new TreeMap<>(properties);
+    login = LoginProperties.extract(shown, login);
+    properties = Map.copyOf(shown);
+    brokers = brokers.isEmpty() ? servers(properties) : List.copyOf(brokers);
     if (brokers.isEmpty()) {
       throw ConfigException.of("brokers", "must list at least one broker");
     }
-    for (String key : properties.keySet()) {
-      if (key.startsWith("sasl.") || key.contains("password") || key.startsWith("ssl.keystore")) {
-        throw ConfigException.of(
-            "properties",
-            key
-                + " cannot be set here, because it may hold a secret; use the sections 'login' and"
-                + " 'tls'");
-      }
-    }
+  }
+
+  private static List<String> servers(Map<String, String> properties) {
+    return Stream.of(properties.getOrDefault(SERVERS, "").split(","))
+        .map(String::strip)
+        .filter(server -> !server.isEmpty())
+        .toList();
+  }
+
+  /** A misspelled protocol also gets TLS, so that it cannot expose the password. */
+  private String protocol() {
+    boolean isPlain =
+        tls == null
+            && properties.getOrDefault(PROTOCOL, "").strip().matches("(?i)((SASL_)?PLAINTEXT)?");
+    return (login == null ? "" : "SASL_") + (isPlain ? "PLAINTEXT" : "SSL");
+  }
+
+  /** Returns advice for each property that another setting overrides, by its name. */
+  Map<String, String> overriddenProperties() {
+    Map<String, String> advice = new HashMap<>();
+    String protocol = protocol();
+    properties.forEach(
+        (key, value) -> {
+          if (key.equals(SERVERS) && !servers(properties).equals(brokers)) {
+            advice.put(key, "the setting 'brokers' overrides it");
+          } else if (key.equals(PROTOCOL) && !value.strip().equalsIgnoreCase(protocol)) {
+            advice.put(
+                key, "the connection uses " + protocol + "; check the sections 'login' and 'tls'");
+          } else if (key.startsWith("ssl.truststore.") && tls != null && tls.ca() != null) {
+            advice.put(key, "tls.ca overrides it");
+          } else if (key.startsWith("ssl.") && !protocol.endsWith("SSL")) {
+            advice.put(key, "the connection is not encrypted; add the section 'tls'");
+          }
+        });
+    return advice;
   }
 
   /** Returns the connection as the bridge takes it. */
@@ -50,9 +88,9 @@ public record KafkaClientSettings(
 
   private Map<String, String> library() {
     Map<String, String> library = new HashMap<>(properties);
-    library.put("bootstrap.servers", String.join(",", brokers));
-    library.put(
-        "security.protocol", (login == null ? "" : "SASL_") + (tls == null ? "PLAINTEXT" : "SSL"));
+    library.keySet().removeAll(overriddenProperties().keySet());
+    library.put(SERVERS, String.join(",", brokers));
+    library.put(PROTOCOL, protocol());
     if (tls != null) {
       library.putAll(tls.library());
     }

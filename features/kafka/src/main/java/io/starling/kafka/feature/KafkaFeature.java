@@ -25,11 +25,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The bridge to Kafka, which is loaded when a connection is configured. */
 public final class KafkaFeature implements Feature {
 
   static final String FOLDER = "kafka";
+
+  private static final Logger LOG = LoggerFactory.getLogger(KafkaFeature.class);
 
   private static final String TESTED_SHAPE =
       """
@@ -97,6 +101,7 @@ public final class KafkaFeature implements Feature {
       Path folder,
       Tracer tracer,
       BrokerBridge.Provider provider) {
+    settings.warnings(() -> provider).forEach(LOG::warn);
     BrokerBridge.Surroundings surroundings =
         new BrokerBridge.Surroundings(
             node.cluster().nodeName(),

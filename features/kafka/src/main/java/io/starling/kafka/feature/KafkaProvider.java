@@ -11,6 +11,7 @@ import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
 import io.starling.settings.Key;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -54,9 +55,11 @@ public final class KafkaProvider implements FeatureProvider<KafkaSettings> {
 
   @Override
   public List<String> check(KafkaSettings settings) {
-    return settings.clients().isEmpty()
-        ? List.of()
-        : new DocumentFiles("kafka.rules", settings.rules()).check(kinds().getFirst());
+    List<String> warnings = new ArrayList<>(settings.warnings(KafkaProvider::library));
+    if (!settings.clients().isEmpty()) {
+      warnings.addAll(new DocumentFiles("kafka.rules", settings.rules()).check(kinds().getFirst()));
+    }
+    return warnings;
   }
 
   private static RuleKind.@Nullable Rules parse(

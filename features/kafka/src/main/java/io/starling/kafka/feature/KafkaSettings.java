@@ -2,9 +2,12 @@ package io.starling.kafka.feature;
 
 import io.starling.settings.Key;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The section {@code kafka}: the bridge to Kafka. */
 public record KafkaSettings(
@@ -24,6 +27,24 @@ public record KafkaSettings(
     clients = Map.copyOf(clients);
     topics = Map.copyOf(topics);
     rules = List.copyOf(rules);
+  }
+
+  /** Returns a warning for each property that is not used as it is written. */
+  List<String> warnings(Supplier<BrokerBridge.Provider> library) {
+    List<String> warnings = new ArrayList<>();
+    clients.forEach(
+        (name, client) -> {
+          if (!client.properties().isEmpty()) {
+            Map<String, String> ignored = new HashMap<>(client.overriddenProperties());
+            ignored.putAll(library.get().ignoredProperties(client.properties()));
+            ignored.forEach(
+                (key, advice) ->
+                    warnings.add(
+                        "kafka.clients.%s.properties: %s is not used: %s"
+                            .formatted(name, key, advice)));
+          }
+        });
+    return warnings.stream().sorted().toList();
   }
 
   /** Returns the connections for the bridge. */
