@@ -358,11 +358,13 @@ final class Follower implements Listener {
 
   /** Tells somebody what is kept of a kind. */
   synchronized void follow(String kind, SecretStore.Follower follower) {
-    OfKind of = new OfKind(kind, follower);
-    secrets.add(of);
+    secrets.add(new OfKind(kind, follower));
     List<Entry> entries =
         store.view().entries().filter(entry -> entry.key().type().equals(kind)).toList();
-    tell(of, decoded(entries, entry -> new SecretStore.Kept(null, secret(entry))));
+    tell(
+        kind,
+        follower::changed,
+        decoded(entries, entry -> new SecretStore.Kept(null, secret(entry))));
   }
 
   SecretStore.@Nullable Entry find(Uri realm, String kind, String id) {
@@ -378,7 +380,8 @@ final class Follower implements Listener {
     }
     if (!changes.isEmpty()) {
       tell(
-          of,
+          of.kind,
+          commit.known() == null ? of.follower::changed : of.follower::caughtUp,
           decoded(changes, it -> new SecretStore.Kept(secret(it.before()), secret(it.after()))));
     }
   }
@@ -400,17 +403,18 @@ final class Follower implements Listener {
   }
 
   /** What a newer version has written, and this one cannot read, keeps nothing else back. */
-  private static void tell(OfKind of, List<SecretStore.Kept> kept) {
+  private static void tell(
+      String kind, SecretStore.Follower follower, List<SecretStore.Kept> kept) {
     try {
-      of.follower.changed(kept);
+      follower.changed(kept);
     } catch (IllegalArgumentException unknown) {
       if (kept.size() > 1) {
-        kept.forEach(each -> tell(of, List.of(each)));
+        kept.forEach(each -> tell(kind, follower, List.of(each)));
         return;
       }
       LOG.atError()
           .setCause(unknown)
-          .addKeyValue("kind", of.kind)
+          .addKeyValue("kind", kind)
           .log("this version cannot read data that another node or version has written");
     }
   }

@@ -84,7 +84,20 @@ final class TicketRevocations {
 
   /** Fills the table from the store, and follows all later changes. */
   void start(RealmKeys keys) {
-    secrets.follow(TicketForm.KIND, this::take);
+    secrets.follow(
+        TicketForm.KIND,
+        new SecretStore.Follower() {
+          @Override
+          public void changed(List<SecretStore.Kept> together) {
+            take(together, records::addRemovalsLater);
+          }
+
+          /** A ticket's successor, or the record of its logout, can be in another part. */
+          @Override
+          public void caughtUp(List<SecretStore.Kept> part) {
+            take(part, (_, _) -> {});
+          }
+        });
     secrets.follow(CookieCredential.KIND, this::takeLogins);
     secrets.follow(ALL_REVOKED, changes -> changes.forEach(this::takeAllRevoked));
     secrets.alongWith(this::follow);
@@ -161,7 +174,7 @@ final class TicketRevocations {
   }
 
   /** Takes what was changed at once. Who gets a ticket and loses others has them replaced. */
-  private void take(List<SecretStore.Kept> together) {
+  private void take(List<SecretStore.Kept> together, BiConsumer<Uri, Set<String>> recorder) {
     List<Ticket> gone = new ArrayList<>();
     List<Ticket> come = new ArrayList<>();
     for (SecretStore.Kept kept : together) {
@@ -179,7 +192,7 @@ final class TicketRevocations {
         ticket ->
             !ticket.expires().isAfter(now)
                 || come.stream().anyMatch(other -> TicketTable.haveOneOwner(ticket, other)));
-    tellRevoked(lost, records::addRemovalsLater);
+    tellRevoked(lost, recorder);
     for (Ticket ticket : come) {
       Stream.of(ticket.realm(), ticket.issuer())
           .distinct()

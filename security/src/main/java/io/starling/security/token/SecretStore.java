@@ -58,6 +58,11 @@ public interface SecretStore {
 
     /** Takes what was changed at once. It must not wait for anything. */
     void changed(List<Kept> together);
+
+    /** Takes a part of what this node has missed, which can contain only a part of a change. */
+    default void caughtUp(List<Kept> part) {
+      changed(part);
+    }
   }
 
   /** What one change keeps. */
