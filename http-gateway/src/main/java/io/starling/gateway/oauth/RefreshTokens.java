@@ -44,6 +44,7 @@ final class RefreshTokens {
   private static final String KIND = "refresh_token";
   private static final int ID_BYTES = 12;
   private static final int SECRET_BYTES = 32;
+  private static final int LASTING_RECORDS_MAX = 1_000;
 
   /** The start of a token: its family's id in Base64, and a dot. */
   private static final Pattern TOKEN = Pattern.compile("([\\w-]{" + ID_BYTES * 4 / 3 + "})\\.");
@@ -348,14 +349,19 @@ final class RefreshTokens {
 
   /**
    * Ends the family of a token that this node does not know, in case another node has just issued
-   * it. Any client can invent such tokens, so the record lasts only as long as an access token.
+   * it. Any client can invent such tokens, so above a limit for each realm, the record lasts only
+   * as long as an access token.
    */
   void revokeIfUnknown(Uri realm, String token) {
     Matcher parts = TOKEN.matcher(token);
     if (parts.lookingAt()
         && !families.containsKey(parts.group(1))
         && !revoked.contains(realm, parts.group(1))) {
-      revoked.revoke(realm, parts.group(1), clock.instant().plus(settings.accessToken()));
+      Instant soon = clock.instant().plus(settings.accessToken());
+      revoked.revoke(
+          realm,
+          parts.group(1),
+          revoked.hasAtLeast(LASTING_RECORDS_MAX, realm, soon) ? soon : latestExpiry());
     }
   }
 

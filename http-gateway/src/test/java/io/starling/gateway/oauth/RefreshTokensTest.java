@@ -235,4 +235,19 @@ class RefreshTokensTest {
           return true;
         });
   }
+
+  @Test
+  void unknownTokensAreRememberedAsLongAsTheyCanBeUsedUpToALimit() {
+    RefreshTokens tokens = at(START);
+
+    for (int token = 0; token < 1_010; token++) {
+      tokens.revokeIfUnknown(REALM, "%016d.secret".formatted(token));
+    }
+
+    Instant expiry = loginElsewhere("ann", START).issued.family().expires();
+    assertThat(secrets.all("revoked_token"))
+        .hasSize(1_010)
+        .filteredOn(record -> expiry.isBefore(record.expires()))
+        .hasSize(1_000);
+  }
 }

@@ -123,6 +123,15 @@ public final class RevokedTokens {
         || revoked.containsKey(new Name(realm, login(id)));
   }
 
+  /** Returns whether a realm has at least a number of revocations that last beyond a time. */
+  public boolean hasAtLeast(int count, Uri realm, Instant beyond) {
+    return revoked.entrySet().stream()
+            .filter(it -> it.getKey().realm.equals(realm) && it.getValue().isAfter(beyond))
+            .limit(count)
+            .count()
+        == count;
+  }
+
   /**
    * Revokes a token or a login.
    *
