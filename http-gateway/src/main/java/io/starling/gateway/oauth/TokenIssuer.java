@@ -6,6 +6,7 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.User;
 import io.starling.security.oauth.AccessTokens;
 import io.starling.security.oauth.RevokedTokens;
+import io.starling.security.token.CredentialResets;
 import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.Token;
@@ -41,6 +42,7 @@ public final class TokenIssuer {
   private final RealmKeys keys;
   private final TokenVerifier verifier;
   private final RevokedTokens revoked;
+  private final CredentialResets resets;
   private final RefreshTokens refreshTokens;
   private final OAuthTokenSettings settings;
   private final Clock clock;
@@ -58,6 +60,7 @@ public final class TokenIssuer {
     this.keys = keys;
     this.verifier = verifier;
     this.revoked = revoked;
+    this.resets = new CredentialResets(secrets);
     this.settings = settings;
     this.clock = clock;
     this.refreshTokens =
@@ -118,7 +121,8 @@ public final class TokenIssuer {
     claims.put("aud", List.of(realm.text()));
     claims.put("iat", now.getEpochSecond());
     claims.put("exp", now.plus(settings.accessToken()).getEpochSecond());
-    claims.put("jti", family.id() + "." + UUID.randomUUID());
+    claims.put(
+        "jti", family.id() + "." + UUID.randomUUID() + resets.mark(realm, family.username()));
     claims.put("client_id", family.client());
     claims.put("scope", scope);
     Map<String, Object> answer = new LinkedHashMap<>();

@@ -242,4 +242,21 @@ class ApiTokensTest {
     assertThat(stranger.body()).contains("\"error\":\"invalid_client\"");
     assertThat(granted("grant_type=client_credentials").get("refresh_token")).isNull();
   }
+
+  @Test
+  void aPasswordResetEndsTheAccessTokenOfADisplacedLogin() {
+    node.close();
+    node = GatewayNode.start(REALMS + "gateway: {oauth2: {logins-per-user: 1}}");
+    serve();
+    keeper.call("starling.api.load", SPECIFICATION).join();
+    String login = "grant_type=password&username=ann&password=";
+    String displaced = String.valueOf(granted(login + "open+sesame").get("access_token"));
+    granted(login + "open+sesame");
+    assertThat(node.login("com.market", bearer(displaced))).isEqualTo("welcome");
+
+    keeper.call("starling.user.change_password", "ann", "new secret").join();
+
+    assertThat(market(granted(login + "new+secret").get("access_token"))).startsWith("200 ");
+    assertThat(market(displaced)).startsWith("401 ");
+  }
 }

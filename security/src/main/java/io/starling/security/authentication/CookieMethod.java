@@ -76,9 +76,11 @@ final class CookieMethod implements Method {
     Claim claim = anonymous.of(login.authid());
     String role = claim.attempt().hello().authrole();
     String credential =
-        CookieLogins.CREDENTIAL_PREFIX
-            + login.id()
-            + (role == null || Roles.isAll(role) ? "" : " " + role);
+        login.kind() == Kind.STORED_USER
+            ? markedCredential(claim, login.authid(), login.id())
+            : CookieLogins.CREDENTIAL_PREFIX
+                + login.id()
+                + (role == null || Roles.isAll(role) ? "" : " " + role);
     Proof proof = new Proof(login.authextra(), credential, null, Set.of());
     if (login.kind() == Kind.STORED_USER) {
       return claim.proven(proof.limitedTo(login.roles()));
@@ -115,9 +117,18 @@ final class CookieMethod implements Method {
       return step;
     }
     String id = logins.remember(claim.realm(), cookies, accept.principal());
+    Principal who = accept.principal();
     return id == null
         ? step
-        : new Accept(accept.principal().withCredential(CookieLogins.CREDENTIAL_PREFIX + id));
+        : new Accept(who.withCredential(markedCredential(claim, who.authid(), id)));
+  }
+
+  /** The mark takes the place of the requested role, which is read only for OpenID logins. */
+  private String markedCredential(Claim claim, String authid, String login) {
+    return CookieLogins.CREDENTIAL_PREFIX
+        + login
+        + " "
+        + revoked.resets().mark(claim.realm().uri(), authid);
   }
 
   /**

@@ -173,7 +173,8 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
                 tickets.verifier(),
                 tickets.keys(),
                 loginServices.issuers(),
-                loginServices.revoked())));
+                loginServices.revoked(),
+                tickets.revoked().resets())));
   }
 
   /** The counts of logins. */

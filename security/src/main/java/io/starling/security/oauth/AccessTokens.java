@@ -2,6 +2,7 @@ package io.starling.security.oauth;
 
 import io.starling.security.directory.Realm;
 import io.starling.security.model.OAuthIssuer;
+import io.starling.security.token.CredentialResets;
 import io.starling.security.token.RealmKeys;
 import io.starling.security.token.Token;
 import io.starling.security.token.TokenException;
@@ -31,6 +32,7 @@ public final class AccessTokens {
   private final RealmKeys keys;
   private final Issuers issuers;
   private final RevokedTokens revoked;
+  private final CredentialResets resets;
 
   /**
    * Makes one.
@@ -39,7 +41,12 @@ public final class AccessTokens {
    * @param revoked which of the realms' own tokens have ended early
    */
   public AccessTokens(
-      TokenVerifier verifier, RealmKeys keys, Issuers issuers, RevokedTokens revoked) {
+      TokenVerifier verifier,
+      RealmKeys keys,
+      Issuers issuers,
+      RevokedTokens revoked,
+      CredentialResets resets) {
+    this.resets = resets;
     this.revoked = revoked;
     this.verifier = verifier;
     this.keys = keys;
@@ -98,16 +105,20 @@ public final class AccessTokens {
     return revoked.whileUnchanged(
         () ->
             own == null
-                || (!revoked.contains(realm, own.id())
+                || (!isRevoked(realm, bearer.authid(), own.id())
                     && keys.verifying(realm, own.keyId()) != null),
         work);
+  }
+
+  private boolean isRevoked(Uri realm, String authid, String id) {
+    return revoked.contains(realm, id) || resets.hasEnded(realm, authid, id);
   }
 
   private Bearer verify(Source source, String text) throws TokenException {
     Token token = verifier.verify(text, source);
     OAuthIssuer issuer = source.find(token.issuer());
     String id = token.id() == null ? token.issuer() + " " + token.expires() : token.id();
-    if (issuer == null && revoked.contains(source.realm.uri(), id)) {
+    if (issuer == null && isRevoked(source.realm.uri(), name(token, "sub"), id)) {
       throw TokenException.outdated("it was revoked");
     }
     if (issuer == null) {

@@ -5,12 +5,12 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.OwnToken;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.token.CookieCredential;
+import io.starling.security.token.CredentialResets;
 import io.starling.security.token.SecretStore;
 import io.starling.store.Insistence;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,6 @@ public final class RevokedCredentials {
   private static final Logger LOG = LoggerFactory.getLogger(RevokedCredentials.class);
 
   private static final String KIND = SecretStore.UNARCHIVED + "revocation";
-  private static final Duration KEPT_MAX = Duration.ofDays(30);
   private static final int RECORDS_PER_CHANGE = 1_000;
 
   // The starts of the records' names.
@@ -60,6 +59,7 @@ public final class RevokedCredentials {
   private final SecurityDirectory directory;
   private final ValidTickets valid;
   private final SecretStore secrets;
+  private final CredentialResets resets;
   private final Clock clock;
 
   /** A user's record has the first generation of tickets that it spares. Other records have 0. */
@@ -73,6 +73,8 @@ public final class RevokedCredentials {
     this.valid = valid;
     this.secrets = secrets;
     this.clock = clock;
+    this.resets = new CredentialResets(secrets);
+    resets.follow(directory, clock);
     secrets.follow(KIND, changes -> changes.forEach(this::take));
   }
 
@@ -102,7 +104,22 @@ public final class RevokedCredentials {
    * its session. Expiry, replacement and logout are not revocations.
    */
   public boolean contains(Uri realm, Principal who) {
-    return revocationsOf(realm, who).findAny().isPresent();
+    String credential = who.credential();
+    return revocationsOf(realm, who).findAny().isPresent()
+        || (credential != null
+            && Ticket.idOf(who) == null
+            && !who.rights().isVouched()
+            && resets.hasEnded(realm, who.authid(), credential));
+  }
+
+  /** Returns the records of changed passwords and keys. */
+  public CredentialResets resets() {
+    return resets;
+  }
+
+  /** Returns the generation in a user's record, or 0. */
+  long generationOf(Uri realm, String authid) {
+    return of(realm).getOrDefault(USER + authid, 0L);
   }
 
   /** Returns a session's groups, without those that its browser login has lost since. */
@@ -215,7 +232,11 @@ public final class RevokedCredentials {
     if (lacks(realm, name, generation)) {
       writing.putUnmetered(
           new SecretStore.Entry(
-              realm, KIND, name, Long.toString(generation), clock.instant().plus(KEPT_MAX)));
+              realm,
+              KIND,
+              name,
+              Long.toString(generation),
+              clock.instant().plus(CredentialResets.KEPT)));
     }
   }
 

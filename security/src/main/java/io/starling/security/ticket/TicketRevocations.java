@@ -101,6 +101,7 @@ final class TicketRevocations {
     secrets.follow(CookieCredential.KIND, this::takeLogins);
     secrets.follow(ALL_REVOKED, changes -> changes.forEach(this::takeAllRevoked));
     secrets.alongWith(this::follow);
+    secrets.alongWith((change, writing) -> followReset(change, writing, keys));
     keys.onRevoked(this::keyRevoked);
   }
 
@@ -130,21 +131,25 @@ final class TicketRevocations {
         writing -> {
           List<Ticket> good = valid.of(realm, authid);
           good.forEach(ticket -> end(writing, ticket));
-          List<Uri> realms = realmsOfUser(realm, authid);
-          if (!realms.isEmpty()) {
-            long next = Math.max(clock.millis(), generation(realm, authid) + 1);
-            realms.forEach(
-                each -> records.add(writing, each, RevokedCredentials.USER + authid, next));
-            writing.putUnmetered(
-                new SecretStore.Entry(
-                    realm,
-                    ALL_REVOKED,
-                    authid,
-                    Long.toString(next),
-                    clock.instant().plus(settings.maxExpiryTime())));
-          }
+          addNotice(writing, realm, authid);
           return good.size();
         });
+  }
+
+  /** Revokes the tickets of a user that this node no longer stores, or does not store yet. */
+  private void addNotice(SecretStore.Writing writing, Uri realm, String authid) {
+    List<Uri> realms = realmsWithAccount(realm, authid).map(Realm::uri).toList();
+    if (!realms.isEmpty()) {
+      long next = Math.max(clock.millis(), generation(realm, authid) + 1);
+      realms.forEach(each -> records.add(writing, each, RevokedCredentials.USER + authid, next));
+      writing.putUnmetered(
+          new SecretStore.Entry(
+              realm,
+              ALL_REVOKED,
+              authid,
+              Long.toString(next),
+              clock.instant().plus(settings.maxExpiryTime())));
+    }
   }
 
   /** Returns the end of a new ticket's id; empty if the user has no notice. */
@@ -166,11 +171,17 @@ final class TicketRevocations {
 
   private long generation(Uri realm, String authid) {
     return Stream.concat(
-            realmsOfUser(realm, authid).stream(), Stream.ofNullable(valid.ssoOf(realm)))
-        .flatMap(each -> Stream.ofNullable(secrets.find(each, ALL_REVOKED, authid)))
-        .mapToLong(notice -> Long.parseLong(notice.value()))
+            realmsWithAccount(realm, authid).map(Realm::uri), Stream.ofNullable(valid.ssoOf(realm)))
+        .mapToLong(each -> generationIn(each, authid))
         .max()
         .orElse(0);
+  }
+
+  /** A record that a task needs can outlast its notice. */
+  private long generationIn(Uri realm, String authid) {
+    SecretStore.Entry notice = secrets.find(realm, ALL_REVOKED, authid);
+    return Math.max(
+        notice == null ? 0 : Long.parseLong(notice.value()), records.generationOf(realm, authid));
   }
 
   /** Takes what was changed at once. Who gets a ticket and loses others has them replaced. */
@@ -236,16 +247,21 @@ final class TicketRevocations {
 
   /** Returns where a user's tickets can be used. All sessions of a disabled user end anyway. */
   private List<Uri> realmsOfUser(Uri uri, String authid) {
+    return realmsWithAccount(uri, authid)
+        .filter(each -> Stream.ofNullable(each.user(authid)).anyMatch(each::isEnabled))
+        .map(Realm::uri)
+        .toList();
+  }
+
+  private Stream<Realm> realmsWithAccount(Uri uri, String authid) {
     Realm realm = directory.realm(uri);
     User user = realm == null ? null : realm.user(authid);
     Uri keeper = user == null ? ValidTickets.ssoUri(realm) : user.ssoRealmUri();
     return Stream.concat(
             Stream.ofNullable(realm),
             directory.relyingOn(keeper == null ? uri : keeper, authid).stream())
-        .filter(each -> Stream.ofNullable(each.user(authid)).anyMatch(each::isEnabled))
-        .map(Realm::uri)
-        .distinct()
-        .toList();
+        .filter(each -> each.user(authid) instanceof User account && each.keeper(account) != null)
+        .distinct();
   }
 
   /** A descendant is only logged out, because its ancestor's record decides about its work. */
@@ -425,6 +441,20 @@ final class TicketRevocations {
               .forEach(remove);
         }
       }
+    }
+  }
+
+  /**
+   * A notice reaches all realms of a single sign-on user, so only the realm with the password
+   * writes one. Realms without signing keys have never issued a ticket.
+   */
+  private void followReset(Change change, SecretStore.Writing writing, RealmKeys keys) {
+    if (change instanceof Change.UserChanged user
+        && user.changesCredentials()
+        && Objects.requireNonNull(user.before()).ssoRealmUri() == null
+        && realmsWithAccount(user.realm(), user.username())
+            .anyMatch(realm -> !keys.of(realm.uri()).isEmpty())) {
+      addNotice(writing, user.realm(), user.username());
     }
   }
 

@@ -22,6 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What revokes a ticket, and how revocations are recorded. */
 class TicketRevocationTest extends TicketsFixture {
@@ -307,5 +309,42 @@ class TicketRevocationTest extends TicketsFixture {
 
     await().until(() -> !records.contains(SHOP, session(issued.get(0))));
     assertThat(issued.subList(1, 3)).allMatch(each -> records.contains(SHOP, session(each)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aResetRevokesReplacedAndLoggedOutTicketsButNoLaterOne(boolean isEnabled) {
+    tickets.revoked().recordIn(SHOP::equals);
+    Map.of("bob", SHOP, "ann", SSO)
+        .forEach(
+            (user, keeper) -> {
+              Tickets.Issued replaced = issue(user, TicketScope.LOCAL);
+              Tickets.Issued loggedOut = issue(user, TicketScope.LOCAL);
+              tickets.logOut(loggedOut.ticket());
+              User reset = User.of(user).withAuthorizedKeys(Set.of("a".repeat(64)));
+
+              directory.putUser(keeper, User.of(user).withEnabled(isEnabled));
+              directory.putUser(keeper, reset.withEnabled(isEnabled));
+              directory.putUser(keeper, reset);
+              Tickets.Issued atOnce = issue(user, TicketScope.LOCAL); // The clock stands still.
+
+              assertThat(List.of(replaced, loggedOut))
+                  .allMatch(it -> tickets.revoked().contains(SHOP, session(it)));
+              assertThat(tickets.of(SHOP, user)).containsExactly(atOnce.ticket());
+              issue(user, TicketScope.LOCAL);
+              assertThat(tickets.revoked().contains(SHOP, session(atOnce))).isFalse();
+            });
+  }
+
+  @Test
+  void aRecordThatOutlastsItsNoticeSparesLaterTickets() {
+    tickets.revoked().recordIn(SHOP::equals);
+    tickets.revokeAll(SHOP, "bob");
+    withhold(secrets.find(SHOP, "unarchived_ticket_generation", "bob"));
+
+    Principal replaced = session(issue("bob", TicketScope.LOCAL));
+    issue("bob", TicketScope.LOCAL);
+
+    assertThat(tickets.revoked().contains(SHOP, replaced)).isFalse();
   }
 }

@@ -153,4 +153,31 @@ class TaskRolesTest {
   private static Client external(String user, String roles) {
     return new Client(node.join("portal", Authentication.ticket(user, roles)));
   }
+
+  @Test
+  void aPasswordResetEndsTheTasksOfAReplacedTicket() {
+    admin
+        .call(
+            "starling.user.add",
+            "shop",
+            Map.of("username", "tom", "password", "secret", "groups", List.of("staff")))
+        .join();
+    String byPassword = Client.of(node, "tom").start("app.waiting");
+    String before = tomWithTicket("secret").start("app.waiting");
+    tomWithTicket("secret");
+
+    admin.call("starling.user.change_password", "shop", "tom", "new secret").join();
+    String after = tomWithTicket("new secret").start("app.waiting");
+
+    Client tom = tomWithTicket("new secret");
+    assertThat(tom.awaitState(before, "failed").toString()).contains("was revoked");
+    Client.of(node, "worker").wamp().register("app.waiting", _ -> "done").join();
+    tom.awaitState(after, "completed");
+    tom.awaitState(byPassword, "completed");
+  }
+
+  private static Client tomWithTicket(String password) {
+    return new Client(
+        node.join("shop", Authentication.ticket("tom", node.ticket("shop", "tom", password))));
+  }
 }
