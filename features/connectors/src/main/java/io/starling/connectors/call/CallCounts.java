@@ -43,6 +43,10 @@ public final class CallCounts {
     service.succeeded();
   }
 
+  void postponed() {
+    inFlight.decrementAndGet();
+  }
+
   /** Counts an error of the caller, which says nothing about the service. */
   void failed() {
     inFlight.decrementAndGet();

@@ -11,6 +11,7 @@ import io.starling.connectors.document.Procedure;
 import io.starling.connectors.oauth.AccessTokens;
 import io.starling.connectors.request.RequestTemplate.Filled;
 import io.starling.kit.http.TokenSource;
+import io.starling.kit.http.Unreachable;
 import io.starling.kit.http.Upstreams;
 import io.starling.kit.http.Upstreams.Response;
 import io.starling.kit.session.SessionPool;
@@ -243,6 +244,12 @@ final class ConnectorCall {
   }
 
   private void fail(Throwable cause) {
+    if (procedure.isWebhook() && cause instanceof Unreachable unsent && unsent.isBreakerOpen()) {
+      release();
+      connector.postpone(call, unsent);
+      return;
+    }
+
     Failure failure =
         isAborted
             ? new Failure(WampUris.CANCELED, "the call has ended", dispatched)
@@ -255,10 +262,14 @@ final class ConnectorCall {
     }
   }
 
-  private void ended(@Nullable Failure failure) {
+  private void release() {
     memory.close();
     connector.share().remove(shared);
     shared = 0;
+  }
+
+  private void ended(@Nullable Failure failure) {
+    release();
     connector.ended(failure);
     binding.ended(call, Duration.ofNanos(System.nanoTime() - startNanos), received, failure);
   }

@@ -8,6 +8,7 @@ import io.starling.connectors.oauth.AccessTokens;
 import io.starling.connectors.oauth.TokenEndpoint;
 import io.starling.kit.Messaging;
 import io.starling.kit.document.Document;
+import io.starling.kit.http.Unreachable;
 import io.starling.kit.http.Upstreams;
 import io.starling.kit.report.Evidence;
 import io.starling.kit.report.LossCause;
@@ -20,6 +21,7 @@ import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services.Service;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,6 +151,12 @@ public final class RunningConnector implements AutoCloseable {
       losses.count(subject(), FULL, 1);
     }
     call.decline(WampUris.UNAVAILABLE, FULL.text());
+  }
+
+  /** Declines a webhook's admitted call, so that its event uses up no attempt. */
+  void postpone(ServiceCall call, Unreachable cause) {
+    counts.postponed();
+    call.decline(WampUris.UNAVAILABLE, redact(FailureText.of(cause)));
   }
 
   /** Counts the end of a call that was admitted. */

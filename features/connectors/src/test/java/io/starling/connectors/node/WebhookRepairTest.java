@@ -8,6 +8,9 @@ import io.starling.client.CallRequest;
 import io.starling.connectors.node.RecordingService.Request;
 import io.starling.connectors.node.RecordingService.Response;
 import io.starling.kit.http.WebhookSignature;
+import io.starling.kit.unruly.Manner;
+import io.starling.kit.unruly.Page;
+import io.starling.kit.unruly.UnrulyService;
 import io.starling.node.testing.Commands;
 import io.starling.testing.FullTier;
 import java.io.IOException;
@@ -94,6 +97,25 @@ class WebhookRepairTest {
     awaitDelivery("orders");
     assertThat(attempts("orders").stream().map(row -> row.get("attempt")).toList())
         .isEqualTo(List.of(2L, 1L));
+  }
+
+  @Test
+  void anOpenCircuitBreakerUsesUpNoAttempt() throws IOException {
+    try (UnrulyService receiver = UnrulyService.of(_ -> Page.text(""))) {
+      site.administer(
+          "webhook.add", "shop", Map.of("name", "cut", "topic", "com.cut", "url", receiver.url()));
+      receiver.behave(Manner.CLOSED_BEFORE);
+      for (int failure = 0; failure < 5; failure++) {
+        site.administer("webhook.test", "shop", "cut");
+      }
+      receiver.behave(Manner.HONEST);
+
+      site.client.publish("com.cut", 1).join();
+
+      awaitDelivery("cut");
+      assertThat(attempts("cut").getFirst().get("attempt")).isEqualTo(1L);
+      assertThat(attempts("cut")).hasSize(6);
+    }
   }
 
   @Test

@@ -37,8 +37,7 @@ final class Breakers {
     Failing service = failing.isEmpty() ? null : failing.get(upstream.authority());
     return service == null || service.breaker.admit(nanoTime.getAsLong())
         ? null
-        : new Unreachable(
-            "the circuit breaker is open: " + FailureText.of(service.cause), service.cause);
+        : Unreachable.breakerOpen(service.cause);
   }
 
   void failed(Upstream upstream, Throwable cause) {

@@ -12,7 +12,6 @@ import io.starling.kit.http.Upstreams.Request;
 import io.starling.kit.http.Upstreams.Response;
 import io.starling.transport.IoBackend;
 import io.starling.wamp.retry.Backoff;
-import io.starling.wamp.text.FailureText;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -142,7 +141,7 @@ final class Exchange implements UpstreamConnection.Outcome {
     } else if (!dialed.isCancelled()) {
       Throwable cause = dialed.cause();
       client.connectionFailed(upstream, cause);
-      retryOrFail(isSent ? cause : new Unreachable(FailureText.of(cause), cause));
+      retryOrFail(isSent ? cause : Unreachable.notConnected(cause));
     }
   }
 
