@@ -79,12 +79,7 @@ final class TaskReports {
 
   private static Stream<Status> statusesOf(RealmTasks tasks) {
     return tasks.census().procedures().entrySet().stream()
-        .map(
-            row ->
-                new Status(
-                    new Subject(tasks.realm(), "task", row.getKey()),
-                    row.getValue().state(),
-                    row.getValue().problem()))
+        .map(row -> row.getValue().statusOf(new Subject(tasks.realm(), "task", row.getKey())))
         .sorted(Comparator.comparing(Status::state).reversed())
         .limit(ROWS_PER_REALM);
   }

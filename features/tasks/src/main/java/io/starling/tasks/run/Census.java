@@ -1,16 +1,21 @@
 package io.starling.tasks.run;
 
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
+import io.starling.kit.report.Subject;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Mandate;
 import io.starling.tasks.state.Phase;
 import io.starling.tasks.state.Task;
 import io.starling.tasks.state.TaskState;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,9 +39,6 @@ public record Census(
   /** A task that has failed this often suggests more than a brief fault. */
   private static final int REPEATED_FAILURES = 3;
 
-  /** How long a completed task shows that its procedure works. */
-  private static final long PROGRESS_MILLIS = 60_000;
-
   private static final String KEEPS_FAILING =
       "attempts keep failing, and no task has completed in the last minute; 'starling task inspect'"
           + " shows a waiting task's last error";
@@ -45,11 +47,14 @@ public record Census(
   public static final class Row {
 
     private final Map<Phase, Long> counts = new EnumMap<>(Phase.class);
-    private String problem = "";
+
+    /** How long the oldest task has been due, for each reason to wait. */
+    private final Map<Obstacle, Long> waitMillis = new EnumMap<>(Obstacle.class);
+
+    private final Evidence evidence = new Evidence();
     private long blockedMillis;
-    private boolean isHeld;
+    private long sinceAttemptEnded = Long.MAX_VALUE;
     private long failingRepeatedly;
-    private boolean hasProgress;
     private long unread;
     private @Nullable TaskState firstUnread;
 
@@ -59,12 +64,32 @@ public record Census(
 
     /** Returns why tasks are blocked; empty if none is. */
     public String problem() {
-      return problem.isEmpty() && keepsFailing() ? KEEPS_FAILING : problem;
+      return Objects.requireNonNullElse(evidence.problem(), "");
     }
 
-    /** A running attempt may be long or may hang, so it outweighs only one failing task. */
-    private boolean keepsFailing() {
-      return !hasProgress && failingRepeatedly > count(Phase.RUNNING);
+    /** Adds the facts that depend on all of the procedure's tasks. */
+    private void complete(boolean isHeld) {
+      evidence.paused(isHeld).items(count(Phase.WAITING) + count(Phase.RUNNING));
+      waitMillis.keySet().removeIf(this::isLackOfCapacity);
+      waitMillis.forEach(
+          (obstacle, millis) -> {
+            if (obstacle.isBlocking()) {
+              evidence.obstacle(obstacle.message);
+            } else { // A task's turn may have come only with the end of the last attempt.
+              evidence.waiting(
+                  Duration.ofMillis(Math.min(millis, sinceAttemptEnded)), obstacle.message);
+            }
+          });
+      blockedMillis = evidence.problem() == null ? 0 : Collections.max(waitMillis.values());
+
+      // A running attempt may be long or may hang, so it outweighs only one failing task.
+      evidence.retrying(failingRepeatedly > count(Phase.RUNNING) ? KEEPS_FAILING : null);
+    }
+
+    private boolean isLackOfCapacity(Obstacle obstacle) {
+      return obstacle == Obstacle.WORKERS_BUSY
+          || obstacle == Obstacle.CONCURRENCY
+          || (obstacle == Obstacle.QUEUED && count(Phase.RUNNING) > 0);
     }
 
     /** Returns how long the oldest blocked task has been due. */
@@ -90,16 +115,12 @@ public record Census(
       }
     }
 
-    public Status.State state() {
-      if (isHeld) {
-        return Status.State.PAUSED;
-      }
-      if (!problem().isEmpty()) {
-        return Status.State.BLOCKED;
-      }
-      return count(Phase.WAITING) + count(Phase.RUNNING) > 0
-          ? Status.State.FLOWING
-          : Status.State.IDLE;
+    public Status statusOf(Subject subject) {
+      return evidence.statusOf(subject);
+    }
+
+    Status.State state() {
+      return evidence.state();
     }
 
     Map<String, Object> view(String procedure, String node) {
@@ -137,21 +158,22 @@ public record Census(
       if (phase == Phase.WAITING && state.failures() >= REPEATED_FAILURES) {
         row.failingRepeatedly++;
       }
-      row.hasProgress |= phase == Phase.COMPLETED && now - state.updated() < PROGRESS_MILLIS;
+      if (phase == Phase.COMPLETED) {
+        row.evidence.completed(Duration.ofMillis(now - state.updated()));
+      }
+      if (phase != Phase.RUNNING && state.attempt() > 0) {
+        row.sinceAttemptEnded = Math.min(row.sinceAttemptEnded, now - state.updated());
+      }
       if (state.isUnreadFailure() && now - state.updated() >= UNREAD_MILLIS) {
         row.addUnread(state, context.application());
       }
       if (phase == Phase.WAITING && state.due() <= now) {
         Obstacle obstacle =
             obstacles.computeIfAbsent(state.mandate(), _ -> dispatcher.obstacleOf(state));
-        if (obstacle.isBlocking()) {
-          row.problem = obstacle.message;
-          row.blockedMillis =
-              Math.max(row.blockedMillis, now - Math.max(state.due(), state.updated()));
-        }
+        row.waitMillis.merge(obstacle, now - Math.max(state.due(), state.updated()), Math::max);
       }
     }
-    rows.forEach((procedure, row) -> row.isHeld = context.application().isHeld(Uri.of(procedure)));
+    rows.forEach((procedure, row) -> row.complete(context.application().isHeld(Uri.of(procedure))));
     long bytes = context.table().usage().disk();
     return new Census(
         rows,
