@@ -11,6 +11,9 @@ public sealed interface AmqpEvent {
   /** A message that no queue has taken. Its confirm follows. */
   record Returned(AmqpMessage message) implements AmqpEvent {}
 
+  /** Precedes a delivery, before its body is read. A body that will be skipped has the size 0. */
+  record Announced(long headerSize, long bodySize) implements AmqpEvent {}
+
   /**
    * A message from a queue.
    *

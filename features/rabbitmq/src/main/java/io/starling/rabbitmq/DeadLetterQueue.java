@@ -101,7 +101,10 @@ final class DeadLetterQueue {
             throw new AmqpException("the queue was deleted", false);
         case AmqpEvent.Closed(AmqpException cause) -> throw cause;
         case null -> throw new AmqpException("RabbitMQ did not confirm the message", false);
-        case AmqpEvent.Returned _, AmqpEvent.Blocked _, AmqpEvent.Delivered _ -> {}
+        case AmqpEvent.Returned _,
+            AmqpEvent.Blocked _,
+            AmqpEvent.Announced _,
+            AmqpEvent.Delivered _ -> {}
       }
     }
   }

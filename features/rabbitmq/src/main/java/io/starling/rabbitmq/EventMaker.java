@@ -52,6 +52,13 @@ final class EventMaker {
             .anyMatch(it -> it != null && it.needs(List.of("message", "body")));
   }
 
+  /** Returns whether an event can keep the parsed body of its message. */
+  boolean keepsValues() {
+    return needsBody
+        && mapping.encoding() == Rule.Encoding.JSON
+        && (mapping.args() != null || mapping.kwargs() != null);
+  }
+
   /**
    * Converts a message.
    *

@@ -4,7 +4,6 @@ import io.starling.kit.report.Evidence;
 import io.starling.rabbitmq.AmqpEvent.Delivered;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.RefusalKind;
-import io.starling.router.port.Reservation;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.uri.Uri;
@@ -12,10 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Random;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,9 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Receiver extends Link {
   private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
-
-  /** Accounts for the properties and headers of a message. */
-  private static final int OVERHEAD_BYTES = 512;
 
   private static final long ROOM_CHECK_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -61,28 +54,6 @@ final class Receiver extends Link {
     record Processed(Delivered delivery) implements Pending {}
   }
 
-  /** The deliveries of one connection. Its reading thread waits while they fill the buffer. */
-  private final class Inbox {
-    final Queue<AmqpEvent> events = new ConcurrentLinkedQueue<>();
-    final Semaphore room = new Semaphore(rule.buffer());
-    volatile boolean isClosed;
-
-    void add(AmqpEvent event) {
-      if (event instanceof Delivered delivery && !isClosed) {
-        room.acquireUninterruptibly(weight(delivery));
-      }
-      if (!isClosed) {
-        events.add(event);
-        wake();
-      }
-    }
-
-    void close() {
-      isClosed = true;
-      room.release(rule.buffer() - room.availablePermits());
-    }
-  }
-
   private final Rule.In entry;
   private final EventMaker maker;
   private final QueueProgress progress;
@@ -94,6 +65,7 @@ final class Receiver extends Link {
   /** Whether RabbitMQ is known to keep the messages that the current connection rejects. */
   private boolean hasDeadLetters;
 
+  private volatile @Nullable Inbox latestInbox;
   private volatile @Nullable String refusal;
   private volatile int inFlight;
   private volatile long batchStart;
@@ -119,6 +91,12 @@ final class Receiver extends Link {
       Duration age = Duration.ofNanos(System.nanoTime() - batchStart);
       evidence.waiting(age, "a slow disk or subscriber has blocked the queue's messages");
     }
+    Inbox inbox = latestInbox;
+    Duration wait = inbox == null ? null : inbox.budgetWait();
+    if (wait != null) {
+      evidence.waiting(
+          wait, "the realm's share of limits.memory-budget has had no room for the next message");
+    }
     return evidence;
   }
 
@@ -137,7 +115,8 @@ final class Receiver extends Link {
   }
 
   private void connectAndConsume() throws AmqpException, InterruptedException {
-    Inbox inbox = new Inbox();
+    Inbox inbox = new Inbox(rule.readAhead(), rule.memory(), maker.keepsValues(), this::wake);
+    latestInbox = inbox;
     try (AmqpChannel channel = broker.open(connectionName(), bodyMax(), inbox::add)) {
       try {
         hasDeadLetters = declare(channel);
@@ -173,7 +152,11 @@ final class Receiver extends Link {
     connected();
     while (!isStopping()) {
       if (!takeBatch(channel, inbox)) {
-        long patience = stream == null ? Long.MAX_VALUE : stream.nanosLeft(System.nanoTime());
+        // A stream whose next message waits for memory is not silent.
+        long patience =
+            stream == null || !inbox.isEmpty()
+                ? Long.MAX_VALUE
+                : stream.nanosLeft(System.nanoTime());
         if (patience <= 0) {
           throw rewound("the stream does not contain the saved offset");
         }
@@ -197,10 +180,6 @@ final class Receiver extends Link {
 
   private long bodyMax() {
     return Math.min(rule.messaging().messageSize(), rule.memory().itemLimit());
-  }
-
-  private int weight(Delivered delivery) {
-    return Math.min(delivery.message().body().length + OVERHEAD_BYTES, rule.buffer());
   }
 
   /**
@@ -244,13 +223,12 @@ final class Receiver extends Link {
   private boolean takeBatch(AmqpChannel channel, Inbox inbox)
       throws AmqpException, InterruptedException {
     List<Pending> batch = new ArrayList<>();
-    int weight = 0;
-    for (AmqpEvent event = inbox.events.poll(); event != null; event = inbox.events.poll()) {
+    List<AmqpEvent> arrived = inbox.take();
+    for (AmqpEvent event : arrived) {
       if (event instanceof AmqpEvent.Closed(AmqpException cause)) {
         throw cause;
       }
       if (event instanceof Delivered delivery) {
-        weight += weight(delivery);
         Pending pending = convert(delivery);
         if (pending instanceof Pending.Unfit && stream == null) { // An offset moves in order.
           settle(channel, pending);
@@ -260,13 +238,10 @@ final class Receiver extends Link {
       }
     }
     if (!batch.isEmpty()) {
-      try (Reservation memory = rule.memory().open()) {
-        memory.resize(weight);
-        publish(channel, batch);
-      }
+      publish(channel, batch);
     }
-    inbox.room.release(weight);
-    return weight > 0;
+    inbox.releaseTaken();
+    return !arrived.isEmpty();
   }
 
   private Pending convert(Delivered delivery) throws AmqpException {

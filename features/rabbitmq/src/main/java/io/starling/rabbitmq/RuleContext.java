@@ -36,6 +36,7 @@ record RuleContext(
     Subject subject,
     RealmMark mark,
     RuleCounts counts,
+    ReadAhead readAhead,
     int buffer) {
 
   /** Far below the 30 minutes after which RabbitMQ closes a channel that does not acknowledge. */

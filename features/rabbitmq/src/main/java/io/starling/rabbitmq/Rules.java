@@ -53,6 +53,7 @@ final class Rules implements DocumentHandler<Rule> {
   private final RealmBindings<Rule> bindings;
   private final LiveEvents liveEvents;
   private final Clearings clearings;
+  private final ReadAhead readAhead;
   private final Map<Subject, RuleCounts> counts = new ConcurrentHashMap<>();
   private final CompletableFuture<Router> router = new CompletableFuture<>();
   private boolean isRunning; // Guarded by this.
@@ -75,6 +76,7 @@ final class Rules implements DocumentHandler<Rule> {
     this.bindings =
         new RealmBindings<>(RuleKind.NAME, realms.documents(), it -> List.of(it.realm()));
     this.liveEvents = new LiveEvents(realms.losses(), loginSecret, messaging, this::countEcho);
+    this.readAhead = new ReadAhead(messaging.budget(), settings.buffer().toIntBytes());
     this.clearings = new Clearings(realms);
     this.runner = new JobRunner<>(cluster, realms, RuleKind.NAME, null, this::run);
     this.documents = new DocumentStore<>(new RuleKind(), realms.documents(), this);
@@ -121,6 +123,7 @@ final class Rules implements DocumentHandler<Rule> {
             subject(document),
             RealmMark.of(loginSecret, rule.realm()),
             counts(document),
+            readAhead,
             settings.buffer().toIntBytes());
     return new RuleJob(rule, context, brokers.get(rule.connection()), checkpoint);
   }

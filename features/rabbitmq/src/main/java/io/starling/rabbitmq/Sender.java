@@ -269,7 +269,7 @@ final class Sender extends Link {
         case AmqpEvent.Closed(AmqpException cause) -> {
           return cause;
         }
-        case AmqpEvent.Blocked _, AmqpEvent.Delivered _ -> {}
+        case AmqpEvent.Blocked _, AmqpEvent.Announced _, AmqpEvent.Delivered _ -> {}
       }
     }
     return null;

@@ -28,6 +28,11 @@ final class BodyLimit {
     return latestSize;
   }
 
+  /** Returns how many bytes of the latest message's body are read into memory. */
+  long keptSize() {
+    return latestSize > bodyMax ? 0 : latestSize;
+  }
+
   /** Returns the frame for the library; null to drop it. */
   @Nullable Frame filter(Frame frame) {
     if (frame.getType() == AMQP.FRAME_HEADER) {

@@ -1,12 +1,15 @@
 package io.starling.rabbitmq.library;
 
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.WriteListener;
 import com.rabbitmq.client.impl.AMQConnection;
 import com.rabbitmq.client.impl.Frame;
 import com.rabbitmq.client.impl.FrameHandler;
+import io.starling.rabbitmq.AmqpEvent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.SocketException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,7 @@ final class Frames implements FrameHandler {
   private final FrameHandler frames;
   private final BodyLimit limit;
   private volatile @Nullable Thread buffering;
+  private volatile Consumer<AmqpEvent> announcements = _ -> {};
 
   Frames(FrameHandler frames, BodyLimit limit) {
     this.frames = frames;
@@ -41,6 +45,11 @@ final class Frames implements FrameHandler {
     }
   }
 
+  /** Announces each further message to a listener, which can block to delay reading the body. */
+  void announceTo(Consumer<AmqpEvent> listener) {
+    announcements = listener;
+  }
+
   /** Returns the size that the latest message's body had on the wire. */
   long latestSize() {
     return limit.latestSize();
@@ -51,6 +60,9 @@ final class Frames implements FrameHandler {
     while (true) {
       Frame read = frames.readFrame();
       Frame kept = read == null ? null : limit.filter(read);
+      if (kept != null && kept.getType() == AMQP.FRAME_HEADER) {
+        announcements.accept(new AmqpEvent.Announced(kept.getPayload().length, limit.keptSize()));
+      }
       if (read == null || kept != null) {
         return kept;
       }

@@ -135,6 +135,7 @@ final class JavaAmqpChannel implements AmqpChannel {
       throws AmqpException {
     AmqpException cancelled = new AmqpException("the queue was deleted or is unavailable", false);
     send(() -> channel.basicQos(prefetch));
+    frames.announceTo(events);
     send(
         () ->
             channel.basicConsume(
