@@ -56,26 +56,16 @@ services:
     environment: {STARLING_URL: "ws://node:18080/ws"}
     volumes: ["./examples:/examples:ro"]
 
-  # The same three nodes with a connection to Kafka, in place of those above. The image lacks Kafka's client.
+  # The same three nodes with a connection to Kafka, in place of those above.
   kafka-node:
     extends: {service: node}
     profiles: [kafka]
-    depends_on:
-      kafka: {condition: service_started}
-      kafka-client: {condition: service_completed_successfully}
+    depends_on: [kafka]
     networks: {default: {aliases: [node]}}
     environment:
       STARLING__KAFKA__CLIENTS__DEFAULT__BROKERS: kafka:9092
       STARLING__KAFKA__RULES: /etc/starling/kafka.json
-    volumes:
-      - "./compose-kafka.json:/etc/starling/kafka.json:ro"
-      - "kafka-client:/opt/starling/lib/kafka:ro"
-
-  kafka-client:
-    build: {context: .., dockerfile: docker/Dockerfile, target: root}
-    profiles: [kafka]
-    command: sh -c "cp distribution/target/starling/lib/kafka/* /client"
-    volumes: ["kafka-client:/client"]
+    volumes: ["./compose-kafka.json:/etc/starling/kafka.json:ro"]
 
   kafka:
     image: apache/kafka
@@ -99,6 +89,3 @@ services:
     depends_on: [kafka-node]
     command: /opt/kafka/bin/kafka-console-consumer.sh --bootstrap-server kafka:9092 --topic events --from-beginning
     restart: unless-stopped
-
-volumes:
-  kafka-client:
