@@ -48,6 +48,9 @@ public final class Machine {
   public static void force(FileChannel file, boolean withMetadata) {
     TimedWaits.pause(Simulation.current().random().nextLong(SYNC_NANOS_MAX));
     SimulatedProcess process = Simulation.current().process();
+    if (!process.survivesSync()) {
+      halt(Runtime.getRuntime(), 1);
+    }
     for (long waited = 0; waited < process.syncDelay().toNanos(); waited += DELAY_STEP_NANOS) {
       TimedWaits.pause(DELAY_STEP_NANOS);
     }

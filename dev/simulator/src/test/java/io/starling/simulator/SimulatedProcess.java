@@ -27,6 +27,7 @@ public final class SimulatedProcess {
   private long freeBytes = Machine.DISK_BYTES;
   private Duration syncDelay = Duration.ZERO;
   private long packets;
+  private long syncsLeft = Long.MAX_VALUE;
 
   SimulatedProcess(Simulation simulation, String name) {
     this.simulation = simulation;
@@ -102,6 +103,15 @@ public final class SimulatedProcess {
   /** Returns what {@link #setSyncDelay} has set. */
   public Duration syncDelay() {
     return syncDelay;
+  }
+
+  /** Kills the process when it begins a sync, after this many others. */
+  public void killAfterSyncs(long syncs) {
+    syncsLeft = syncs;
+  }
+
+  boolean survivesSync() {
+    return syncsLeft-- > 0;
   }
 
   String name() {
