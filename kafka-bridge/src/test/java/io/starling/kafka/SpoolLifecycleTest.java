@@ -134,10 +134,11 @@ class SpoolLifecycleTest {
     Path data = directory.resolve("restored");
     KafkaProvider provider = new KafkaProvider();
     assertThat(
-            provider.restore(new BackupLoad(data, Map.of("realm1", 0), JournalKeys.NONE, archives)))
+            provider.restore(
+                new BackupLoad(data, false, Map.of("realm1", 0), JournalKeys.NONE, archives)))
         .isEmpty();
     provider.restore(
-        new BackupLoad(data, Map.of("starling.master", 0), JournalKeys.NONE, archives));
+        new BackupLoad(data, false, Map.of("starling.master", 0), JournalKeys.NONE, archives));
     broker.start();
     start("c", "restored");
 

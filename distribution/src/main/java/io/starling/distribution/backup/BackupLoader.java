@@ -8,21 +8,27 @@ import io.starling.events.EventRestore;
 import io.starling.kit.BackupLoad;
 import io.starling.kit.FeatureProvider;
 import io.starling.node.config.Configuration;
+import io.starling.node.host.DataDirectory;
+import io.starling.node.host.DepartureFile;
 import io.starling.node.host.Drill;
 import io.starling.node.host.GenerationFile;
+import io.starling.node.host.UnfinishedLoad;
 import io.starling.security.sealing.JournalSealing;
 import io.starling.security.sealing.SealingCodec;
 import io.starling.settings.SectionProvider;
 import io.starling.store.Store;
 import io.starling.store.StoreSettings;
 import io.starling.store.View;
-import io.starling.store.disk.OwnerOnly;
+import io.starling.store.disk.FileFolder;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,11 +41,54 @@ public final class BackupLoader {
   public enum Choice {
     DRILL,
     FORCE,
-    WITHOUT_EVENTS
+    WITHOUT_EVENTS;
+
+    String option() {
+      return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 
   /** The folders that a data directory can have although it holds no data of realms. */
   private static final Set<String> WITHOUT_DATA = Set.of("audit", "backups", "lost+found");
+
+  /** A verified backup, and what to load of it. */
+  private record Request(Backup backup, @Nullable Set<String> only, Set<Choice> choices) {
+
+    Set<String> realmNames() {
+      return new TreeSet<>(only == null ? backup.realmsWithEntries() : only);
+    }
+
+    Set<Uri> realms() {
+      return realmNames().stream().map(Uri::of).collect(Collectors.toSet());
+    }
+
+    boolean withEvents() {
+      return backup.hasEvents() && !choices.contains(Choice.WITHOUT_EVENTS);
+    }
+
+    boolean isDrill() {
+      return choices.contains(Choice.DRILL);
+    }
+
+    String content() {
+      return List.of(backup.created(), realmNames(), withEvents(), isDrill()).toString();
+    }
+
+    String command(Path file) {
+      StringBuilder line = new StringBuilder("starling backup load " + file.toAbsolutePath());
+      choices.stream().sorted().forEach(choice -> line.append(' ').append(choice.option()));
+      if (only != null) {
+        only.forEach(realm -> line.append(" --realm ").append(realm));
+      }
+      return line.toString();
+    }
+
+    Map<String, Integer> incarnationsIn(View view) {
+      return realmNames().stream().collect(Collectors.toMap(uri -> uri, view::incarnation));
+    }
+  }
+
+  private static final String STORE = "store";
 
   private final Path file;
   private final Path data;
@@ -60,7 +109,7 @@ public final class BackupLoader {
   }
 
   /**
-   * Verifies the whole file, and then loads it.
+   * Verifies the whole file, and then loads it. The same call finishes an interrupted load.
    *
    * @param only the realms to load; null for everything
    */
@@ -69,49 +118,91 @@ public final class BackupLoader {
     if (only != null && !backup.realmsWithEntries().containsAll(only)) {
       throw new IOException(file + " contains only the realms " + backup.realmsWithEntries());
     }
-    Set<Uri> realms =
-        (only == null ? backup.realmsWithEntries() : only)
-            .stream().map(Uri::of).collect(Collectors.toSet());
-    boolean withEvents = backup.hasEvents() && !choices.contains(Choice.WITHOUT_EVENTS);
-    Files.createDirectories(data, OwnerOnly.folder());
-    boolean isEmpty = isEmpty();
-    markDrill(choices.contains(Choice.DRILL), isEmpty);
-    try (Store store =
-        Store.open(data.resolve("store"), StoreSettings.defaults().withCodec(codec))) {
-      View before = store.view();
-      if (!choices.contains(Choice.FORCE) && before.entries().findAny().isPresent()) {
-        throw new IOException(data + " already contains realms; use --force to replace them");
-      }
-      // The events can be refused too, and a refused load must leave the generation as it is.
-      try (EventRestore events = withEvents ? new EventRestore(data, realms, journalKeys) : null) {
-        new GenerationFile(data).startRestored(backup.created());
-        if (events != null) {
-          loadEvents(backup, events);
-        }
-      }
-      long restored = isEmpty ? backup.copyTo(store, only) : backup.restoreTo(store, only);
-      EventFeature.keepRetained(data, realms);
-      if (withEvents) {
-        loadFeatures(realms, store.view());
-      } else {
-        keepFeatures(realms, before, store.view());
-      }
+    Request request = new Request(backup, only, choices);
+    try (DataDirectory _ = DataDirectory.open(data)) {
+      long entries = write(request, begin(request));
+      UnfinishedLoad.finish(data);
       output.accept(
-          restored
+          entries
               + " entries from the backup of "
               + backup.created()
               + " were loaded into "
               + data);
     }
     output.accept(
-        choices.contains(Choice.DRILL)
+        request.isDrill()
             ? "This is a drill. A node with this data directory contacts no other node or system."
             : "This starts a new generation of the cluster. Other nodes can join it only with empty"
                 + " data directories.");
   }
 
+  /** Makes every check that can refuse the load, and only then marks the directory. */
+  private UnfinishedLoad begin(Request request) throws IOException {
+    UnfinishedLoad interrupted = UnfinishedLoad.in(data);
+    if (interrupted != null) {
+      if (!interrupted.content().equals(request.content())) {
+        throw new IOException(interrupted.advice(data));
+      }
+      return interrupted;
+    }
+    boolean isEmpty = isEmpty();
+    checkDrill(request.isDrill(), isEmpty);
+    Map<String, Integer> incarnations = isEmpty ? Map.of() : checkReplacement(request);
+    UnfinishedLoad load =
+        new UnfinishedLoad(request.command(file), request.content(), isEmpty, incarnations);
+    load.begin(data);
+    return load;
+  }
+
+  /** Refuses to overwrite data by accident, and returns the realms' present incarnations. */
+  private Map<String, Integer> checkReplacement(Request request) throws IOException {
+    try (Store store = openStore()) {
+      View view = store.view();
+      if (!request.choices.contains(Choice.FORCE) && view.entries().findAny().isPresent()) {
+        throw new IOException(data + " already contains realms; use --force to replace them");
+      }
+      if (request.withEvents()) {
+        EventRestore.requireAbsent(data, request.realms());
+      }
+      return request.incarnationsIn(view);
+    }
+  }
+
+  /** Returns the number of loaded entries. Each step must be safe to repeat. */
+  private long write(Request request, UnfinishedLoad load) throws IOException {
+    Backup backup = request.backup;
+    if (request.isDrill()) {
+      Drill.mark(data);
+    }
+    if (load.wasEmpty()) {
+      FileFolder.deleteOrThrow(data.resolve(STORE));
+    }
+    new GenerationFile(data).startRestored(backup.created());
+    DepartureFile.discard(data); // The next start would set the loaded data aside.
+    try (Store store = openStore()) {
+      long entries =
+          load.wasEmpty()
+              ? backup.copyTo(store, request.only)
+              : backup.restoreTo(store, request.only);
+      Map<String, Integer> incarnations = request.incarnationsIn(store.view());
+      if (request.withEvents()) {
+        loadEvents(request);
+        loadFeatures(
+            new BackupLoad(data, load.wasEmpty(), incarnations, journalKeys, this::readArchive));
+      } else {
+        keepFeatures(load.incarnations(), store.view());
+      }
+      EventFeature.keepRetained(data, request.realms());
+      return entries;
+    }
+  }
+
+  private Store openStore() throws IOException {
+    return Store.open(data.resolve(STORE), StoreSettings.defaults().withCodec(codec));
+  }
+
   /** Real data never becomes a drill, and what a drill has changed never becomes real. */
-  private void markDrill(boolean isDrill, boolean isEmpty) throws IOException {
+  private void checkDrill(boolean isDrill, boolean isEmpty) throws IOException {
     if (isDrill == Drill.isIn(data)) {
       return;
     }
@@ -121,7 +212,6 @@ public final class BackupLoader {
     if (!isEmpty) {
       throw new IOException(data + " is not empty; a drill needs a data directory of its own");
     }
-    Drill.mark(data);
   }
 
   private boolean isEmpty() throws IOException {
@@ -132,29 +222,32 @@ public final class BackupLoader {
     }
   }
 
-  private void loadEvents(Backup backup, EventRestore events) throws IOException {
-    backup
+  private void loadEvents(Request request) throws IOException {
+    request
+        .backup
         .gaps()
         .forEach(gap -> warnings.accept("starling: warning: the backup is incomplete: " + gap));
-    readArchive(EventRestore.ARCHIVE, events::write);
-    output.accept(
-        events.finish() + " durable events and the retained events were loaded into " + data);
+    try (EventRestore events = new EventRestore(data, request.realms(), journalKeys)) {
+      readArchive(EventRestore.ARCHIVE, events::write);
+      output.accept(
+          events.events() + " durable events and the retained events were loaded into " + data);
+    }
   }
 
-  private void loadFeatures(Set<Uri> realms, View view) throws IOException {
-    Map<String, Integer> incarnations =
-        realms.stream().map(Uri::text).collect(Collectors.toMap(uri -> uri, view::incarnation));
-    BackupLoad backup = new BackupLoad(data, incarnations, journalKeys, this::readArchive);
+  private void loadFeatures(BackupLoad backup) throws IOException {
     for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
       provider.restore(backup).forEach(output);
     }
   }
 
-  private void keepFeatures(Set<Uri> realms, View before, View after) throws IOException {
+  /** An interrupted attempt can have left the data at any incarnation since the first one. */
+  private void keepFeatures(Map<String, Integer> before, View after) throws IOException {
     for (FeatureProvider<?> provider : SectionProvider.load(FeatureProvider.class)) {
-      for (Uri realm : realms) {
-        provider.keep(
-            data, realm, before.incarnation(realm.text()), after.incarnation(realm.text()));
+      for (Map.Entry<String, Integer> realm : before.entrySet()) {
+        int present = after.incarnation(realm.getKey());
+        for (int earlier = realm.getValue(); earlier < present; earlier++) {
+          provider.keep(data, Uri.of(realm.getKey()), earlier, present);
+        }
       }
     }
   }

@@ -199,6 +199,12 @@ final class Host {
     isUp = true;
   }
 
+  /** Starts the node in the calling process, which its caller must kill. */
+  void startHere() {
+    forgetOpenDirectories();
+    node = Node.start(configuration, "simulated");
+  }
+
   /** {@link FileDisk} lists open directories per JVM, so the list outlives a simulated process. */
   private void forgetOpenDirectories() {
     try {

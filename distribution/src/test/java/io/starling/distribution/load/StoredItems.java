@@ -129,6 +129,11 @@ final class StoredItems {
     return answer.completeOnTimeout(() -> {}, ANSWER_SECONDS, TimeUnit.SECONDS);
   }
 
+  /** The node has returned to a state in which the device had not read its messages. */
+  void expectQueuedAgain() {
+    dequeued.clear();
+  }
+
   Promises promises() {
     return promises.copy();
   }

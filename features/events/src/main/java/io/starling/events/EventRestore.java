@@ -39,21 +39,28 @@ public final class EventRestore implements Closeable {
 
   private Chunk.@Nullable History history;
   private long events;
-  private boolean isFinished;
 
   /**
-   * Prepares to restore the events of some realms.
+   * Prepares to restore the events of some realms, and deletes what an interrupted attempt has
+   * written. Call {@link #requireAbsent} before the first attempt.
    *
    * @param data the node's data directory
-   * @throws IOException if one of the realms already has events there
    */
   public EventRestore(Path data, Set<Uri> realms, JournalKeys keys) throws IOException {
     Path folder = data.resolve(EventFeature.FOLDER);
     this.folders = new HistoryFolders(folder);
-    folders.migrate();
+    for (Uri realm : realms) {
+      FileFolder.deleteOrThrow(folders.of(realm));
+    }
     this.files = new OpenFiles(folder, EventWork.OPEN_FILES);
     this.keys = keys;
     this.realms = Set.copyOf(realms);
+  }
+
+  /** Throws if one of the realms has events in a data directory. */
+  public static void requireAbsent(Path data, Set<Uri> realms) throws IOException {
+    HistoryFolders folders = new HistoryFolders(data.resolve(EventFeature.FOLDER));
+    folders.migrate();
     for (Uri realm : realms) {
       if (Files.exists(folders.of(realm))) {
         throw new IOException(
@@ -103,22 +110,15 @@ public final class EventRestore implements Closeable {
     }
   }
 
-  /** Keeps what was written, and returns the number of durable events. */
-  public long finish() throws IOException {
-    closeLogs();
-    isFinished = true;
+  /** Returns the number of durable events that were written. */
+  public long events() {
     return events;
   }
 
-  /** Deletes what was written, unless {@link #finish} was called. */
   @Override
   public void close() throws IOException {
     try (files) {
       closeLogs();
-    } finally {
-      if (!isFinished) {
-        realms.forEach(realm -> FileFolder.delete(folders.of(realm)));
-      }
     }
   }
 }

@@ -2,6 +2,7 @@ package io.starling.events;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.starling.store.disk.FileDisk;
 import io.starling.store.disk.FileFolder;
 import io.starling.store.disk.SmallFile;
 import java.io.IOException;
@@ -53,6 +54,8 @@ record RetainedOwner(Path folder) {
 
   /** Gives the folder to whichever incarnation opens it next. */
   void release() throws IOException {
-    Files.deleteIfExists(file());
+    if (Files.deleteIfExists(file())) {
+      FileDisk.sync(file().resolveSibling("."));
+    }
   }
 }

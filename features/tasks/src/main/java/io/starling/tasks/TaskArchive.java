@@ -111,7 +111,7 @@ final class TaskArchive implements EventArchive {
 
   /** Writes the tasks of the loaded realms into a stopped node's data directory. */
   static List<String> restore(BackupLoad backup) throws IOException {
-    Path folder = backup.data().resolve(TaskStorage.FOLDER);
+    Path folder = backup.prepareFolder(TaskStorage.FOLDER);
     ValueCodec codec = new ValueCodec(SerializerFormat.CBOR);
     Map<String, LogRestore> logs = new TreeMap<>();
     try (OpenFiles files = new OpenFiles(folder, TaskStorage.OPEN_FILES)) {

@@ -6,6 +6,7 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.settings.Key;
+import io.starling.store.disk.FileDisk;
 import io.starling.tasks.run.TaskSettings;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -57,6 +58,7 @@ public final class TaskProvider implements FeatureProvider<TaskSettings> {
     Path old = folder.resolve(TaskStorage.folderName(realm, oldIncarnation));
     if (Files.exists(old)) {
       Files.move(old, folder.resolve(TaskStorage.folderName(realm, newIncarnation)));
+      FileDisk.sync(folder);
     }
   }
 

@@ -22,6 +22,7 @@ import io.starling.node.host.DepartureFile;
 import io.starling.node.host.Drill;
 import io.starling.node.host.MemberFile;
 import io.starling.node.host.NodeException;
+import io.starling.node.host.UnfinishedLoad;
 import io.starling.node.monitoring.Alarms;
 import io.starling.router.Router;
 import io.starling.router.RouterLoop;
@@ -277,6 +278,7 @@ public final class Node {
   public static Node start(EffectiveConfiguration effective, String version, Runnable needsTime) {
     DataDirectory data = DataDirectory.open(effective.configuration().node().dataDir());
     try {
+      UnfinishedLoad.refuseIn(data.path());
       String instance = effective.configuration().node().instance();
       if (instance != null && effective.configuration().clusterListener() != null) {
         DepartureFile.prepareToJoin(data.path(), instance);

@@ -75,15 +75,22 @@ public record FileFolder(OpenFiles files, Path path) implements Folder {
 
   /** Deletes any directory; see {@link Folder#delete}. */
   public static void delete(Path directory) {
-    try (Stream<Path> all = Files.exists(directory) ? Files.walk(directory) : Stream.of()) {
-      for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    try {
+      deleteOrThrow(directory);
     } catch (IOException failure) {
       LOG.atWarn()
           .addKeyValue("folder", directory)
           .addKeyValue("error", failure)
           .log("a folder cannot be deleted");
+    }
+  }
+
+  /** Deletes a directory with its contents, if it exists. */
+  public static void deleteOrThrow(Path directory) throws IOException {
+    try (Stream<Path> all = Files.exists(directory) ? Files.walk(directory) : Stream.of()) {
+      for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
     }
   }
 

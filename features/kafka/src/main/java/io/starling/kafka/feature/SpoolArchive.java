@@ -131,7 +131,7 @@ final class SpoolArchive implements EventArchive {
 
   /** Adds a backup's records to the spools of a stopped node, and returns what to print. */
   static List<String> restore(BackupLoad backup) throws IOException {
-    Path folder = backup.data().resolve(KafkaFeature.FOLDER).normalize();
+    Path folder = backup.prepareFolder(KafkaFeature.FOLDER).normalize();
     AtomicLong events = new AtomicLong();
     Sink loader =
         chunk -> {

@@ -66,7 +66,7 @@ final class SpoolFiles {
   }
 
   static void append(Path spool, JournalKeys keys, Stream<byte[]> records) throws IOException {
-    try (FileDisk disk = FileDisk.open(Files.createDirectories(spool));
+    try (FileDisk disk = FileDisk.open(spool);
         Journal journal = open(disk, keys)) {
       AtomicLong id = new AtomicLong(journal.last());
       long now = System.currentTimeMillis();

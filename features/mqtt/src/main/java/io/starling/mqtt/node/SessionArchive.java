@@ -174,7 +174,7 @@ public final class SessionArchive implements EventArchive {
     @Override
     public void write(byte[] chunk) throws IOException {
       if (restore == null) {
-        disk = FileDisk.open(backup.data().resolve(NodeHost.FOLDER));
+        disk = FileDisk.open(backup.prepareFolder(NodeHost.FOLDER));
         journal = NodeHost.openJournal(disk, backup.keys());
         long origin = new SecureRandom().nextLong(1, Long.MAX_VALUE);
         restore =
