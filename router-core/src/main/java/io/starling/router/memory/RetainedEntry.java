@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiry when it is over, if it ever is
  * @param whole the event, unless it is packed. A mark that older events are forgotten has neither.
  * @param successor the mark that follows a {@link #placeholder}
+ * @param isMissed whether a missing member may have an older value of the topic
  */
 record RetainedEntry(
     Uri topic,
@@ -33,7 +34,8 @@ record RetainedEntry(
     boolean expires,
     @Nullable KeptEvent whole,
     @Nullable PackedEvent packed,
-    @Nullable RetainedEntry successor) {
+    @Nullable RetainedEntry successor,
+    boolean isMissed) {
 
   /** The memory of a packed event with its place in the table, without its topic and arguments. */
   private static final int PACKED_BYTES = 232;
@@ -62,16 +64,48 @@ record RetainedEntry(
     KeptEvent event = change.event();
     PackedEvent packed = event == null ? null : PackedEvent.of(event, change.revision());
     Uri topic = present.isEmpty() ? change.topic().compact() : present.getFirst().topic;
+    boolean isHeld = event == null && change.nanos() == 0;
     return new RetainedEntry(
         topic,
         position,
         change.stamp(),
         change.revision(),
-        now + change.nanos(),
+        now + (isHeld ? MARK_NANOS : change.nanos()),
         change.nanos() > 0,
         event != null && packed == null ? event.sharing(topic) : null,
         packed,
-        null);
+        null,
+        isHeld);
+  }
+
+  /** Returns whether it is a mark, and not the {@link #placeholder} of an event. */
+  boolean isTombstone() {
+    return isMark() && successor == null;
+  }
+
+  /**
+   * Returns whether it is a tombstone that waits for a missing member. It has no lifetime, which
+   * also identifies it on disk and between nodes.
+   */
+  boolean isHeld() {
+    return isMissed && isTombstone();
+  }
+
+  /** Returns the entry with another {@link #isMissed}, which holds or releases a tombstone. */
+  RetainedEntry withMissed(boolean missed) {
+    return missed == isMissed
+        ? this
+        : new RetainedEntry(
+            topic,
+            position,
+            stamp,
+            revision,
+            expiry,
+            isTombstone() ? !missed : expires,
+            whole,
+            packed,
+            successor == null ? null : successor.withMissed(missed),
+            missed);
   }
 
   boolean isMark() {
@@ -107,7 +141,7 @@ record RetainedEntry(
    */
   RetainedEntry placeholder(long until) {
     return new RetainedEntry(
-        topic, position, stamp, revision, until, true, null, null, markAfter(until));
+        topic, position, stamp, revision, until, true, null, null, markAfter(until), false);
   }
 
   /** Returns the same as a change for another node, with the time that is left. */
@@ -156,6 +190,13 @@ record RetainedEntry(
         RetainedEntry::isFloor); // Other nodes would take it for one from before the reset.
     kept.add(reset);
     return List.copyOf(kept);
+  }
+
+  /** Flags a topic's next entries as missed. Unchanged events keep their identity for the views. */
+  static List<RetainedEntry> missed(List<RetainedEntry> present, List<RetainedEntry> next) {
+    return next.stream()
+        .map(it -> it.isMark() || !present.contains(it) ? it.withMissed(true) : it)
+        .toList();
   }
 
   boolean isReset() {
@@ -223,6 +264,6 @@ record RetainedEntry(
   private RetainedEntry markAfter(long end) {
     long upTo = hidesOlder() ? stamp - 1 : FLOOR_STAMP;
     return new RetainedEntry(
-        topic, position, upTo, revision, end + MARK_NANOS, true, null, null, null);
+        topic, position, upTo, revision, end + MARK_NANOS, true, null, null, null, false);
   }
 }

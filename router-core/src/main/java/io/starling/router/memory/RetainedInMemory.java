@@ -4,6 +4,7 @@ import io.starling.router.loop.Stamps;
 import io.starling.router.port.EventLimits;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Reservation;
 import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.uri.MatchPolicy;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * retained.
  *
  * <p>In a cluster, what is cleared leaves a mark for a week. Otherwise a node that was away would
- * bring the event back. When there are too many marks, the oldest go.
+ * bring the event back. When there are too many marks, the oldest go. A mark that a {@linkplain
+ * MemberAbsence missing member} may need is held until that member is back.
  *
  * <p>Events and marks are charged to the memory budget. If it refuses, the oldest marks give way to
  * events; without such marks, a new event is not retained.
@@ -38,16 +40,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RetainedInMemory implements RetainedEvents {
 
-  /** How many marks there may be where few events are retained. */
-  private static final int MARKS_MIN = 1_000;
-
-  /** The approximate memory of a mark, without its topic. */
-  private static final int MARK_BYTES = 256;
-
   /** What a part of the answer to another node has at most, but for its last event. */
   private static final int PART_BYTES = 256 << 10;
 
   private static final int PART_TOPICS = 5_000;
+
+  /** Bounds the time for which writers wait when held marks are released. */
+  private static final int RELEASED_AT_ONCE = 5_000;
 
   /** A pattern whose range has more topics than this uses the index. */
   private static final int RANGE_MAX = 64;
@@ -70,7 +69,8 @@ public final class RetainedInMemory implements RetainedEvents {
   private volatile @Nullable TopicIndex index;
 
   private final TreeSet<RetainedEntry> expiring = new TreeSet<>(RetainedEntry.BY_EXPIRY);
-  private final TreeSet<RetainedEntry> marks = new TreeSet<>(RetainedEntry.BY_EXPIRY);
+  private final Tombstones marks;
+  private final MemberAbsence absence = new MemberAbsence();
   private final Digest digest = new Digest();
   private volatile Consumer<Uri> listener = topic -> {};
   private final List<RetainedView> views = new CopyOnWriteArrayList<>();
@@ -78,7 +78,7 @@ public final class RetainedInMemory implements RetainedEvents {
   private volatile int size;
   private volatile long bytes;
   private long nominalBytes;
-  private long markBytes;
+  private Runnable onHeldEvicted = () -> {};
   private @Nullable Long refusedAt;
   private Reservation memory = MemoryAccount.unlimited(MemoryHolder.RETAINED_EVENTS).open();
 
@@ -90,6 +90,7 @@ public final class RetainedInMemory implements RetainedEvents {
    */
   public RetainedInMemory(EventLimits limits, Stamps stamps, int incarnation) {
     this.limits = limits;
+    this.marks = new Tombstones(limits.retained());
     this.stamps = stamps;
     this.incarnation = incarnation;
   }
@@ -112,7 +113,23 @@ public final class RetainedInMemory implements RetainedEvents {
     synchronized (writing) {
       memory.close();
       memory = account.open();
-      memory.resize(bytes + markBytes);
+      memory.resize(bytes + marks.bytes());
+    }
+  }
+
+  /**
+   * Holds the tombstones of the current values and of recent removals, until the cluster is
+   * complete.
+   *
+   * @param onOverflow runs once, if there is no room for them
+   */
+  public void holdTombstones(RemoteRoutes cluster, Runnable onOverflow, long now) {
+    synchronized (writing) {
+      onHeldEvicted = onOverflow;
+      absence.begin(cluster, position, now);
+      if (!absence.isOver(now)) {
+        marks.recent(now).forEach(mark -> setHeld(mark, true));
+      }
     }
   }
 
@@ -139,6 +156,11 @@ public final class RetainedInMemory implements RetainedEvents {
       RetainedEntry entry = RetainedEntry.of(change, present, position + 1, now);
       List<RetainedEntry> next = RetainedEntry.with(entry, present, stamps.areShared());
       if (!next.contains(entry)) {
+        if (entry.isHeld()) { // Its sender may know of a member that this node has never met.
+          present.stream()
+              .filter(it -> it.isTombstone() && !it.isHeld())
+              .forEach(it -> setHeld(it, true));
+        }
         settleMemory();
         return next.reversed().stream()
             .filter(it -> !it.isReset())
@@ -148,7 +170,7 @@ public final class RetainedInMemory implements RetainedEvents {
       }
       boolean fits = hasRoom(present, next, wasAdmitted(change) ? OVERDRAFT : 1);
       if (fits) {
-        replace(entry.topic(), present, next);
+        change(entry.topic(), present, next);
       } else {
         refusedAt = now;
         if (next.getFirst().equals(entry)) {
@@ -158,7 +180,7 @@ public final class RetainedInMemory implements RetainedEvents {
           if (leavesMark) {
             rest.addFirst(entry.placeholder(now + RETRY_NANOS));
           }
-          replace(entry.topic(), present, List.copyOf(rest));
+          change(entry.topic(), present, List.copyOf(rest));
         }
       }
       // Last: who reads the position finds the event.
@@ -213,25 +235,48 @@ public final class RetainedInMemory implements RetainedEvents {
 
   /** Reserves what is in use now, and forgets the oldest marks if there is no room for them. */
   private void settleMemory() {
-    while (marks.size() > Math.max(MARKS_MIN, limits.retained())) {
-      forget(marks.first());
+    evictMarks(Long.MAX_VALUE);
+    long used = bytes + marks.bytes();
+    if (used != memory.bytes() && !memory.tryResize(used)) {
+      evictMarks(memory.bytes() - bytes);
     }
-    if (bytes + markBytes != memory.bytes() && !memory.tryResize(bytes + markBytes)) {
-      while (marks.size() > MARKS_MIN && bytes + markBytes > memory.bytes()) {
-        forget(marks.first());
+  }
+
+  private void evictMarks(long bytesMax) {
+    for (var mark = marks.excess(bytesMax); mark != null; mark = marks.excess(bytesMax)) {
+      if (mark.isHeld()) {
+        setHeld(mark, false);
+        onHeldEvicted.run();
+        onHeldEvicted = () -> {};
+      } else {
+        forget(mark);
       }
     }
   }
 
+  private void setHeld(RetainedEntry mark, boolean isHeld) {
+    List<RetainedEntry> present = topics.getOrDefault(mark.topic(), List.of());
+    replace(
+        mark.topic(),
+        present,
+        present.stream().map(it -> it.equals(mark) ? it.withMissed(isHeld) : it).toList());
+    listener.accept(mark.topic());
+  }
+
   private void forget(RetainedEntry forgotten) {
     List<RetainedEntry> present = topics.getOrDefault(forgotten.topic(), List.of());
-    replace(
+    change(
         forgotten.topic(),
         present,
         present.stream()
             .map(entry -> entry.equals(forgotten) ? entry.successor() : entry)
             .filter(Objects::nonNull)
             .toList());
+  }
+
+  /** Like {@link #replace}, but holds the tombstones that a missing member may need. */
+  private void change(Uri topic, List<RetainedEntry> present, List<RetainedEntry> next) {
+    replace(topic, present, absence.affects(present) ? RetainedEntry.missed(present, next) : next);
   }
 
   private void replace(Uri topic, List<RetainedEntry> present, List<RetainedEntry> next) {
@@ -267,12 +312,7 @@ public final class RetainedInMemory implements RetainedEvents {
   private void account(RetainedEntry entry, int number) {
     digest.toggle(entry);
     if (entry.isMark()) {
-      markBytes += (long) number * (MARK_BYTES + entry.topic().byteLength());
-      if (number > 0) {
-        marks.add(entry);
-      } else {
-        marks.remove(entry);
-      }
+      marks.account(entry, number);
     } else {
       size += number;
       bytes += number * entry.bytes();
@@ -281,6 +321,9 @@ public final class RetainedInMemory implements RetainedEvents {
   }
 
   private void forgetOver(long now) {
+    if (absence.isOver(now)) {
+      marks.held(RELEASED_AT_ONCE).forEach(mark -> setHeld(mark, false));
+    }
     while (!expiring.isEmpty() && expiring.first().isOver(now)) {
       forget(expiring.first());
     }
@@ -314,7 +357,7 @@ public final class RetainedInMemory implements RetainedEvents {
       next = RetainedEntry.with(mark, next, stamps.areShared());
       position = mark.position();
     }
-    replace(topic, present, next);
+    change(topic, present, next);
     listener.accept(topic);
     return true;
   }

@@ -294,6 +294,9 @@ public final class NodeInbox {
     intakes.forget(node);
     guarded.forget(node);
     sessions.relays().forget(node);
+    if (loop.index() == 0) {
+      nodes.realms().forEach(realm -> realm.holdTombstones(loop.nodes(), loop.now()));
+    }
   }
 
   private record Forwarded(NodeInbox home, RemoteNode from, NodeMessage message) implements Mail {

@@ -38,6 +38,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What all loops share of a realm: its settings, its routing tables and what it remembers.
@@ -45,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: safe for all.
  */
 public final class Realm {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Realm.class);
 
   private volatile RealmSettings settings;
   private final int incarnation;
@@ -132,6 +136,7 @@ public final class Realm {
     events.tell(storage.retained().open(settings.uri(), events, now));
     events.chargeTo(budget.account(settings.uri(), MemoryHolder.RETAINED_EVENTS));
     this.retained = events;
+    holdTombstones(nodes, now);
     this.detached = new DetachedSessions(limits.resume());
     this.quota = new RealmQuota(loops, now);
     this.brokers = new Broker[loops];
@@ -314,6 +319,19 @@ public final class Realm {
     topics.forget(owner);
     procedures.forget(owner);
     histories.forget(owner);
+  }
+
+  /** Keeps a member that is missing now from bringing removed retained events back. */
+  public void holdTombstones(RemoteRoutes cluster, long now) {
+    retained.holdTombstones(
+        cluster,
+        () ->
+            LOG.atWarn()
+                .addKeyValue("realm", settings.uri())
+                .log(
+                    "no room for all tombstones that an offline member needs; it can bring removed"
+                        + " retained events back"),
+        now);
   }
 
   /** Informs the subscribers that they may have missed the events of another node. */

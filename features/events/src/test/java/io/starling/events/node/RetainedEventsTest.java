@@ -21,7 +21,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,6 +130,50 @@ class RetainedEventsTest {
         TestNode one = TestNode.start(first, REALMS, TestNode.joining("a", other))) {
       assertThat(retained(one)).containsExactly("ann", "6");
       await().untilAsserted(() -> assertThat(retained(other)).containsExactly("ann", "6"));
+    }
+  }
+
+  @Test
+  void aRemovalOutlastsManyLaterOnesAndARestartWhileANodeIsOffline(
+      @TempDir Path first, @TempDir Path second) throws Exception {
+    String limit = "limits.retained-events=1000";
+    try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a", limit))) {
+      try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
+        retain(other, "com.shop.open", "removed");
+        retain(other, "com.shop.price", "removed after the restart");
+        retain(other, "com.shop.owner", "kept");
+        await().until(() -> retained(one).size() == 3);
+      }
+      clear(one, "com.shop.open");
+      evictTombstones(one, "com.carts.");
+    }
+    try (TestNode other =
+        TestNode.start(second, REALMS, TestNode.clustered("b", "cluster.wait=1ms"))) {
+      retain(other, "com.shop.note", "written alone");
+    }
+
+    try (TestNode one =
+        TestNode.start(first, REALMS, TestNode.clustered("a", limit, "cluster.wait=1ms"))) {
+      clear(one, "com.shop.price");
+      evictTombstones(one, "com.visits.");
+      try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
+        assertThat(retained(other)).containsExactly("kept", "written alone");
+        await()
+            .untilAsserted(
+                () -> assertThat(retained(one)).containsExactly("kept", "written alone"));
+      }
+    }
+  }
+
+  private static void evictTombstones(TestNode node, String prefix) {
+    WampClient client = join(node);
+    for (int first = 0; first < 1_500; first += 500) {
+      IntStream.range(first, first + 500)
+          .mapToObj(i -> PublishRequest.to(prefix + i).withArgs(i).withRetain().withAcknowledge())
+          .map(client::publish)
+          .toList()
+          .forEach(CompletableFuture::join);
+      client.call("starling.retained.clear", prefix, Map.of("match", "prefix")).join();
     }
   }
 
