@@ -37,6 +37,14 @@ def has_disk_alarm(node):
     return re.search(rb'(?m)^starling_alarm\{.*"(disk_full|store_failed)".* 1', http_get(node.address('admin-http'), '/metrics')[2])
 
 
+def preload(node: Node, source: str, folder: pathlib.Path) -> pathlib.Path:
+    """Returns the file that breaks the node's disk while it exists."""
+    library, broken = folder / 'disk.so', folder / 'broken'
+    subprocess.run(['cc', '-shared', '-fPIC', '-o', library, pathlib.Path(__file__).with_name(source)], check=True)
+    node.environment = {**os.environ, 'LD_PRELOAD': str(library), 'BROKEN_DISK': str(broken)}
+    return broken
+
+
 def test_the_first_administrator_logs_in_after_a_refused_write_of_the_superblock():
     def limit_files(size):
         resource.prlimit(node.pid, resource.RLIMIT_FSIZE, (size, resource.RLIM_INFINITY))
@@ -62,10 +70,8 @@ def test_the_first_administrator_logs_in_after_a_refused_write_of_the_superblock
 
 
 def test_after_a_failed_sync_the_node_routes_until_the_disk_works_and_then_exits(tmp_path):
-    library, broken = tmp_path / 'failing_sync.so', tmp_path / 'broken'
-    subprocess.run(['cc', '-shared', '-fPIC', '-o', library, pathlib.Path(__file__).with_name('failing_sync.c')], check=True)
     node = Node()
-    node.environment = {**os.environ, 'LD_PRELOAD': str(library), 'BROKEN_DISK': str(broken)}
+    broken = preload(node, 'failing_sync.c', tmp_path)
     with node:
         assert post(node, '/realms/starling.master/users', {'username': 'ann', 'password': 'open sesame', 'groups': ['administrators']})
         broken.touch()
@@ -80,3 +86,20 @@ def test_after_a_failed_sync_the_node_routes_until_the_disk_works_and_then_exits
         assert node.wait() == 1
         assert 'start the node again' in node.log()
         assert create_realm(node.start(), b'ann:open sesame')
+
+
+def test_a_node_with_a_stalled_disk_exits_although_its_log_has_stalled_too(tmp_path: pathlib.Path) -> None:
+    def member(name: str) -> Node:
+        return Node(node__name=name, cluster__name='disks', cluster__secret='0123456789abcdef', listeners__cluster__bind='127.0.0.1:0')
+
+    with member('a') as healthy:
+        stalled = member('b')
+        stalled.settings['cluster.join'] = healthy.ready['listeners']['cluster']
+        broken = preload(stalled, 'stalling_sync.c', tmp_path)
+        with stalled:
+            broken.touch()
+            with Session(RawSocket(healthy.address('raw-tcp'))) as session:
+                session.publish('com.example.state', [1], retain=True)
+
+            assert stalled.wait() == 1
+            assert re.search(r'disk_stalled +b ', healthy.administer('doctor'))

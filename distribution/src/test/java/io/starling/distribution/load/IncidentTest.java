@@ -51,6 +51,7 @@ class IncidentTest {
   }
 
   @Test
+  @LongTier
   void stalledDisksLoseNothing() {
     run("3: write 0, stall_all_disks 1, write 2, stall_disk 0, write 1, start 0");
   }
