@@ -8,6 +8,7 @@ import static io.starling.store.FrameKinds.REPLACEMENT;
 import static io.starling.store.FrameKinds.TRANSACTION;
 
 import io.starling.store.disk.Disk;
+import io.starling.store.log.Cut;
 import io.starling.store.log.Log;
 import io.starling.store.log.LogSettings;
 import java.io.Closeable;
@@ -584,6 +585,10 @@ final class Core implements Closeable {
   /** Returns what is on the medium, and what other nodes have changed since it took nothing. */
   View view() {
     return view;
+  }
+
+  List<Cut> cuts() {
+    return log.cuts();
   }
 
   /** Returns which writes are on the medium of those that nodes share. */

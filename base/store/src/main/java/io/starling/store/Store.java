@@ -2,6 +2,7 @@ package io.starling.store;
 
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.FileDisk;
+import io.starling.store.log.Cut;
 import io.starling.store.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -346,6 +347,11 @@ public final class Store implements AutoCloseable {
   /** Returns how many entries there are, with those that are remembered as removed. */
   public int entries() {
     return core.view().index().size();
+  }
+
+  /** Returns the changes that were ever cut off because of damage. */
+  public List<Cut> cuts() {
+    return core.cuts();
   }
 
   /** Returns which writes are on the medium of those that nodes share. */

@@ -276,7 +276,7 @@ public final class Journal implements Closeable {
 
   /** Returns a number that no other journal has; another one when this has lost entries. */
   public long identity() {
-    return 31 * log.node().getLeastSignificantBits() + log.generation();
+    return Log.identityOf(log.node(), log.generation());
   }
 
   /** Gives it another {@link #identity}: others know entries of this one that it has lost. */
@@ -290,6 +290,11 @@ public final class Journal implements Closeable {
    */
   public long cutEntries() {
     return log.cutRecords();
+  }
+
+  /** See {@link Log#cuts}. */
+  public List<Cut> cuts() {
+    return log.cuts();
   }
 
   /** Returns the size of its segments. */

@@ -53,6 +53,7 @@ public final class Log implements Closeable {
   private final long epoch;
   private final Opening opening;
   private final long cutRecords;
+  private final List<Cut> cuts;
   private final List<Segment> segments;
   private final List<Long> checkpoints;
   private DiskFile file;
@@ -77,6 +78,7 @@ public final class Log implements Closeable {
     this.epoch = recovery.epoch();
     this.opening = recovery.opening();
     this.cutRecords = recovery.cutRecords();
+    this.cuts = recovery.cuts();
     this.segments = recovery.segments();
     this.checkpoints = recovery.checkpoints();
     boolean isNew = segments.isEmpty() && recovery.last() == 0;
@@ -428,6 +430,15 @@ public final class Log implements Closeable {
   /** Returns what opening it came upon. */
   public Opening opening() {
     return opening;
+  }
+
+  /** Returns what this opening and all earlier ones have cut off. Any thread can call it. */
+  public List<Cut> cuts() {
+    return cuts;
+  }
+
+  static long identityOf(UUID node, int generation) {
+    return 31 * node.getLeastSignificantBits() + generation;
   }
 
   /** See {@link Journal#cutEntries}. */

@@ -39,6 +39,7 @@ final class Recovery {
   private final List<Segment> segments = new ArrayList<>();
 
   private final List<Long> checkpoints = new ArrayList<>();
+  private final List<Cut> cuts = new ArrayList<>();
   private @Nullable Superblock superblock;
   private UUID node;
   private int generation = 1;
@@ -131,6 +132,8 @@ final class Recovery {
         checkpoints.add(checkpoint);
       } else if (name.endsWith(Names.UNFINISHED)) {
         disk.delete(name);
+      } else {
+        Cut.ofFile(name).ifPresent(cuts::add);
       }
     }
     segments.sort(Comparator.comparingLong(Segment::base));
@@ -312,6 +315,7 @@ final class Recovery {
 
   /** Keeps a copy of all from the damage on, and cuts it off. */
   private void cut(Damage damage) throws IOException {
+    noteCut();
     generation++;
     String suffix = ".damaged-" + generation;
     LOG.error(
@@ -335,6 +339,26 @@ final class Recovery {
     }
     wasCut = true;
     cutRecords = Math.max(1, acknowledged - last);
+  }
+
+  /** Notes nothing if the damage has cost no record, as in the header of an empty segment. */
+  private void noteCut() throws IOException {
+    Cut cut = new Cut(Log.identityOf(node, generation), last + 1, lastDurable());
+    if (cut.last() > last && cuts.stream().noneMatch(noted -> noted.id().equals(cut.id()))) {
+      disk.create(cut.fileName()).close();
+      disk.syncDirectory();
+      cuts.add(cut);
+    }
+  }
+
+  /** The superblock can lag after a power cut, so the intact records count too. */
+  private long lastDurable() throws IOException {
+    if (segments.isEmpty()) {
+      return acknowledged;
+    }
+    try (DiskFile file = disk.open(segments.getLast().name())) {
+      return Math.max(acknowledged, new FrameReader(file, 0).durableBehind(last));
+    }
   }
 
   private void setAside(Segment segment, String suffix) throws IOException {
@@ -389,6 +413,10 @@ final class Recovery {
 
   long last() {
     return last;
+  }
+
+  List<Cut> cuts() {
+    return List.copyOf(cuts);
   }
 
   long cutRecords() {

@@ -96,6 +96,31 @@ class JournalTroubleTest {
     assertThatThrownBy(() -> Journal.open(disk, UNBOUND)).isInstanceOf(DamagedException.class);
   }
 
+  @Test
+  void aCutIsNotedOnceWheneverThePowerFailsDuringItsRecovery() throws IOException {
+    boolean isRecovered = false;
+    for (int operations = 0; !isRecovered; operations++) {
+      SimulatedDisk failing = new SimulatedDisk(new Random(operations));
+      long identity;
+      try (Journal journal = Journal.open(failing, CUTS_DAMAGE)) {
+        fill(journal, 1, 10);
+        identity = journal.identity();
+      }
+      failing.flipBit(new Segment(1).name(), 200, 3);
+      failing.losePowerAfter(operations);
+      try {
+        Journal.open(failing, CUTS_DAMAGE).close();
+        isRecovered = true;
+      } catch (SimulatedDisk.PowerLost _) {
+        // The journal is opened again below.
+      }
+
+      try (Journal journal = Journal.open(failing.restart(), CUTS_DAMAGE)) {
+        assertThat(journal.cuts()).containsExactly(new Cut(identity, journal.last() + 1, 10));
+      }
+    }
+  }
+
   /** Whoever copies, cleans or restores a folder may leave a part of a file, or none. */
   @Test
   void whatOthersCutOffOrRemoveIsToldAndTheRestIsRead() throws IOException {
