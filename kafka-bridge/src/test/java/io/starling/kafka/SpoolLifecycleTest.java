@@ -1,5 +1,6 @@
 package io.starling.kafka;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +20,7 @@ import io.starling.security.sealing.SealingCodec;
 import io.starling.store.log.JournalKeys;
 import io.starling.testing.FullTier;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,6 +109,22 @@ class SpoolLifecycleTest {
     start("b", "empty");
 
     awaitText("/alarms", "100 with the cause spool_lost");
+  }
+
+  @Test
+  void theNodeCountsWhatItCutsOffADamagedSpool() throws IOException {
+    stopB();
+    try (Stream<Path> files = Files.walk(directory.resolve("b/kafka"))) {
+      for (Path file :
+          files.filter(it -> it.getFileName().toString().startsWith("log-")).toList()) {
+        Files.writeString(
+            file, Files.readString(file, ISO_8859_1).replace("[40]", "[41]"), ISO_8859_1);
+      }
+    }
+
+    start("b", "b");
+
+    awaitText("/alarms", "60 with the cause damaged");
   }
 
   @Test

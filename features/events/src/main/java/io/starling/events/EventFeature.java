@@ -15,6 +15,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.kit.data.Damage;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.StoredData;
 import io.starling.kit.report.ClusterReport;
@@ -264,6 +265,11 @@ public final class EventFeature implements Feature, StoredData {
       holdings.addAll(logs.holdings(realm.uri(), realm.effectiveRouting().histories()));
     }
     return holdings;
+  }
+
+  @Override
+  public List<Damage> damage() {
+    return storage.damage();
   }
 
   /** Other nodes push the replicas, and retained events arrive before the features start. */

@@ -1,7 +1,9 @@
 package io.starling.events;
 
+import io.starling.kit.data.Damage;
 import io.starling.kit.log.LogFiles;
 import io.starling.kit.log.ReplicatedLog;
+import io.starling.kit.report.Subject;
 import io.starling.router.history.api.DeletedEvents;
 import io.starling.router.history.api.EventHistory;
 import io.starling.router.history.api.HistoryStorage;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -189,6 +192,19 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
 
   boolean hasWrittenRetained(Uri realm) {
     return retained.isWritten(realm);
+  }
+
+  /** Returns what the histories and the retained events have lost with damaged files. */
+  List<Damage> damage() {
+    List<Damage> all = new ArrayList<>(retained.damage());
+    open.forEach(
+        (name, history) ->
+            history
+                .log()
+                .local()
+                .damage(Subject.ofHistory(name.realm, history.settings()))
+                .forEach(all::add));
+    return all;
   }
 
   /** See {@link ReplicatedLog#repair}. */

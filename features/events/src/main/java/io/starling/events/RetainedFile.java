@@ -1,5 +1,7 @@
 package io.starling.events;
 
+import io.starling.kit.data.Damage;
+import io.starling.kit.report.Subject;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.memory.RetainedEvents.Part;
@@ -7,6 +9,7 @@ import io.starling.router.port.Outlet.Failure;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.FileDisk;
+import io.starling.store.log.Cut;
 import io.starling.store.log.Journal;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
@@ -30,6 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +77,7 @@ final class RetainedFile {
   private final EventWriter writer;
 
   private final Set<Uri> changed = ConcurrentHashMap.newKeySet();
+  private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
 
   /** The publishers that wait for the next write. It has its own lock, which no write holds. */
   private final List<Consumer<@Nullable Failure>> waiters = new ArrayList<>();
@@ -101,6 +106,10 @@ final class RetainedFile {
     this.keys = keys;
     this.clock = clock;
     this.writer = new EventWriter(realm);
+  }
+
+  static Subject subjectIn(Uri realm) {
+    return new Subject(realm, "retained", "events");
   }
 
   Uri realm() {
@@ -292,10 +301,16 @@ final class RetainedFile {
             new JournalSettings(SEGMENT_BYTES, 0, Long.MAX_VALUE, FOR_EVER, true, UUID.randomUUID())
                 .withKeys(keys));
     journal = made;
+    cuts.addAll(made.cuts());
     return made;
   }
 
   // -------------------------------------------------------------------------------- reading
+
+  /** Returns the records that were cut off or could not be read. It never waits for the disk. */
+  Stream<Damage> damage() {
+    return cuts.stream().map(cut -> Damage.of(subjectIn(realm), cut, Damage.Replicas.EVERYWHERE));
+  }
 
   /** Returns whether something was ever written. */
   boolean exists() {
@@ -332,7 +347,12 @@ final class RetainedFile {
     Map<String, JournalEntry> latest = new LinkedHashMap<>();
     try (JournalReader reader = open.read(open.first())) {
       while (reader.number() <= open.last()) {
-        for (JournalEntry entry : next(reader)) {
+        long first = reader.number();
+        List<JournalEntry> entries = next(reader);
+        if (entries.isEmpty()) {
+          cuts.add(new Cut(open.identity(), first, reader.number() - 1));
+        }
+        for (JournalEntry entry : entries) {
           RetainedRecord record = new RetainedRecord(entry.bytes());
           String topic = record.topic();
           if (topic.isEmpty()) {

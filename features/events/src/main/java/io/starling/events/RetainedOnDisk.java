@@ -1,5 +1,6 @@
 package io.starling.events;
 
+import io.starling.kit.data.Damage;
 import io.starling.router.loop.GuardedWork;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedStorage;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -182,6 +184,10 @@ final class RetainedOnDisk implements RetainedStorage, AutoCloseable {
   boolean isWritten(Uri realm) {
     RetainedFile file = files.get(realm);
     return file != null && file.trouble() == null;
+  }
+
+  List<Damage> damage() {
+    return files.values().stream().flatMap(RetainedFile::damage).toList();
   }
 
   /** Returns the realms whose retained events cannot be written, with the reason. */

@@ -77,7 +77,7 @@ final class StoredLogs implements EventSource, Eraser.Target {
     int retained = countRetained(realm);
     if (retained > 0 && storage.hasWrittenRetained(realm)) {
       Span all = new Span(Span.State.STORED, 0, 1, 1, retained);
-      holdings.add(Holding.everywhere(new Subject(realm, "retained", "events"), List.of(all)));
+      holdings.add(Holding.everywhere(RetainedFile.subjectIn(realm), List.of(all)));
     }
     return holdings;
   }

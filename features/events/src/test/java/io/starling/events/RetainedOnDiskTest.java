@@ -300,6 +300,31 @@ class RetainedOnDiskTest {
   }
 
   @Test
+  void damageInAnOlderFileIsListedToo() throws IOException {
+    for (int id = 1; id <= 30; id++) {
+      put(event(id, "t" + id, Receivers.ALL, Payload.of("x".repeat(50_000))), Duration.ZERO);
+      storage.write();
+    }
+    stop();
+    try (Stream<Path> files = Files.list(new HistoryFolders(folder).retained(REALM))) {
+      Path oldest =
+          files
+              .filter(it -> it.getFileName().toString().startsWith("log-"))
+              .sorted()
+              .findFirst()
+              .orElseThrow();
+      byte[] bytes = Files.readAllBytes(oldest);
+      bytes[1000] ^= 1;
+      Files.write(oldest, bytes);
+    }
+    start();
+
+    assertThat(storage.damage())
+        .map(it -> it.items().itemsAfter(0))
+        .containsExactly(30L - events.size());
+  }
+
+  @Test
   void aDiskThatFailsIsTriedAgain() throws IOException {
     Path inTheWay = Files.createFile(folder.resolve("realm1"));
     put(1, "com.a");

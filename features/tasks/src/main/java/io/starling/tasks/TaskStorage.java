@@ -6,6 +6,7 @@ import io.starling.kit.DataFolders;
 import io.starling.kit.LogThreads;
 import io.starling.kit.OtherFeatures;
 import io.starling.kit.RealmStore;
+import io.starling.kit.data.Damage;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.StoredData;
 import io.starling.kit.log.LogFiles;
@@ -312,6 +313,11 @@ final class TaskStorage implements StoredData {
       holdings.add(Holding.everywhere(subjectOf(tasks.realm()), tasks.log().spans()));
     }
     return holdings;
+  }
+
+  @Override
+  public List<Damage> damage() {
+    return all().stream().flatMap(it -> it.log().damage(subjectOf(it.realm()))).toList();
   }
 
   /** A realm's first task must not make every node unready, so later realms do not count. */

@@ -1,6 +1,7 @@
 package io.starling.node;
 
 import io.starling.administration.backup.EventArchive;
+import io.starling.kit.data.Damage;
 import io.starling.kit.data.DataReport;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.StoredData;
@@ -64,6 +65,15 @@ final class ClusterData {
       holdings.addAll(data.holdings());
     }
     return holdings;
+  }
+
+  List<Damage> damage() {
+    return all.values().stream().flatMap(data -> data.damage().stream()).toList();
+  }
+
+  /** Returns the holdings of the nodes that answer, by node. It blocks. */
+  Map<String, List<Holding>> holdingsOfAll() {
+    return survey.holdings();
   }
 
   boolean isStarted() {

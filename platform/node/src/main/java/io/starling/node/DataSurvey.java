@@ -69,6 +69,10 @@ final class DataSurvey {
     return reportOf(second, hasNewNode ? second : first);
   }
 
+  Map<String, List<Holding>> holdings() {
+    return ask(false).holdings;
+  }
+
   private Round ask(boolean repairs) {
     NodeAnswers answers = reports.ask(HOLDINGS, Map.of(REPAIR, repairs));
     List<ClusterMember> all = members.all();

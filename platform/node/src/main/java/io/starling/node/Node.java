@@ -176,6 +176,7 @@ public final class Node {
             features,
             new HashMap<>());
     context.openFeatures();
+    features.add(new DamageReports(storedData, reports, administration.secrets(), losses.losses()));
     this.backups = new ScheduledBackups(configuration, administration, context, archive(), reports);
     features.add(backups);
     features.add(administration.guardRealms(context, context.forFeatures().realms()));

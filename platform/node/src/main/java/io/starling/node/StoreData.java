@@ -1,6 +1,7 @@
 package io.starling.node;
 
 import io.starling.administration.backup.EventArchive;
+import io.starling.kit.data.Damage;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.Span;
 import io.starling.kit.data.StoredData;
@@ -27,6 +28,13 @@ record StoreData(Store store, Uri masterRealm) implements StoredData {
             .map(it -> Span.of(Span.State.STORED, sequenceOf(it), 1, onDisk.head(it)))
             .toList();
     return List.of(Holding.everywhere(subjectIn(masterRealm), spans));
+  }
+
+  @Override
+  public List<Damage> damage() {
+    return store.cuts().stream()
+        .map(cut -> Damage.of(subjectIn(masterRealm), cut, Damage.Replicas.EVERYWHERE))
+        .toList();
   }
 
   private static long sequenceOf(Actor actor) {

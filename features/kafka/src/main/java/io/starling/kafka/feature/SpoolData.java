@@ -6,6 +6,7 @@ import io.starling.kit.ClusterNodes;
 import io.starling.kit.ClusterReports;
 import io.starling.kit.Periodic;
 import io.starling.kit.RealmStore;
+import io.starling.kit.data.Damage;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.Span;
 import io.starling.kit.data.StoredData;
@@ -59,6 +60,7 @@ final class SpoolData implements StoredData {
   private final long orphaned;
   private final Map<String, Long> noted = new ConcurrentHashMap<>();
   private final Periodic notes = new Periodic();
+  private final List<Damage> damage;
   private boolean isNoting;
 
   SpoolData(
@@ -74,6 +76,10 @@ final class SpoolData implements StoredData {
     this.isNew = !Files.exists(folder);
     this.orphaned = SpoolFiles.countOrphaned(folder, connections, journalKeys);
     this.bridge = open.apply(folder);
+    this.damage =
+        SpoolFiles.cuts(folder.toFile())
+            .map(cut -> Damage.of(subject(cluster.nodeName()), cut, Damage.Replicas.NONE))
+            .toList();
     this.archive = new SpoolArchive(cluster, reports, realms, bridge, noted, orphaned);
     realms.secrets().follow(KIND, changes -> changes.forEach(this::apply));
   }
@@ -171,6 +177,11 @@ final class SpoolData implements StoredData {
           }
         });
     return holdings;
+  }
+
+  @Override
+  public List<Damage> damage() {
+    return damage;
   }
 
   @Override

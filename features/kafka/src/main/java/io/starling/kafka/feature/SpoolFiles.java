@@ -1,6 +1,7 @@
 package io.starling.kafka.feature;
 
 import io.starling.store.disk.FileDisk;
+import io.starling.store.log.Cut;
 import io.starling.store.log.Journal;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
@@ -63,6 +64,13 @@ final class SpoolFiles {
     } catch (IOException | RuntimeException _) {
       return 1;
     }
+  }
+
+  /** Returns what recovery has cut off the spools below a folder. */
+  static Stream<Cut> cuts(File folder) {
+    return Stream.ofNullable(folder.listFiles())
+        .flatMap(Stream::of)
+        .flatMap(file -> file.isDirectory() ? cuts(file) : Cut.ofFile(file.getName()).stream());
   }
 
   static void append(Path spool, JournalKeys keys, Stream<byte[]> records) throws IOException {

@@ -1,6 +1,7 @@
 package io.starling.mqtt.node;
 
 import io.starling.administration.backup.EventArchive;
+import io.starling.kit.data.Damage;
 import io.starling.kit.data.Holding;
 import io.starling.kit.data.Span;
 import io.starling.kit.data.StoredData;
@@ -39,6 +40,12 @@ record SessionData(StoreThread sessions, Uri masterRealm, String node) implement
     } catch (CompletionException failure) {
       throw new IOException("the MQTT session store does not answer", failure);
     }
+  }
+
+  /** The sessions count their own damage, because they learn from a repair what is left of it. */
+  @Override
+  public List<Damage> damage() {
+    return List.of();
   }
 
   private List<Holding> list() {

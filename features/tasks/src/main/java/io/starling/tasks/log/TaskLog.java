@@ -1,5 +1,6 @@
 package io.starling.tasks.log;
 
+import io.starling.kit.data.Damage;
 import io.starling.kit.data.Span;
 import io.starling.kit.log.LocalLog;
 import io.starling.kit.log.LogFiles;
@@ -10,6 +11,7 @@ import io.starling.kit.log.LogUser;
 import io.starling.kit.log.ReplicatedLog;
 import io.starling.kit.log.ReplicationBatch;
 import io.starling.kit.log.RetentionHold;
+import io.starling.kit.report.Subject;
 import io.starling.store.log.JournalEntry;
 import io.starling.tasks.state.Address;
 import io.starling.tasks.state.Fields;
@@ -32,8 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +68,6 @@ public final class TaskLog {
   /** The next number to read in each file. */
   private final Map<LocalLog, Long> cursors = new HashMap<>();
 
-  private final AtomicLong cutEntries = new AtomicLong();
   private final AtomicBoolean isReadDue = new AtomicBoolean();
   private final ReplicatedLog<JournalEntry> log;
   private final Commits commits;
@@ -178,9 +179,9 @@ public final class TaskLog {
     return isLoaded;
   }
 
-  /** Returns how many entries were cut off with a damaged end since the last call. */
-  public long takeCutEntries() {
-    return cutEntries.getAndSet(0);
+  /** Returns what recovery has cut off. Any thread can call it. */
+  public Stream<Damage> damage(Subject subject) {
+    return log.local().damage(subject);
   }
 
   public Coverage coverage() {
@@ -314,11 +315,6 @@ public final class TaskLog {
     @Override
     public List<JournalEntry> encode(List<JournalEntry> messages) {
       return messages;
-    }
-
-    @Override
-    public void cutOff(long entries) {
-      cutEntries.addAndGet(entries);
     }
 
     @Override

@@ -147,7 +147,6 @@ public final class RealmTasks {
     }
     if (ticks++ % TICKS_PER_SECOND == 0) {
       log().retry();
-      countCutEntries();
       election.everySecond();
       forwarder.expire(context.machine().uptime());
       runner().ifPresent(Runner::everySecond);
@@ -155,14 +154,6 @@ public final class RealmTasks {
     if (!election.holdsRole()) {
       resignations.forEach(resignation -> resignation.complete(null));
       resignations.clear();
-    }
-  }
-
-  /** In a cluster, the other nodes restore these entries. */
-  private void countCutEntries() {
-    long cut = log().takeCutEntries();
-    if (cut > 0 && context.isOnlyMember()) {
-      context.application().countLoss(TaskLosses.UNREADABLE, cut, null);
     }
   }
 

@@ -5,6 +5,7 @@ import static io.starling.tasks.run.SimulatedCluster.DAY;
 import static io.starling.tasks.run.SimulatedCluster.KEPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.kit.report.Subject;
 import io.starling.router.policy.TaskPolicy;
 import io.starling.store.disk.SimulatedDisk;
 import io.starling.store.disk.SimulatedFolder;
@@ -12,6 +13,7 @@ import io.starling.tasks.run.SimulatedApplication.Call;
 import io.starling.tasks.state.Caller;
 import io.starling.testing.FullTier;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -268,9 +270,10 @@ class RealmTasksTest {
   }
 
   @Test
-  void damageOnTheOnlyNodeIsCountedAndEarlierTasksRun() throws IOException {
+  void damageOnTheOnlyNodeIsListedAndEarlierTasksRun() throws IOException {
     assertThat(tasksAfterDamage(1)).isBetween(2, 4);
-    assertThat(application.losses).containsOnlyKeys("task_records_lost");
+    Subject queue = new Subject(Uri.of("shop"), "task", "queue");
+    assertThat(cluster.nodes.getFirst().tasks().log().damage(queue)).hasSize(1);
   }
 
   @Test

@@ -23,6 +23,12 @@ public interface StoredData {
    */
   List<Holding> holdings() throws IOException;
 
+  /**
+   * Lists what this node has lost with damaged files, including what it has listed before. The node
+   * reports each loss once. It is called often, and must not block.
+   */
+  List<Damage> damage();
+
   /** Returns whether this node is still fetching data that it should hold. It must not block. */
   boolean isRebuilding();
 

@@ -2,6 +2,8 @@ package io.starling.kit.history;
 
 import io.starling.kit.RealmStore;
 import io.starling.kit.report.LossCause;
+import io.starling.kit.report.Losses;
+import io.starling.kit.report.LostRange;
 import io.starling.kit.report.Subject;
 import io.starling.router.history.api.Place;
 import io.starling.security.directory.Realm;
@@ -12,10 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * Where {@code history clear} has discarded unread events. To a reader, such a gap looks like
- * expiry.
+ * another cause.
  *
  * <p>Threads: safe for all.
  */
@@ -55,24 +59,42 @@ public final class Clearings {
     if (eventsAfter(realm, position) > 0) {
       return Map.of(CAUSE, events);
     }
-    long lost = Math.min(events, lostWithDisksAfter(realm, position));
+    return blameDisks(realm, position, events, BacklogLosses.EXPIRED, _ -> 0);
+  }
+
+  /**
+   * Divides the events that are missing after a position between lost disks, damaged files and
+   * another cause.
+   *
+   * @param counted returns how many events after the position a cause has explained already
+   */
+  public Map<LossCause, Long> blameDisks(
+      Uri realm,
+      Place position,
+      long events,
+      LossCause otherwise,
+      ToLongFunction<LossCause> counted) {
+    Losses losses = realms.losses();
+    long onDisks = missingAfter(realm, position, it -> losses.onLostDisks(it).orElse(List.of()));
+    long inFiles = missingAfter(realm, position, losses::inDamagedFiles);
+    long lost = Math.clamp(onDisks - counted.applyAsLong(LossCause.DISK_LOST), 0, events);
+    long damaged = Math.clamp(inFiles - counted.applyAsLong(LossCause.DAMAGED), 0, events - lost);
     Map<LossCause, Long> causes = new LinkedHashMap<>();
-    causes.put(BacklogLosses.EXPIRED, events - lost);
+    causes.put(otherwise, events - lost - damaged);
     causes.put(LossCause.DISK_LOST, lost);
+    causes.put(LossCause.DAMAGED, damaged);
     causes.values().removeIf(count -> count == 0);
     return causes;
   }
 
-  /** Returns how many events after a position are missing because their disks were lost. */
-  public long lostWithDisksAfter(Uri realm, Place position) {
+  private long missingAfter(Uri realm, Place position, Function<Subject, List<LostRange>> gaps) {
     Realm found = realms.directory().realm(realm);
     if (found == null) {
       return 0;
     }
     return found.effectiveRouting().histories().stream()
         .filter(history -> !position.hasHistory() || position.belongsTo(history))
-        .flatMap(history -> realms.losses().onLostDisks(Subject.ofHistory(realm, history)).stream())
-        .flatMap(List::stream)
+        .flatMap(history -> gaps.apply(Subject.ofHistory(realm, history)).stream())
         .mapToLong(gap -> gap.itemsAfter(position.of(gap.sequence())))
         .sum();
   }

@@ -4,6 +4,7 @@ import io.starling.router.port.Reservation;
 import io.starling.store.disk.DamagedException;
 import io.starling.store.disk.Disk;
 import io.starling.store.disk.Folder;
+import io.starling.store.log.Cut;
 import io.starling.store.log.Journal;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalReader;
@@ -585,8 +586,8 @@ public final class LocalLog {
     return journal.failure() == null;
   }
 
-  long cutEntries() {
-    return journal.cutEntries();
+  List<Cut> cuts() {
+    return journal.cuts();
   }
 
   boolean isClosed() {

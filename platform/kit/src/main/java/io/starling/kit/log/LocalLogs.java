@@ -1,7 +1,9 @@
 package io.starling.kit.log;
 
+import io.starling.kit.data.Damage;
 import io.starling.kit.data.Span;
 import io.starling.kit.log.LocalLog.Numbering;
+import io.starling.kit.report.Subject;
 import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,9 +56,6 @@ public final class LocalLogs implements AutoCloseable {
 
     /** Deletes the folder if it has entries of an older generation. None of its files is open. */
     default void enterGeneration(long generation) throws IOException {}
-
-    /** Takes the number of entries that were cut off with the own sequence's damaged end. */
-    default void cutOff(long entries) {}
   }
 
   private final String kind;
@@ -189,6 +188,19 @@ public final class LocalLogs implements AutoCloseable {
         Stream.ofNullable(own), present == null ? Stream.empty() : present.values().stream());
   }
 
+  /** Returns what recovery has cut off the open logs. A cut gives an own log a new sequence. */
+  public Stream<Damage> damage(Subject subject) {
+    return open()
+        .flatMap(
+            log ->
+                log.cuts().stream()
+                    .map(
+                        cut ->
+                            log.equals(own)
+                                ? Damage.of(subject, cut, Damage.Replicas.LISTED)
+                                : Damage.ofReplica(subject, cut, log.sequence())));
+  }
+
   boolean hasOpen(long sequence) {
     return open().anyMatch(log -> log.sequence() == sequence);
   }
@@ -243,7 +255,6 @@ public final class LocalLogs implements AutoCloseable {
     ownSequence.finishEnding();
     LocalLog opened = openLog(files, Numbering.OWN);
     try {
-      retention.cutOff(opened.cutEntries());
       boolean isNew = opened.latest() == 0 && !OwnSequence.wasOwn(opened);
       if (!isNew && opened.sequence() != trustedSequence && isClustered.getAsBoolean()) {
         opened.raiseDoubt(); // Nothing on a disk shows that it is an older copy.

@@ -41,7 +41,7 @@ public final class Ranges {
   }
 
   /** Removes the numbers from first to last. */
-  synchronized void remove(long first, long last) {
+  public synchronized void remove(long first, long last) {
     if (first > last) {
       return;
     }

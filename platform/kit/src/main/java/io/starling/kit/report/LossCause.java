@@ -17,6 +17,14 @@ public record LossCause(String label, boolean isDurable, String text, String rem
           "the disks of all replicas were replaced or removed before the messages were copied",
           "replace one node at a time, and wait for its /ready");
 
+  /** See {@link Losses#inDamagedFiles}. */
+  public static final LossCause DAMAGED =
+      durable(
+          "damaged",
+          "a file was damaged, and no replica has its contents",
+          "check the disk of the node whose log names the file, and send the data again or restore"
+              + " a backup");
+
   /** Returns a cause that affects messages without a delivery guarantee. */
   public static LossCause live(String label, String text, String remedy) {
     return new LossCause(label, false, text, remedy);

@@ -138,6 +138,7 @@ public final class Losses implements AutoCloseable {
 
   private final Queue<Runnable> prerequisites = new ConcurrentLinkedQueue<>();
   private volatile Supplier<Map<Subject, List<LostRange>>> onLostDisks = Map::of;
+  private volatile Function<Subject, List<LostRange>> inDamagedFiles = _ -> List.of();
 
   private SecretStore.@Nullable Writing stagingChange;
   private boolean isScheduled;
@@ -189,6 +190,16 @@ public final class Losses implements AutoCloseable {
   /** Sets the stored data that may have lost all replicas of some items with replaced disks. */
   public void setOnLostDisks(Supplier<Map<Subject, List<LostRange>>> subjects) {
     onLostDisks = subjects;
+  }
+
+  /** Sets the source of {@link #inDamagedFiles}. */
+  public void setInDamagedFiles(Function<Subject, List<LostRange>> gaps) {
+    inDamagedFiles = gaps;
+  }
+
+  /** Returns the gaps that damaged files have recently left in stored data. */
+  public List<LostRange> inDamagedFiles(Subject data) {
+    return inDamagedFiles.apply(data);
   }
 
   /** Blames lost disks for a day for the gaps in stored data whose holder is being removed. */

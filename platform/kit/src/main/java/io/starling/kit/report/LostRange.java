@@ -10,11 +10,13 @@ public record LostRange(long sequence, long first, long last) {
     return Math.max(0, last - Math.max(number, first - 1));
   }
 
-  String text() {
+  /** Returns the form in which it is stored. */
+  public String text() {
     return sequence + ":" + first + ":" + last;
   }
 
-  static LostRange of(String text) {
+  /** Reads the result of {@link #text}. */
+  public static LostRange of(String text) {
     long[] fields = Arrays.stream(text.split(":")).mapToLong(Long::parseLong).toArray();
     return new LostRange(fields[0], fields[1], fields[2]);
   }

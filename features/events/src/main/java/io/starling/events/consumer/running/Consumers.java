@@ -397,8 +397,8 @@ public final class Consumers implements Surroundings {
   private void countLoss(Subject consumer, LossCause cause, long events, long countedAhead) {
     if (events > 0) {
       Map<LossCause, Long> causes =
-          cause.equals(Missed.EXPIRED)
-              ? causesOfGap(consumer, events, countedAhead)
+          cause.equals(Missed.EXPIRED) || cause.equals(Missed.UNREADABLE)
+              ? causesOfGap(consumer, cause, events, countedAhead)
               : Map.of(cause, events);
       causes.forEach(
           (actual, count) -> {
@@ -423,11 +423,12 @@ public final class Consumers implements Surroundings {
   }
 
   /** A loss is counted before the position after it is saved, so the saved one precedes the gap. */
-  private Map<LossCause, Long> causesOfGap(Subject subject, long events, long countedAhead) {
+  private Map<LossCause, Long> causesOfGap(
+      Subject subject, LossCause otherwise, long events, long countedAhead) {
     DurableConsumer consumer = find(subject.realm(), subject.name());
     Definition said = consumer == null ? null : consumer.definition();
     if (consumer == null || said == null) {
-      return Map.of(Missed.EXPIRED, events);
+      return Map.of(otherwise, events);
     }
     Acknowledged saved =
         Optional.ofNullable(consumer.reported(said)).orElse(said.initialProgress());
@@ -437,10 +438,13 @@ public final class Consumers implements Surroundings {
     if (clearings.eventsAfter(subject.realm(), position) > counted) {
       return Map.of(Clearings.CAUSE, events);
     }
-    long blamed = losses.byCause(subject).getOrDefault(LossCause.DISK_LOST.label(), 0L);
-    long onDisks = clearings.lostWithDisksAfter(subject.realm(), position);
-    long lost = Math.clamp(onDisks - Math.min(counted, blamed), 0, events);
-    return Map.of(LossCause.DISK_LOST, lost, Missed.EXPIRED, events - lost);
+    Map<String, Long> blamed = losses.byCause(subject);
+    return clearings.blameDisks(
+        subject.realm(),
+        position,
+        events,
+        otherwise,
+        cause -> Math.min(counted, blamed.getOrDefault(cause.label(), 0L)));
   }
 
   @Override
