@@ -27,6 +27,7 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.document.Reading;
 import io.starling.kit.document.RealmBindings;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
@@ -48,7 +49,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,6 +165,9 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   public void changed(List<Change<RuleDocument>> changed) {
     for (Change<RuleDocument> change : changed) {
       Document<RuleDocument> before = change.before();
+      if (before != null) { // The edit may have corrected a topic.
+        trafficOf(before.id()).refusedTopics().clear();
+      }
       if (before != null
           && change.after() == null
           && !rules.problems().containsKey(new DocumentId(before.realm(), before.id()))) {
@@ -284,7 +287,6 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
     status.put("skipped_relayed", counted.get(Traffic.Count.SKIPPED_RELAYED));
     status.put("unreadable", counted.get(Traffic.Count.UNREADABLE));
     Optional.ofNullable(deletedRealms().get(document.id()))
-        .or(() -> Optional.ofNullable(blocked().get(document.id())))
         .ifPresent(refusal -> status.put("problem", refusal));
     status.put("last_error", counted.lastError());
     status.put("consumers", consumers(document.id()));
@@ -316,7 +318,10 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
                   name,
                   connections.containsKey(name)
                       ? Map.of(
-                          "spool_bytes", writers.spoolBytes(name), "away", writers.isAway(name))
+                          "spool_bytes",
+                          writers.spoolBytes(name),
+                          "away",
+                          writers.outage(name).isPresent())
                       : "not on this node");
             });
     return found;
@@ -369,34 +374,34 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   }
 
   private Status state(Document<RuleDocument> document, Map<String, String> away) {
-    Subject subject = subject(document.id());
-    if (document.isPaused()) {
-      return new Status(subject, Status.State.PAUSED, "");
-    }
     RuleDocument own = document.content();
-    List<String> writing =
-        own.outgoing().stream().map(OutgoingRule::client).filter(connections::containsKey).toList();
-    Optional<String> problem =
-        Stream.concat(writing.stream(), own.incoming().stream().map(IncomingRule::client))
-            .filter(away::containsKey)
-            .map(away::get)
-            .findFirst()
-            .or(() -> Optional.ofNullable(blocked().get(document.id())));
-    String refusal = deletedRealms().get(document.id());
-    if (refusal != null) {
-      return new Status(subject, Status.State.BLOCKED, refusal);
+    Evidence evidence =
+        evidence(document).paused(document.isPaused()).obstacle(deletedRealms().get(document.id()));
+    own.outgoing().forEach(rule -> evidence.obstacle(away.get(rule.client())));
+    own.incoming().forEach(rule -> evidence.obstacle(away.get(rule.client())));
+    return evidence.statusOf(subject(document.id()));
+  }
+
+  /** Omits outages and deleted realms, which have their own alarms. A pause stops only reading. */
+  private Evidence evidence(Document<RuleDocument> document) {
+    Evidence evidence = new Evidence();
+    RuleDocument served = servedRules(document);
+    trafficOf(document.id()).refusedTopics().addTo(evidence);
+    calls.addTo(evidence, document.id());
+    for (OutgoingRule rule : served.outgoing()) {
+      evidence.items(writers.waitingBytes(rule.client()) + writers.spoolBytes(rule.client()));
     }
-    if (problem.isPresent()) {
-      return new Status(subject, Status.State.BLOCKED, problem.get());
+    for (IncomingRule rule : served.incoming()) {
+      if (document.isPaused() || !connections.containsKey(rule.client())) {
+        continue;
+      }
+      if (readers.get(rule) instanceof Reader reader) {
+        reader.addTo(evidence);
+      } else {
+        evidence.obstacle(Status.CONNECTING);
+      }
     }
-    boolean hasWork =
-        calls.open(document.id()) > 0
-            || writing.stream()
-                .anyMatch(name -> writers.waitingBytes(name) + writers.spoolBytes(name) > 0)
-            || own.incoming().stream()
-                .map(readers::get)
-                .anyMatch(reader -> reader != null && reader.lag() > 0);
-    return new Status(subject, hasWork ? Status.State.FLOWING : Status.State.IDLE, "");
+    return evidence;
   }
 
   @Override
@@ -407,25 +412,21 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
         new Condition("kafka_realm_deleted", Condition.Severity.WARNING, this::deletedRealms));
   }
 
-  /** Returns why a partition waits for an operator, by rule document. */
   private Map<String, String> blocked() {
-    Map<String, String> blocked = new TreeMap<>();
-    readers.forEach(
-        (rule, reader) ->
-            Optional.ofNullable(reader.blockage())
-                .ifPresent(reason -> blocked.put(rule.document(), reason)));
-    return blocked;
+    List<Status> statuses =
+        rules.all().stream().map(it -> evidence(it).statusOf(subject(it.id()))).toList();
+    return Status.alarms(statuses, Subject::name, Status::detail);
   }
 
   private Map<String, String> away() {
     Map<String, String> away = new TreeMap<>();
     for (String name : connections.keySet()) {
-      if (writers.isAway(name) || isAwayForReaders(name)) {
+      String cause =
+          writers.outage(name).orElse(isAwayForReaders(name) ? Connection.NO_ANSWER : null);
+      if (cause != null) {
         away.put(
             name,
-            "Kafka is unreachable through kafka.clients."
-                + name
-                + ", so events wait in memory or on disk; check the brokers and the network");
+            "Kafka is unreachable through kafka.clients." + name + ", so messages wait: " + cause);
       }
     }
     return away;

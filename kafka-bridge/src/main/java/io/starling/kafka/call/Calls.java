@@ -3,6 +3,7 @@ package io.starling.kafka.call;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.rule.CallRule;
+import io.starling.kit.report.Evidence;
 import io.starling.router.port.Services;
 import io.starling.router.routing.PatternTable;
 import io.starling.wamp.uri.Uri;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,10 +89,16 @@ public final class Calls implements Services, AutoCloseable {
 
   /** Returns the number of calls of a document's rules that wait for their replies. */
   public long open(String document) {
-    return exchanges.entrySet().stream()
-        .filter(exchange -> exchange.getKey().document().equals(document))
-        .mapToLong(exchange -> exchange.getValue().open())
-        .sum();
+    return exchangesOf(document).mapToLong(Exchange::open).sum();
+  }
+
+  /** Reports a document's open calls, and whether their replies can be read. */
+  public void addTo(Evidence evidence, String document) {
+    exchangesOf(document).forEach(exchange -> exchange.addTo(evidence));
+  }
+
+  private Stream<Exchange> exchangesOf(String document) {
+    return exchanges.values().stream().filter(exchange -> exchange.document().equals(document));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.starling.kafka.link.Traffic.Count;
 import io.starling.kafka.out.RecordMaker;
 import io.starling.kafka.rule.CallRule;
 import io.starling.kafka.rule.CallRule.Reply;
+import io.starling.kit.report.Evidence;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
@@ -33,6 +34,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +97,10 @@ final class Exchange implements Services.Service, AutoCloseable {
     return rule.document();
   }
 
+  void addTo(Evidence evidence) {
+    evidence.partner(replies.contact()).items(open());
+  }
+
   long open() {
     return open.size();
   }
@@ -148,18 +155,11 @@ final class Exchange implements Services.Service, AutoCloseable {
               System.currentTimeMillis());
       request.headers().add(Reply.ID, id.getBytes(UTF_8));
       request.headers().add(Reply.TOPIC, rule.reply().topic().getBytes(UTF_8));
+      String topic = request.topic();
       CompletableFuture<?> _ =
           connection
               .send(requests.traced(request, call.trace()), rule.timeout())
-              .whenComplete(
-                  (_, failure) -> {
-                    if (failure != null) {
-                      failed(
-                          id,
-                          FAILED,
-                          connection.withoutPassword(String.valueOf(failure.getMessage())));
-                    }
-                  });
+              .whenComplete((_, failure) -> sent(id, topic, failure));
       traffic.add(Count.CALLS, 1);
     } catch (ValueMemory.Refusal full) {
       failed(id, full.error(), full.text());
@@ -170,6 +170,19 @@ final class Exchange implements Services.Service, AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private void sent(String id, String topic, @Nullable Throwable failure) {
+    if (failure == null) {
+      traffic.refusedTopics().remove(topic);
+      return;
+    }
+    String reason = connection.describe(failure);
+    if (failure instanceof AuthorizationException
+        || failure.getCause() instanceof UnknownTopicOrPartitionException) {
+      traffic.refusedTopics().add(topic, reason);
+    }
+    failed(id, FAILED, reason);
   }
 
   private static Map<String, @Nullable Object> facts(String id, ServiceCall call) {

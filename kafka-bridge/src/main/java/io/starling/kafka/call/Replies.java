@@ -2,6 +2,7 @@ package io.starling.kafka.call;
 
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.ConsumerThread;
+import io.starling.kit.report.Contact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,6 +52,10 @@ final class Replies implements AutoCloseable, ConsumerThread.Work {
     this.thread =
         new ConsumerThread("kafka-replies-" + name, connection, null, List.of(topic), this);
     thread.start();
+  }
+
+  Contact contact() {
+    return thread.health().contact();
   }
 
   /** Waits until no reply can be missed. */

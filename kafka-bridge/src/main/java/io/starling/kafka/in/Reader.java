@@ -5,6 +5,7 @@ import io.starling.kafka.link.ConsumerThread;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.link.Traffic.Count;
 import io.starling.kafka.rule.IncomingRule;
+import io.starling.kit.report.Evidence;
 import io.starling.router.Router;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,6 +78,9 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   private volatile @Nullable String blockage;
   private volatile Map<TopicPartition, Long> lags = Map.of();
 
+  /** Since when batches are open and none has advanced; null if records flow, or there are none. */
+  private volatile @Nullable Long stalledSince;
+
   /**
    * Joins the group of a rule.
    *
@@ -113,12 +117,20 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
 
   /** Returns whether Kafka cannot be reached. */
   public boolean isAway() {
-    return thread.isAway();
+    return thread.health().isAway();
   }
 
-  /** Returns why a partition waits for an operator; null if none does. */
-  public @Nullable String blockage() {
-    return blockage;
+  /** Reports its work and its problems. An unreachable Kafka is its connection's problem. */
+  public void addTo(Evidence evidence) {
+    evidence.obstacle(blockage).items(lag());
+    if (!isAway()) {
+      evidence.partner(thread.health().contact());
+    }
+    if (stalledSince instanceof Long since) {
+      evidence.waiting(
+          Duration.ofNanos(System.nanoTime() - since),
+          "records wait for slow subscribers, storage or memory");
+    }
   }
 
   /** Returns how it does. */
@@ -211,6 +223,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   public void failed(String reason) {
     state = "failed: " + reason;
     blockage = null;
+    stalledSince = null;
     lags = Map.of();
   }
 
@@ -233,6 +246,11 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     workOn();
     positions.commit(consumer);
     pause(consumer);
+    if (open.isEmpty()) {
+      stalledSince = null;
+    } else if (stalledSince == null) {
+      stalledSince = System.nanoTime();
+    }
     return Duration.ZERO;
   }
 
@@ -283,7 +301,12 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   }
 
   private void proceed(Batch batch) {
-    if (!batch.settle() || !router.takesEvents()) {
+    long before = batch.offset();
+    boolean isSettled = batch.settle();
+    if (batch.offset() > before) {
+      stalledSince = null;
+    }
+    if (!isSettled || !router.takesEvents()) {
       refused.add(batch);
     } else if (!batch.isRouted()) {
       batch.route(router, servesRealm, () -> ready.add(batch));

@@ -5,6 +5,7 @@ import io.starling.kit.secret.SecretMask;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Tracer;
 import io.starling.settings.Secret;
+import io.starling.wamp.text.FailureText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: safe for all; the producer is shared, a consumer belongs to who asked for it.
  */
 public final class Connection implements AutoCloseable {
+
+  /** The cause of an outage for which the library reports nothing but timeouts. */
+  public static final String NO_ANSWER = "no broker answers; check the brokers and the network";
 
   static final Set<String> OF_PRODUCERS = withOwnClasses(ProducerConfig::configNames);
   static final Set<String> OF_CONSUMERS = withOwnClasses(ConsumerConfig::configNames);
@@ -87,6 +91,17 @@ public final class Connection implements AutoCloseable {
 
   ConsumerMemory consumerMemory() {
     return consumerMemory;
+  }
+
+  /** Returns a failure with its root cause, such as a certificate's fault, and without secrets. */
+  public String describe(Throwable failure) {
+    String text = FailureText.of(failure);
+    String root = FailureText.of(rootCause(failure));
+    return withoutPassword(text.contains(root) ? text : text + ": " + root);
+  }
+
+  private static Throwable rootCause(Throwable failure) {
+    return failure.getCause() instanceof Throwable cause ? rootCause(cause) : failure;
   }
 
   /** Returns a broker's error without the node's password, in case the broker has quoted it. */
@@ -243,7 +258,7 @@ public final class Connection implements AutoCloseable {
   }
 
   /** Sums a metric up that may be there once for each broker, and leaves out those of topics. */
-  static double sum(Map<MetricName, ? extends Metric> metrics, String name) {
+  public static double sum(Map<MetricName, ? extends Metric> metrics, String name) {
     double sum = 0;
     for (Map.Entry<MetricName, ? extends Metric> metric : metrics.entrySet()) {
       if (metric.getKey().name().equals(name)
@@ -284,10 +299,7 @@ public final class Connection implements AutoCloseable {
     try {
       return making.make();
     } catch (KafkaException | LinkageError e) { // It says only that there is no client now.
-      Throwable cause = e;
-      while (cause.getCause() != null) {
-        cause = cause.getCause();
-      }
+      Throwable cause = rootCause(e);
       throw new KafkaException(e instanceof Error ? cause.toString() : cause.getMessage(), e);
     } finally {
       thread.setContextClassLoader(before);

@@ -12,6 +12,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +30,8 @@ public final class ConsumerThread implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConsumerThread.class);
   private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
-  private static final Duration INSPECTION = Duration.ofSeconds(1);
   private static final Duration ANSWER = Duration.ofSeconds(5);
   private static final long END_MILLIS = 5_000;
-  private static final long AWAY_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** What the thread does. */
   public interface Work {
@@ -66,17 +65,15 @@ public final class ConsumerThread implements AutoCloseable {
   private final @Nullable String group;
   private final List<String> topics;
   private final ConsumerMemory.Share memory;
+  private final ConsumerHealth health;
   private final Work work;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
   private final Backoff.Retries retries =
       Backoff.doubling(PAUSE_MIN, PAUSE_MAX).start(new Random());
   private volatile @Nullable KafkaConsumer<byte[], byte[]> consumer;
-  private long inspected;
-  private long lastConnected = System.nanoTime();
-  private volatile boolean isAway;
 
-  /** Why it has failed since it last read for some seconds; each reason is told once. */
+  /** The failures since it last worked; each is logged once. */
   private final Set<String> reasons = new HashSet<>();
 
   /**
@@ -90,6 +87,7 @@ public final class ConsumerThread implements AutoCloseable {
     this.group = group;
     this.topics = topics;
     this.memory = connection.consumerMemory().open();
+    this.health = new ConsumerHealth(name);
     this.work = work;
     this.thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
   }
@@ -121,20 +119,11 @@ public final class ConsumerThread implements AutoCloseable {
     try (KafkaConsumer<byte[], byte[]> made =
         connection.consumer(group, memory.chooseFetchSize(), limit)) {
       consumer = made;
-      inspect(made);
+      health.consumerStarted();
+      health.observe(made, false, inspectTopics(made));
       work.begin(made);
       hasBegun = true;
-      long rest = 0;
-      while (!rests(rest) && !memory.isExceeded() && !work.needsNewConsumer()) {
-        limit.allow(memory.pollSize());
-        rest = work.step(made).toMillis();
-        if (System.nanoTime() - inspected > INSPECTION.toNanos()) {
-          inspect(made);
-        }
-        if (System.nanoTime() - begun > AWAY_NANOS) {
-          reasons.clear();
-        }
-      }
+      poll(made, limit);
     } catch (WakeupException _) {
       // It ends.
     } catch (RuntimeException | Error failure) { // Also of a bug: reading does not end for ever.
@@ -142,9 +131,11 @@ public final class ConsumerThread implements AutoCloseable {
         return;
       }
       String reason =
-          failure instanceof KafkaException
-              ? connection.withoutPassword(String.valueOf(failure.getMessage()))
-              : failure.toString();
+          failure instanceof KafkaException ? connection.describe(failure) : failure.toString();
+      if (health.contact().problem() == null) {
+        reasons.clear();
+      }
+      health.failed(reason, failure instanceof TimeoutException);
       work.failed(reason);
       if (reasons.add(reason)) {
         LOG.atWarn()
@@ -160,42 +151,55 @@ public final class ConsumerThread implements AutoCloseable {
     }
   }
 
-  private void inspect(KafkaConsumer<byte[], byte[]> made) {
-    try {
-      Set<Node> leaders = new HashSet<>();
-      for (String topic : topics) {
-        List<PartitionInfo> partitions = made.partitionsFor(topic, ANSWER); // Usually cached.
-        if (partitions.isEmpty()) {
-          work.missing(topic);
-        }
-        partitions.forEach(partition -> leaders.add(partition.leader()));
+  private void poll(KafkaConsumer<byte[], byte[]> made, PollLimit limit)
+      throws InterruptedException {
+    long observed = System.nanoTime();
+    boolean hasRead = false;
+    long rest = 0;
+    while (!rests(rest) && !memory.isExceeded() && !work.needsNewConsumer()) {
+      limit.allow(memory.pollSize());
+      rest = work.step(made).toMillis();
+      hasRead |= limit.hasRead();
+      if (System.nanoTime() - observed > ConsumerHealth.PERIOD.toNanos()) {
+        health.observe(made, hasRead, inspectTopics(made));
+        observed = System.nanoTime();
+        hasRead = false;
       }
-      memory.setBrokers(leaders.size());
-    } catch (TimeoutException _) {
-      // The next inspection asks again.
-    }
-    look(made);
-    inspected = System.nanoTime();
-  }
-
-  /** A consumer goes on without a word when no broker can be reached. */
-  private void look(KafkaConsumer<byte[], byte[]> at) {
-    long now = System.nanoTime();
-    if (Connection.isConnected(at.metrics())) {
-      lastConnected = now;
-    }
-    boolean isAwayNow = now - lastConnected > AWAY_NANOS;
-    if (isAwayNow != isAway) {
-      isAway = isAwayNow;
-      LOG.atWarn()
-          .addKeyValue("thread", thread.getName())
-          .log(isAwayNow ? "Kafka is unreachable; reading is paused" : "Kafka is reachable again");
     }
   }
 
-  /** Returns whether no broker has been reached for some seconds. */
-  public boolean isAway() {
-    return isAway;
+  /** Counts the topics' brokers, and returns why a topic cannot be read, or null. */
+  private @Nullable String inspectTopics(KafkaConsumer<byte[], byte[]> made) {
+    Set<TopicPartition> fetched = new HashSet<>(made.assignment());
+    fetched.removeAll(made.paused()); // The library keeps only their leaders up to date.
+    Set<Node> leaders = new HashSet<>();
+    String problem = null;
+    for (String topic : topics) {
+      List<PartitionInfo> partitions;
+      try {
+        partitions = made.partitionsFor(topic, ANSWER); // Cached if the topic exists.
+      } catch (TimeoutException _) {
+        return Connection.NO_ANSWER;
+      }
+      if (partitions.isEmpty()) {
+        work.missing(topic);
+        problem = "Kafka has no topic " + topic;
+      }
+      for (PartitionInfo partition : partitions) {
+        if (partition.leader() != null) {
+          leaders.add(partition.leader());
+        } else if (fetched.contains(new TopicPartition(topic, partition.partition()))) {
+          problem = "a partition of the Kafka topic " + topic + " has no leader";
+        }
+      }
+    }
+    memory.setBrokers(leaders.size());
+    return problem;
+  }
+
+  /** Returns the evidence that reading works. */
+  public ConsumerHealth health() {
+    return health;
   }
 
   /** Rests for a while, and tells whether the thread is to end, which ends the rest as well. */

@@ -33,6 +33,12 @@ final class PollLimit implements Deserializer<byte[]>, ClusterResourceListener {
   /** Starts the next poll. */
   void allow(long bytes) {
     remaining = bytes;
+    currentRecord = null;
+  }
+
+  /** Returns whether the latest poll has read a record. */
+  boolean hasRead() {
+    return currentRecord != null;
   }
 
   @Override

@@ -91,6 +91,7 @@ public final class Traffic {
 
   private final Map<Count, LongAdder> counts = new EnumMap<>(Count.class);
   private final ObjLongConsumer<LossCause> losses;
+  private final RefusedTopics refusedTopics = new RefusedTopics();
   private volatile @Nullable String lastError;
 
   /** Creates empty counts, and passes those that are losses on. */
@@ -99,6 +100,11 @@ public final class Traffic {
     for (Count count : Count.values()) {
       counts.put(count, new LongAdder());
     }
+  }
+
+  /** Returns the topics to which the rules cannot write. */
+  public RefusedTopics refusedTopics() {
+    return refusedTopics;
   }
 
   /** Counts some. */

@@ -10,6 +10,7 @@ import io.starling.kafka.spool.Spool;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.outbox.Outbox.Entry;
 import io.starling.kit.outbox.Pacing;
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -30,6 +31,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,6 +89,7 @@ final class Handover {
   private final Map<String, Queue<Entry<Given>>> held = new HashMap<>();
 
   private volatile boolean isAway;
+  private volatile String awayReason = Connection.NO_ANSWER;
   private volatile boolean hasEnded;
 
   Handover(
@@ -110,6 +113,16 @@ final class Handover {
     return isAway || outbox.isSilent();
   }
 
+  /** Returns why Kafka is away; null if it is not. */
+  @Nullable String outage() {
+    if (!isAway()) {
+      return null;
+    }
+    return sender.loginFailure() instanceof Throwable login
+        ? connection.describe(login)
+        : awayReason;
+  }
+
   /** Gives a record of an event that is nowhere else; false when Kafka is away. */
   boolean give(RecordForm form, Consumer<@Nullable String> then) {
     return give(new Given(form, new AtomicReference<>(), then));
@@ -126,6 +139,7 @@ final class Handover {
     if (producer == null) {
       return false;
     }
+    sender.watch();
     boolean isGiven = giveAgain(producer) && awaitRoom() && giveNew(producer, next);
     setAway(!isGiven, sender.cause());
     return isGiven;
@@ -166,7 +180,7 @@ final class Handover {
     try {
       return producers.get();
     } catch (KafkaException none) {
-      setAway(true, none.getMessage());
+      setAway(true, none);
       return null;
     }
   }
@@ -229,7 +243,7 @@ final class Handover {
       hold(next);
       LOG.atWarn()
           .addKeyValue("connection", connection.name())
-          .addKeyValue("error", sender.cause())
+          .addKeyValue("error", FailureText.of(sender.cause()))
           .log("a Kafka topic is not available yet, so its events wait");
     }
     return outcome != Outcome.AWAY;
@@ -251,7 +265,13 @@ final class Handover {
             counted.add(
                 Count.SENT_MILLIS,
                 published == null ? 0 : Math.max(0, System.currentTimeMillis() - published));
+            counted.refusedTopics().remove(topic(entry));
             settle(entry, null);
+          }
+
+          @Override
+          public void topicRefused(String reason) {
+            counted.refusedTopics().add(topic(entry), reason);
           }
 
           @Override
@@ -282,11 +302,13 @@ final class Handover {
   }
 
   /** Tells each reason once, until Kafka takes events again. */
-  private void setAway(boolean away, @Nullable String cause) {
+  private void setAway(boolean away, @Nullable Throwable cause) {
     if (away) {
       isAway = true;
       String reason =
-          cause == null ? "Kafka is not acknowledging events" : connection.withoutPassword(cause);
+          cause == null ? "Kafka is not acknowledging events" : connection.describe(cause);
+      awayReason =
+          cause == null || cause instanceof TimeoutException ? Connection.NO_ANSWER : reason;
       if (reasons.add(reason)) {
         LOG.atWarn()
             .addKeyValue("connection", connection.name())
@@ -295,6 +317,7 @@ final class Handover {
       }
     } else if (isAway) {
       isAway = false;
+      awayReason = Connection.NO_ANSWER;
       reasons.clear();
       LOG.atWarn()
           .addKeyValue("connection", connection.name())

@@ -70,6 +70,9 @@ final class Sender {
     /** It never will. */
     void failed(String reason);
 
+    /** Kafka takes no records for its topic. The record can still wait, or fail. */
+    void topicRefused(String reason);
+
     /** The producer ends without it, and it is to go to the next one. */
     void cameBack();
   }
@@ -84,6 +87,8 @@ final class Sender {
   private final LongSupplier nanoTime;
   private final BiConsumer<Producer<byte[], byte[]>, RuntimeException> broken;
   private final Map<String, Missing> missing = new HashMap<>();
+
+  private final Logins logins = new Logins();
 
   private @Nullable Throwable cause;
   private @Nullable Producer<byte[], byte[]> latest;
@@ -106,8 +111,13 @@ final class Sender {
   }
 
   /** Returns why the last record could not be handed over; null when it was. */
-  @Nullable String cause() {
-    return cause == null ? null : cause.getMessage();
+  @Nullable Throwable cause() {
+    return cause;
+  }
+
+  /** Returns why the producer cannot log in, or null; safe for all threads. */
+  @Nullable Throwable loginFailure() {
+    return logins.failure();
   }
 
   /**
@@ -118,6 +128,7 @@ final class Sender {
     if (latest != null && now - watched >= WATCH_NANOS) {
       watched = now;
       noteConnections(latest.metrics(), now);
+      logins.observe(latest.metrics());
     }
   }
 
@@ -157,11 +168,17 @@ final class Sender {
       if (refusal == null) {
         return Outcome.DONE;
       }
+      if (refusal instanceof AuthenticationException login) {
+        logins.failed(login);
+      }
       known = missing(producer, made, refusal, now);
       if (known == null) {
         return Outcome.AWAY;
       }
       missing.put(made.topic(), known);
+    }
+    if (known.first == 0) {
+      attempt.fate.topicRefused(known.reason);
     }
     if (known.isEarly) {
       return Outcome.EARLY;
@@ -262,7 +279,11 @@ final class Sender {
       } else if (isOfProducer(failure)) {
         fate.cameBack();
       } else {
-        fate.failed(String.valueOf(failure.getMessage()));
+        String reason = String.valueOf(failure.getMessage());
+        if (failure instanceof TopicAuthorizationException) {
+          fate.topicRefused(reason);
+        }
+        fate.failed(reason);
       }
     }
 

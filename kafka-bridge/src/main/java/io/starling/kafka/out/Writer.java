@@ -146,6 +146,11 @@ final class Writer {
     return handover.isAway();
   }
 
+  /** Returns why Kafka takes no events; null if it does. */
+  @Nullable String outage() {
+    return handover.outage();
+  }
+
   // ---------------------------------------------------------------------------- its thread
 
   private void run() {

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,9 +161,9 @@ public final class Writers implements BrokerBridge.Unsent, AutoCloseable {
     return sum(connection, Writer::spoolBytes);
   }
 
-  /** Returns whether Kafka cannot be reached. */
-  public boolean isAway(String connection) {
-    return sum(connection, writer -> writer.isAway() ? 1 : 0) > 0;
+  /** Returns why Kafka takes no events over a connection. */
+  public Optional<String> outage(String connection) {
+    return writersOf(connection).flatMap(writer -> Stream.ofNullable(writer.outage())).findFirst();
   }
 
   @Override
@@ -192,10 +194,13 @@ public final class Writers implements BrokerBridge.Unsent, AutoCloseable {
   }
 
   private long sum(String connection, ToLongFunction<Writer> measure) {
+    return writersOf(connection).mapToLong(measure).sum();
+  }
+
+  private Stream<Writer> writersOf(String connection) {
     return writers.entrySet().stream()
         .filter(writer -> writer.getKey().connection.equals(connection))
-        .mapToLong(writer -> measure.applyAsLong(writer.getValue()))
-        .sum();
+        .map(Map.Entry::getValue);
   }
 
   /** Ends with the connections. What Kafka does not have by then waits for the next start. */

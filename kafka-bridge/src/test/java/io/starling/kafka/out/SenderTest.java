@@ -101,6 +101,9 @@ class SenderTest {
           }
 
           @Override
+          public void topicRefused(String reason) {}
+
+          @Override
           public void cameBack() {
             told.add("came back");
           }
@@ -233,7 +236,7 @@ class SenderTest {
   void aRecordForWhichThereIsNoMemoryIsTriedAgain() {
     thrown = new OutOfMemoryError("Java heap space");
     assertThat(send((Integer) null)).isEqualTo(Outcome.AWAY);
-    assertThat(sender.cause()).isEqualTo("Java heap space");
+    assertThat(sender.cause()).hasMessage("Java heap space");
 
     taken.onCompletion(null, null);
 
