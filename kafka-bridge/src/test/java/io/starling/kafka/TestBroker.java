@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -41,7 +42,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestBroker implements AutoCloseable {
 
-  private static final Path CLASS_PATH = Path.of("../kafka-bridge/target/broker.classpath");
+  private static final Path CLASS_PATH =
+      Path.of(
+          Files.isDirectory(Path.of("../kafka-bridge")) ? ".." : "../..",
+          "kafka-bridge/target/broker.classpath");
   private static final Duration START_MAX = Duration.ofMinutes(2);
 
   /** A broker spends most of its CPU time on starting, so these options shorten the start. */
@@ -166,6 +170,23 @@ public final class TestBroker implements AutoCloseable {
                     .collect(Collectors.joining()),
                 log.toAbsolutePath(),
                 properties));
+  }
+
+  /**
+   * Adds a listener with SCRAM-SHA-512 that clients reach through a proxy. Call it before the
+   * start.
+   */
+  public void addScramListener(String name, int port, String proxy) throws IOException {
+    Path file = directory.resolve("server.properties");
+    Files.writeString(
+        file,
+        Files.readString(file)
+                .replace("\nlisteners=", "\nlisteners=" + name + "://127.0.0.1:" + port + ",")
+                .replace(
+                    "advertised.listeners=", "advertised.listeners=" + name + "://" + proxy + ",")
+                .replace("protocol.map=", "protocol.map=" + name + ":SASL_PLAINTEXT,")
+            + "listener.name.%s.scram-sha-512.sasl.jaas.config=%s required;\n"
+                .formatted(name.toLowerCase(Locale.ROOT), SCRAM_LOGIN));
   }
 
   /** The address for clients. */

@@ -13,6 +13,7 @@ import io.starling.node.config.FeatureSettings;
 import io.starling.postgres.testing.PostgresServer;
 import io.starling.settings.Schema;
 import io.starling.testing.FullTier;
+import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -24,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,15 @@ class PartnerFailuresTest {
         new Row("rabbitmq out", "rabbitmq", cell -> new RabbitJob(cell, RabbitJob.OUT)));
   }
 
+  private List<Row> kafkaRows(Path directory) {
+    KafkaServer kafka = new KafkaServer(directory.resolve("broker"));
+    resources.push(kafka);
+    return List.of(
+        new Row("kafka in", "kafka", cell -> new KafkaJob(cell, kafka, KafkaJob.IN)),
+        new Row("kafka out", "kafka", cell -> new KafkaJob(cell, kafka, KafkaJob.OUT)),
+        new Row("kafka call", "kafka", cell -> new KafkaJob(cell, kafka, KafkaJob.CALL)));
+  }
+
   @AfterEach
   void close() throws Exception {
     for (AutoCloseable resource : resources) {
@@ -91,16 +102,29 @@ class PartnerFailuresTest {
   }
 
   @Test
-  void everyDeclaredKindHasARow() {
-    List<String> tested = rows().stream().map(Row::kind).toList();
+  void everyDeclaredKindHasARow(@TempDir Path directory) {
+    List<String> tested =
+        Stream.concat(rows().stream(), kafkaRows(directory).stream()).map(Row::kind).toList();
     Exceptions.assertCovered("kinds without a partner", KINDS.keySet(), tested);
   }
 
   @TestFactory
   List<DynamicTest> aFailureIsReportedUntilItsRepair(@TempDir Path directory) throws Exception {
     assumeTrue(PostgresServer.isInstalled(), "PostgreSQL is missing");
+    return run(rows(), directory);
+  }
+
+  /** A real broker costs more than all other partners together. */
+  @TestFactory
+  @LongTier
+  List<DynamicTest> aKafkaFailureIsReportedUntilItsRepair(@TempDir Path directory)
+      throws Exception {
+    return run(kafkaRows(directory), directory);
+  }
+
+  private List<DynamicTest> run(List<Row> rows, Path directory) throws Exception {
     Certificates certificates = Certificates.create(directory);
-    List<Prepared> cells = prepare(certificates);
+    List<Prepared> cells = prepare(rows, certificates);
     Member node =
         Member.start(
             directory,
@@ -124,9 +148,9 @@ class PartnerFailuresTest {
     return tests;
   }
 
-  private List<Prepared> prepare(Certificates certificates) throws IOException {
+  private List<Prepared> prepare(List<Row> rows, Certificates certificates) throws IOException {
     List<Prepared> cells = new ArrayList<>();
-    for (Row row : rows()) {
+    for (Row row : rows) {
       for (Failure failure : Failure.values()) {
         String title = row.name + " " + failure.label();
         if (title.startsWith(System.getProperty("rows", ""))
