@@ -557,7 +557,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A record blocks a partition of the Kafka rules {{ $labels.subject }}: starling kafka status shows why"
+          summary: "The Kafka rules {{ $labels.subject }} cannot read or write: starling kafka status shows why"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
       - alert: StarlingKafkaRealmDeleted
         expr: starling_alarm{name="kafka_realm_deleted"} == 1
