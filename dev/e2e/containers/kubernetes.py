@@ -13,6 +13,8 @@ ADDRESS = '10.200.0.1'
 SERVER = f'https://{ADDRESS}:6443'
 TOKEN = 'known-to-this-test'
 PAUSE = 'localhost/starling-e2e-pause'
+# The kubelet would change these for the whole machine, because no namespace covers them.
+HOST_SETTINGS = ('vm/overcommit_memory', 'vm/panic_on_oom', 'kernel/panic', 'kernel/panic_on_oops', 'kernel/keys/root_maxkeys', 'kernel/keys/root_maxbytes')
 
 
 class Kubernetes:
@@ -124,6 +126,8 @@ conf_dir = "{networks}"
         podman('build', '--quiet', f'--tag={PAUSE}', self._folder)
 
     def _start_kubelet(self):
+        for setting in HOST_SETTINGS:
+            self.run('mount', '--bind', self.write(setting.replace('/', '.'), '0'), f'/proc/sys/{setting}')
         self.write('kubelet.json', {
             'apiVersion': 'kubelet.config.k8s.io/v1beta1', 'kind': 'KubeletConfiguration', 'address': ADDRESS,
             'authentication': {'anonymous': {'enabled': True}, 'webhook': {'enabled': False}}, 'authorization': {'mode': 'AlwaysAllow'},
