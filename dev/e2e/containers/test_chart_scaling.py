@@ -6,18 +6,21 @@ import re
 import shutil
 import subprocess
 
+import yaml
+
 from test_chart import CHART, helm
+from test_chart_ports import container, render
 
 MEMBER = {'ready': True, 'state': {'running': {}}}
 CRASHING = {'ready': False, 'lastState': {'terminated': {'message': 'java.lang.OutOfMemoryError'}}}
 LEFT = {'ready': False, 'lastState': {'terminated': {'message': 'starling: this node has left the cluster; to join again, start with'}}}
 
 
-def upgrade(folder: pathlib.Path, pods: list[dict], values: str, volume: str = 'cluster') -> subprocess.CompletedProcess[str]:
+def upgrade(folder: pathlib.Path, pods: list[dict], values: str, volume: str = 'cluster', present: object = None) -> subprocess.CompletedProcess[str]:
     chart = shutil.copytree(CHART, folder / 'starling', dirs_exist_ok=True)
     spec = {'volumes': [{'name': volume}]}
     objects = {f'prod-{number}': {'spec': spec, 'status': {'containerStatuses': [pod]}} for number, pod in enumerate(pods)}
-    objects['prod'] = {'spec': {'replicas': len(pods), 'template': {'spec': spec}}}
+    objects['prod'] = present or {'spec': {'replicas': len(pods), 'template': {'spec': spec}}}
     (chart / 'objects.json').write_text(json.dumps(objects))
     template = chart / 'templates/_scaling.tpl'
     template.write_text(re.sub(r'lookup \S+ \S+ \S+', 'get ($.Files.Get "objects.json" | fromJson)', template.read_text()))
@@ -32,6 +35,30 @@ def test_only_nodes_that_have_left_are_removed(tmp_path: pathlib.Path) -> None:
     assert 'replicas: 2' in upgrade(tmp_path, [MEMBER, MEMBER, LEFT], 'replicas=2').stdout
     assert 'replicas: 2' in upgrade(tmp_path, [MEMBER] * 3, 'replicas=2,cluster.forceScaleDown=true').stdout
     assert 'replicas: 5' in upgrade(tmp_path, [MEMBER] * 3, 'replicas=5').stdout
+
+
+def test_all_nodes_can_stop_but_none_is_removed_that_way(tmp_path: pathlib.Path) -> None:
+    stopped = None
+    for pods in [MEMBER] * 3, []:
+        made = upgrade(tmp_path, pods, 'replicas=0', present=stopped)
+        assert made.returncode == 0, made.stderr
+        stopped, = (each for each in yaml.safe_load_all(made.stdout) if each['kind'] == 'StatefulSet')
+        assert stopped['spec']['replicas'] == 0
+
+    assert 'replicas=3' in upgrade(tmp_path, [], 'replicas=2', present=stopped).stderr
+    assert 'replicas: 2' in upgrade(tmp_path, [], 'replicas=2,cluster.forceScaleDown=true', present=stopped).stdout
+    assert 'replicas: 3' in upgrade(tmp_path, [], 'replicas=3', present=stopped).stdout
+
+
+def test_a_backup_is_loaded_with_the_settings_of_the_stopped_nodes(tmp_path: pathlib.Path) -> None:
+    assert 'replicas=0' in helm('template', CHART, '--set=loadBackup=/backups/nightly').stderr
+
+    objects = render(tmp_path, {}, replicas=0, loadBackup='/backups/nightly', secretFiles=['keys'])
+
+    nodes, job = objects['StatefulSet', 'prod']['spec'], objects['Job', 'prod-load-backup']['spec']['template']
+    assert objects['PersistentVolumeClaim', 'data-prod-0']['spec'] == nodes['volumeClaimTemplates'][0]['spec']
+    assert job['spec']['containers'][0]['volumeMounts'] == container(objects)['volumeMounts']
+    assert not job['metadata']['labels'].items() >= nodes['selector']['matchLabels'].items()
 
 
 def test_the_last_node_keeps_its_cluster_settings(tmp_path: pathlib.Path) -> None:

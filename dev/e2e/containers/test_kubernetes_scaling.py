@@ -1,7 +1,8 @@
-"""The Helm chart in Kubernetes while replicas changes and every volume is replaced, as docs/cluster.md describes it."""
+"""The Helm chart in Kubernetes while replicas changes, every volume is replaced, and a backup is restored, as the manual describes it."""
 
 import contextlib
 import json
+import pathlib
 import sys
 from collections.abc import Iterator
 
@@ -9,6 +10,7 @@ import pytest
 
 from e2e.cluster import stored_items
 from e2e.containers.kubernetes import Kubernetes
+from e2e.containers.manual import example
 from e2e.containers.podman import DEADLINE, ROOT
 from harness.polling import until
 from test_kubernetes import CHART, HELM, starling
@@ -87,3 +89,28 @@ def test_scaling_and_replacing_every_volume_loses_nothing(release: Release) -> N
     assert release.items == (1 + 5 + 2 + 3 * 3) * ITEMS_PER_POD
     kubernetes.run(*STORED_ITEMS, 'check', release.pods()['prod-0']['podIP'], 0, release.items)
     assert 'com.kept' in starling(kubernetes, 'prod-2', 'realm', 'list')
+
+
+def test_the_restore_steps_of_the_manual(release: Release) -> None:
+    kubernetes = release.kubernetes
+    kubernetes.kubectl('create', '--filename=-', text=json.dumps({
+        'apiVersion': 'v1', 'kind': 'PersistentVolumeClaim', 'metadata': {'name': 'wamp-backups'},
+        'spec': {'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '1Gi'}}}}))
+    kubernetes.write('backups.yaml', example('backups.md', 'claimName'))
+    release.upgrade('--values=values.json,backups.yaml')
+    release.upgrade('--set=replicas=3,config.node.bootstrap=false')
+    release.write_at_each_pod()
+
+    release.upgrade('--set=replicas=0')
+    with pytest.raises(AssertionError, match='replicas=3'):
+        release.upgrade('--set=replicas=1')
+    release.upgrade('--set=replicas=3')
+    starling(kubernetes, 'prod-1', 'backup', 'create', 'nightly', '--events')
+    starling(kubernetes, 'prod-1', 'realm', 'create', 'com.later')
+
+    steps = example('backups.md', 'loadBackup') + example('backups.md', 'delete job')
+    steps = steps.replace('wamp', 'prod').replace('distribution/helm/starling', str(CHART))
+    kubernetes.run('bash', '-eo', 'pipefail', '-c', f'PATH={pathlib.Path(HELM).parent}:$PATH\n{steps}')
+
+    kubernetes.run(*STORED_ITEMS, 'check', release.pods()['prod-2']['podIP'], 0, release.items)
+    assert 'com.later' not in starling(kubernetes, 'prod-2', 'realm', 'list')

@@ -5,10 +5,10 @@ kind: NetworkPolicy
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 spec:
   podSelector:
@@ -45,10 +45,10 @@ kind: PodDisruptionBudget
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 spec:
   maxUnavailable: 1
@@ -64,10 +64,10 @@ kind: ServiceAccount
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 automountServiceAccountToken: false
 ---
@@ -77,10 +77,10 @@ kind: Secret
 metadata:
   name: prod-config
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 stringData:
   starling.yaml: |
@@ -117,10 +117,10 @@ kind: Service
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 spec:
   type: ClusterIP
@@ -141,10 +141,10 @@ kind: Service
 metadata:
   name: prod-nodes
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
     app.kubernetes.io/component: nodes
 spec:
@@ -164,10 +164,10 @@ kind: StatefulSet
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 spec:
   replicas: 5
@@ -180,10 +180,10 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: starling
         app.kubernetes.io/instance: prod
-        app.kubernetes.io/version: "0.1.0-SNAPSHOT"
         app.kubernetes.io/managed-by: Helm
+        app.kubernetes.io/name: starling
+        app.kubernetes.io/version: 0.1.0-SNAPSHOT
         helm.sh/chart: starling-0.1.0
       annotations:
         # A changed configuration restarts the nodes, one by one.
@@ -194,11 +194,12 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: 60
       securityContext:
+        fsGroup: 10001
+        runAsGroup: 10001
         runAsNonRoot: true
         runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        seccompProfile: {type: RuntimeDefault}
+        seccompProfile:
+          type: RuntimeDefault
       volumes:
         - {name: config, secret: {secretName: prod-config}}
         - {name: cluster, secret: {secretName: our-cluster}}
@@ -247,8 +248,10 @@ spec:
               memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
             readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: config, mountPath: /etc/starling/starling.yaml, subPath: starling.yaml, readOnly: true}
@@ -295,17 +298,17 @@ kind: Ingress
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 spec:
   ingressClassName: nginx
   tls:
-    - {secretName: our-certificate, hosts: [wamp.example.com]}
+    - {secretName: "our-certificate", hosts: ["wamp.example.com"]}
   rules:
-    - host: wamp.example.com
+    - host: "wamp.example.com"
       http:
         paths:
           - path: /
@@ -319,10 +322,10 @@ kind: ServiceMonitor
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
     release: prometheus
 spec:

@@ -5,10 +5,10 @@ kind: NetworkPolicy
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 spec:
   podSelector:
@@ -36,10 +36,10 @@ kind: PodDisruptionBudget
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 spec:
   maxUnavailable: 1
@@ -55,10 +55,10 @@ kind: ServiceAccount
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 automountServiceAccountToken: false
 ---
@@ -68,10 +68,10 @@ kind: Secret
 metadata:
   name: prod-config
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 stringData:
   starling.yaml: |
@@ -92,10 +92,10 @@ kind: Secret
 metadata:
   name: prod-cluster
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 data:
   cluster-secret: (random)
@@ -106,10 +106,10 @@ kind: Secret
 metadata:
   name: prod-realms
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 stringData:
   password: (random)
@@ -135,10 +135,10 @@ kind: Service
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 spec:
   type: ClusterIP
@@ -156,10 +156,10 @@ kind: Service
 metadata:
   name: prod-nodes
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
     app.kubernetes.io/component: nodes
 spec:
@@ -179,10 +179,10 @@ kind: StatefulSet
 metadata:
   name: prod
   labels:
-    app.kubernetes.io/name: starling
     app.kubernetes.io/instance: prod
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: starling
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
     helm.sh/chart: starling-0.1.0
 spec:
   replicas: 3
@@ -195,10 +195,10 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: starling
         app.kubernetes.io/instance: prod
-        app.kubernetes.io/version: "0.1.0-SNAPSHOT"
         app.kubernetes.io/managed-by: Helm
+        app.kubernetes.io/name: starling
+        app.kubernetes.io/version: 0.1.0-SNAPSHOT
         helm.sh/chart: starling-0.1.0
       annotations:
         # A changed configuration restarts the nodes, one by one.
@@ -209,11 +209,12 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
       securityContext:
+        fsGroup: 10001
+        runAsGroup: 10001
         runAsNonRoot: true
         runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        seccompProfile: {type: RuntimeDefault}
+        seccompProfile:
+          type: RuntimeDefault
       volumes:
         - {name: config, secret: {secretName: prod-config}}
         - {name: cluster, secret: {secretName: prod-cluster}}
@@ -255,8 +256,10 @@ spec:
               memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
             readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: config, mountPath: /etc/starling/starling.yaml, subPath: starling.yaml, readOnly: true}

@@ -1,5 +1,16 @@
-# Nodes of the cluster. Read docs/cluster.md before you lower it.
+# For `condition: starling.enabled` in a parent chart. This chart does not read it.
+enabled: true
+# Objects are named after the release. nameOverride is appended to that name, and fullnameOverride replaces it. Set one of them
+# in a subchart. Do not change them later, because nodes with a new name get new, empty volumes.
+nameOverride: ""
+fullnameOverride: ""
+# Labels for the chart's objects and pods.
+commonLabels: {}
+
+# Nodes of the cluster. Read docs/cluster.md before you lower it. 0 stops all nodes, and keeps their volumes.
 replicas: 3
+# The path of a backup in one of extraVolumeMounts. It renders a job that loads the backup; see docs/backups.md.
+loadBackup: ""
 
 image:
   repository: starling
@@ -41,6 +52,7 @@ extraVolumeMounts: []
 
 # Variables for the nodes, such as {name: JDK_JAVA_OPTIONS, value: -Xmx1g}.
 env: []
+envFrom: []
 resources:
   requests: {cpu: 250m, memory: 512Mi}
   limits: {memory: 512Mi}
@@ -56,14 +68,31 @@ persistence:
 # Seconds that a pod has to end. All but 15 of them are for the calls that are open then, unless config.limits.drain-timeout says otherwise.
 terminationGracePeriodSeconds: 30
 podAnnotations: {}
+podLabels: {}
+# Changes to the defaults: the user and group 10001, a read-only root, and no capabilities. null removes a key. On OpenShift,
+# remove runAsUser, runAsGroup and fsGroup.
+podSecurityContext: {}
+securityContext: {}
+initContainers: []
+extraContainers: []
+priorityClassName: ""
+dnsConfig: {}
+# By default, pods spread over machines and zones where possible. A constraint without labelSelector selects this release's pods.
+topologySpreadConstraints: []
 nodeSelector: {}
 tolerations: []
 affinity: {}
 serviceAccount:
+  create: true
+  name: ""
   annotations: {}
 
 service:
   type: ClusterIP
+  # For the types LoadBalancer and NodePort. Local preserves client addresses, which lock-outs and limits use.
+  externalTrafficPolicy: ""
+  loadBalancerClass: ""
+  loadBalancerSourceRanges: []
   annotations: {}
 ingress:
   enabled: false
@@ -78,6 +107,7 @@ ingress:
   tlsSecretName: ""
 
 podDisruptionBudget:
+  enabled: true
   maxUnavailable: 1
 networkPolicy:
   enabled: true

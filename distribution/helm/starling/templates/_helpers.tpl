@@ -1,17 +1,42 @@
+{{/* The default is the same in a subchart. Another default would detach existing releases from their volumes. */}}
 {{- define "starling.name" -}}
-{{ .Release.Name | trunc 40 | trimSuffix "-" }}
+{{ .Values.fullnameOverride | default (list .Release.Name .Values.nameOverride | compact | join "-") | trunc 40 | trimSuffix "-" }}
 {{- end }}
 
 {{- define "starling.selector" -}}
-app.kubernetes.io/name: {{ .Chart.Name }}
+app.kubernetes.io/name: {{ .Values.nameOverride | default .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
-{{- define "starling.labels" -}}
+{{- define "starling.chartLabels" -}}
 {{ include "starling.selector" . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
+{{- end }}
+
+{{- define "starling.labels" -}}
+{{ merge (include "starling.chartLabels" . | fromYaml) (.Values.commonLabels | default dict) | toYaml }}
+{{- end }}
+
+{{- define "starling.podLabels" -}}
+{{ merge (include "starling.chartLabels" . | fromYaml) (.Values.podLabels | default dict) (.Values.commonLabels | default dict) | toYaml }}
+{{- end }}
+
+{{- define "starling.serviceAccount" -}}
+{{ .Values.serviceAccount.name | default (dig "create" true .Values.serviceAccount | ternary (include "starling.name" .) "default") }}
+{{- end }}
+
+{{/*
+Replaces keys of a map, and removes those that are set to null. The argument is (list DEFAULTS CHANGES).
+Such defaults are not in values.yaml, because an upgrade with --reuse-values ignores that file.
+*/}}
+{{- define "starling.overlay" -}}
+{{- $result := first . }}
+{{- range $key, $value := last . }}
+{{- if kindIs "invalid" $value }}{{ $_ := unset $result $key }}{{ else }}{{ $_ := set $result $key $value }}{{ end }}
+{{- end }}
+{{- toYaml $result }}
 {{- end }}
 
 {{- define "starling.clusterSecret" -}}

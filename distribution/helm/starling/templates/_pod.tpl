@@ -1,26 +1,15 @@
 {{/* The settings of every pod that uses a node's data. They end with the list of volumes, which lacks "data". */}}
 {{- define "starling.pod" -}}
-serviceAccountName: {{ include "starling.name" . }}
+serviceAccountName: {{ include "starling.serviceAccount" . }}
 automountServiceAccountToken: false
 enableServiceLinks: false
 terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-{{- with .Values.imagePullSecrets }}
-imagePullSecrets: {{- toYaml . | nindent 2 }}
+{{- $security := dict "runAsNonRoot" true "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001 "seccompProfile" (dict "type" "RuntimeDefault") }}
+securityContext: {{- include "starling.overlay" (list $security .Values.podSecurityContext) | nindent 2 }}
+{{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" "dnsConfig" "initContainers" }}
+{{- with get $.Values $key }}
+{{ dict $key . | toYaml }}
 {{- end }}
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
-  seccompProfile: {type: RuntimeDefault}
-{{- with .Values.nodeSelector }}
-nodeSelector: {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with .Values.tolerations }}
-tolerations: {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with .Values.affinity }}
-affinity: {{- toYaml . | nindent 2 }}
 {{- end }}
 volumes:
   - {name: config, secret: {secretName: {{ include "starling.name" . }}-config}}
@@ -54,11 +43,12 @@ terminationMessagePolicy: FallbackToLogsOnError
 {{- with $env }}
 env: {{- toYaml . | nindent 2 }}
 {{- end }}
+{{- with .Values.envFrom }}
+envFrom: {{- toYaml . | nindent 2 }}
+{{- end }}
 resources: {{- toYaml .Values.resources | nindent 2 }}
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities: {drop: [ALL]}
+{{- $security := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
+securityContext: {{- include "starling.overlay" (list $security .Values.securityContext) | nindent 2 }}
 volumeMounts:
   - {name: data, mountPath: /data}
   - {name: config, mountPath: /etc/starling/starling.yaml, subPath: starling.yaml, readOnly: true}

@@ -13,10 +13,10 @@ spec:
   {{- end }}
   {{- with .Values.ingress.tlsSecretName }}
   tls:
-    - {secretName: {{ . }}, hosts: [{{ $.Values.ingress.host }}]}
+    - {secretName: {{ quote . }}, hosts: [{{ quote $.Values.ingress.host }}]}
   {{- end }}
   rules:
-    - host: {{ .Values.ingress.host }}
+    - host: {{ quote .Values.ingress.host }}
       http:
         paths:
           - path: /

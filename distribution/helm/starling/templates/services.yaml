@@ -9,6 +9,11 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
+  {{- range $key := list "externalTrafficPolicy" "loadBalancerClass" "loadBalancerSourceRanges" }}
+  {{- with get $.Values.service $key }}
+  {{- dict $key . | toYaml | nindent 2 }}
+  {{- end }}
+  {{- end }}
   selector: {{- include "starling.selector" . | nindent 4 }}
   ports:
     {{- range include "starling.clientPorts" . | fromJsonArray }}
