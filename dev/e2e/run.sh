@@ -365,6 +365,15 @@ lacking() { # FILE...: what is not here of what an engine needs
   done
 }
 
+run_shipped() {
+  local reason
+  reason=$(lacking rabbitmq/bin/rabbitmq-server)
+  [[ -z $reason ]] || { missing shipped "$reason"; return; }
+  has_postgres || { missing shipped "no PostgreSQL"; return; }
+  command -v kcat >/dev/null || { missing shipped "no kcat"; return; }
+  run_pytest
+}
+
 run_docker() {
   local reason
   reason=$(lacking docker/usr/sbin/dockerd docker-compose/bin/docker-compose)

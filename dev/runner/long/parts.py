@@ -12,7 +12,7 @@ SUITES = {
     'protocol-suites': {'mqtt': 3, 'rabbitmq': 2, 'postgres': 1, 'gateway': 1, 'graphql': 2, 'agents': 1},
     'manual-suites': {'pages': 10, 'cluster': 8, 'chart': 1},
     'fault-suites': {'faults': 10, 'network': 10},
-    'container-suites': {'containers': 12, 'packages': 10},
+    'container-suites': {'containers': 12, 'packages': 10, 'shipped': 6},
     'engine-suites': {'docker': 6, 'kubernetes': 20},
     'example-suites': {'examples': 8, 'workspace': 6, 'frameworks': 3, 'site': 4},
     'tutorial-suites': {'starter': 10, 'tutorial': 10},
