@@ -6,12 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/**
- * The current state of something that runs on this node.
- *
- * @param detail why it is blocked, without secrets; otherwise it can be empty
- */
-public record Status(Subject subject, State state, String detail) {
+/** The current state of something that runs on this node. Only {@link Evidence} creates one. */
+public final class Status {
+
   /** The detail of a job whose first attempt to reach its partner has not ended. */
   public static final String CONNECTING = "connecting";
 
@@ -30,6 +27,34 @@ public record Status(Subject subject, State state, String detail) {
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  private final Subject subject;
+  private final State state;
+  private final String detail;
+
+  Status(Subject subject, State state, String detail) {
+    this.subject = subject;
+    this.state = state;
+    this.detail = detail;
+  }
+
+  public Subject subject() {
+    return subject;
+  }
+
+  public State state() {
+    return state;
+  }
+
+  /** Returns why the job is blocked, without secrets; otherwise it can be empty. */
+  public String detail() {
+    return detail;
+  }
+
+  @Override
+  public String toString() {
+    return subject + " is " + state.label() + (detail.isEmpty() ? "" : ": " + detail);
   }
 
   /**
