@@ -109,7 +109,8 @@ public final class ClusterNode implements AutoCloseable {
    * Makes the ids of registrations and subscriptions with a key that all nodes keep: so nodes that
    * start without a link to each other make the same ones.
    *
-   * @param kept 32 secret bytes; asked for when there is the first id to make
+   * @param kept 32 secret bytes, or none while the node waits for its cluster; asked for when there
+   *     is the first id to make
    */
   public void keepIdsTo(Supplier<byte[]> kept) {
     ids.keepTo(kept);

@@ -81,6 +81,7 @@ public final class Router {
   private final Authenticator authenticator;
   private final Services services;
   private final RemoteRoutes routes;
+  private volatile byte[] sharedKey = {};
   private volatile byte[] ownKey = new byte[32];
   private final ConcurrentMap<Uri, Realm> realms = new ConcurrentHashMap<>();
   private final WallClock wallClock = new WallClock();
@@ -349,8 +350,14 @@ public final class Router {
 
   /** Returns what ids of subscriptions and registrations are made with. */
   private byte[] routingKey() {
-    byte[] shared = routes.key();
-    return shared.length == 0 ? ownKey : shared;
+    if (sharedKey.length == 0) {
+      byte[] shared = routes.key();
+      if (shared.length == 0) {
+        return ownKey;
+      }
+      sharedKey = shared;
+    }
+    return sharedKey;
   }
 
   /**

@@ -55,11 +55,15 @@ public final class IdSource {
     kept = newKept;
   }
 
-  /** Returns the key for the router, which does not change any more. */
+  /** Returns the key for the router, which then stays, or no bytes if it is not known yet. */
   public synchronized byte[] key() {
     if (!keyAsked) {
       if (!keyInUse && kept != null) {
-        key = Octets.of(kept.get());
+        byte[] stored = kept.get();
+        if (stored.length == 0) {
+          return stored;
+        }
+        key = Octets.of(stored);
       }
       keyAsked = true;
       keyInUse = true;

@@ -247,6 +247,7 @@ public final class Replacement implements Callable<Void> {
     first.start();
     fleet.awaitReady(empty);
     items.writeAt(empty);
+    assertThat(fleet.call(empty, "cluster.status").toString()).doesNotContain("different ids");
     take(Step.REPLACE, first);
     assertThat(items.missing(empty)).isEmpty();
   }

@@ -11,6 +11,7 @@ import io.starling.node.host.NodeException;
 import io.starling.node.monitoring.ClusterConditions;
 import io.starling.router.Router;
 import io.starling.security.authentication.Lockouts;
+import io.starling.security.authentication.LoginSecret;
 import io.starling.transport.NettyTransport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ final class ClusterWiring {
       Administration kept,
       Path data,
       OwnGeneration generation,
+      JoinGate gate,
       Lockouts lockouts,
       MemberListener listener,
       String version) {
@@ -47,7 +49,13 @@ final class ClusterWiring {
             generation,
             listener,
             replicator);
-    node.keepIdsTo(() -> kept.loginSecret().hmac("ids"));
+    LoginSecret secret = kept.loginSecret();
+    node.keepIdsTo(
+        () -> {
+          // An administrator's session must not commit a waiting node to a key of its own.
+          boolean isUnknown = !gate.isOpen() && (!secret.isStored() || node.isStranded());
+          return isUnknown ? new byte[0] : secret.hmac("ids");
+        });
     return node;
   }
 

@@ -193,6 +193,7 @@ public final class Node {
                 administration,
                 data.path(),
                 newDisk.generation(),
+                gate,
                 logins.authenticator().lockouts(),
                 news,
                 version);

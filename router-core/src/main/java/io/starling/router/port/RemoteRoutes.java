@@ -68,8 +68,8 @@ public interface RemoteRoutes {
 
   /**
    * Returns the secret that the ids of subscriptions and registrations are made with, the same on
-   * all nodes; empty for one of the router's own. It is asked for when the first of them gets its
-   * id.
+   * all nodes; empty for one of the router's own. It is asked for with each new id, until it is not
+   * empty.
    */
   byte[] key();
 

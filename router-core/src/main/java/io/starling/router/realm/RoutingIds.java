@@ -6,6 +6,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
@@ -18,15 +19,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoutingIds {
 
+  /** The realm's id, and the key that it follows from. */
+  private static final class OwnId {
+    final byte[] key;
+    final long id;
+
+    OwnId(byte[] key, long id) {
+      this.key = key;
+      this.id = id;
+    }
+  }
+
   private final Supplier<byte[]> secret;
   private final Uri realm;
-  private volatile byte @Nullable [] key;
-  private volatile long ownId;
+  private volatile @Nullable OwnId ownId;
 
   /**
    * Makes the ids of a realm.
    *
-   * @param secret the same on all nodes that shall find the same ids; asked for at the first id
+   * @param secret the same on all nodes that shall find the same ids. It must be cheap, and changes
+   *     once if a node joins its cluster late
    */
   public RoutingIds(Supplier<byte[]> secret, Uri realm) {
     this.secret = secret;
@@ -35,10 +47,13 @@ public final class RoutingIds {
 
   /** Returns the id of the realm itself, which a realm of the same name elsewhere does not have. */
   public long realm() {
-    if (ownId == 0) {
-      ownId = idOf("REALM", id -> false);
+    byte[] key = secret.get();
+    OwnId known = ownId;
+    if (known == null || !Arrays.equals(known.key, key)) {
+      known = new OwnId(key, idOf("REALM", id -> false));
+      ownId = known;
     }
-    return ownId;
+    return known.id;
   }
 
   /**
@@ -71,17 +86,8 @@ public final class RoutingIds {
     }
   }
 
-  private byte[] key() {
-    byte[] present = key;
-    if (present == null) {
-      present = secret.get().clone();
-      key = present;
-    }
-    return present;
-  }
-
   private long hash(byte[] text, int attempt) {
-    Mac mac = Hashes.hmacSha256(key());
+    Mac mac = Hashes.hmacSha256(secret.get());
     mac.update((byte) attempt);
     byte[] hash = mac.doFinal(text);
     return (ByteBuffer.wrap(hash).getLong() & (Ids.MAX - 1)) + 1;

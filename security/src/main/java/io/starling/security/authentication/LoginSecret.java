@@ -88,6 +88,11 @@ public final class LoginSecret {
     return secret;
   }
 
+  /** Returns false while a secret from {@link #following} is still random. */
+  public boolean isStored() {
+    return isStored;
+  }
+
   private static String encode(byte[] secret) {
     return Base64.getEncoder().encodeToString(secret);
   }
