@@ -1,4 +1,4 @@
-"""Three packaged nodes, their realm, and the issuer whose tokens the realm accepts."""
+"""The packaged nodes, their realm, and the issuer whose tokens the realm accepts."""
 
 import base64
 import contextlib
@@ -30,12 +30,14 @@ def issue_token(user: str, lifetime: int = 3600) -> str:
 
 @contextlib.contextmanager
 def running_cluster(drivers: Iterable[str]) -> Iterator[Mapping[str, Node]]:
-    """Starts the nodes `a`, `b` and `c`, and removes them afterwards."""
+    """Starts the nodes `a`, `b`, `c` and `empty`, and removes them afterwards."""
     realms = json.dumps([_realm(list(drivers))])
-    with Cluster('scenarios') as cluster:
+    with Cluster('scenarios') as cluster, Cluster('outside') as outside:
         nodes = {name: cluster.add(name, _node(realms)) for name in (STABLE_NODE, 'a', 'b')}
         cluster.start()
-        yield nodes
+        # It lacks the realm, and waits for a cluster that it never finds.
+        empty = outside.add('empty', Node(node__bootstrap='false'))
+        yield nodes | {'empty': empty.start()}
 
 
 def _node(realms: str) -> Node:

@@ -48,6 +48,20 @@
     - tokens: {lifetime: 3600}
     - check_stream: {handles: [orders]}
 
+- name: node_waits_for_its_cluster
+  rules: [C1]
+  nodes: [empty, c]
+  steps:
+    - connect: {}
+    - client.register: {handle: echo, procedure: app.$play.echo, behavior: echo}
+    - fault: outage
+    - end_session:
+    - admit: [empty]
+    - last: 3
+    - fault: restore
+    - peer.call: {procedure: app.$play.echo, args: [1], until: {result: {value: 1}}}
+    - client.saw: {type: failed, times: 0}
+
 - name: realm_returns
   rules: [L7]
   steps:
