@@ -92,6 +92,15 @@ enum Action {
         site.start(host);
       }),
 
+  /** Starts an empty node that listens, but cannot reach its cluster. */
+  REPLACE_ISOLATED(
+      3,
+      Action::always,
+      (site, host) -> {
+        discardDisk(site, host);
+        ISOLATE.take(site, host);
+        site.start(host.with("bootstrap: false"));
+      }),
   /** Replaces a node with an empty one of another name. */
   RENAME(
       1,

@@ -31,6 +31,11 @@ abstract class Application {
   /** Begins the work of a new session. */
   abstract void joined(WampClient client) throws InterruptedException;
 
+  /** Called when the router has refused the login, or a request of {@link #joined}. */
+  void refused(WampException refusal) {
+    Simulation.current().log(getClass().getSimpleName() + ": " + refusal.getMessage());
+  }
+
   /** Returns whether the session lasts. */
   final boolean isConnected() {
     return !sessionEnd.isDone();
@@ -87,7 +92,7 @@ abstract class Application {
       end.join();
     } catch (CompletionException failed) {
       if (failed.getCause() instanceof WampException refusal) {
-        Simulation.current().log(getClass().getSimpleName() + ": " + refusal.getMessage());
+        refused(refusal);
       }
     }
   }

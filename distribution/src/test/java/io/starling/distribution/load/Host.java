@@ -70,6 +70,7 @@ final class Host {
   private final Path snapshot;
   private final String clusterSettings;
   private final Map<String, String> nodeSettings = new TreeMap<>();
+  private List<String> limits = List.of();
   private EffectiveConfiguration configuration;
   private Node node;
   private SimulatedProcess process;
@@ -102,6 +103,12 @@ final class Host {
     return this;
   }
 
+  /** Applies settings, as {@code key=value}, at all later starts. */
+  Host withLimits(List<String> settings) throws IOException {
+    limits = settings;
+    return configure();
+  }
+
   /** Applies the original configuration at the next start, with settings as {@code key=value}. */
   Host configure(String... settings) throws IOException {
     configuration = parse(1, clusterSettings, settings);
@@ -128,13 +135,12 @@ final class Host {
     String text =
         CONFIGURATION.formatted(
             name, data, String.join("", nodeSettings.values()), loops, port, cluster);
-    String key = text + List.of(settings);
+    List<String> all = Stream.concat(limits.stream(), Stream.of(settings)).toList();
+    String key = text + all;
     if (!PARSED.containsKey(key)) {
       Path file = Files.writeString(data.resolveSibling(name + ".yaml"), text);
       PARSED.put(
-          key,
-          Configurations.load(
-              ConfigurationSources.none().withFile(file).withSettings(List.of(settings))));
+          key, Configurations.load(ConfigurationSources.none().withFile(file).withSettings(all)));
     }
     return PARSED.get(key);
   }

@@ -86,7 +86,7 @@ class IdleNodeTest {
   }
 
   private void startCluster() throws Exception {
-    Site site = new Site(folder, 3, EnumSet.allOf(ItemKind.class), new Random(1));
+    Site site = new Site(folder, 3, EnumSet.allOf(ItemKind.class), List.of(), new Random(1));
     for (Host host : site.hosts) {
       site.items.writeAt(host);
     }

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 /**
  * One run of {@link IncidentTest}: a sequence of {@link Action}s, and the checks that follow it.
  *
- * <p>A script has the number of nodes, optionally some {@link ItemKind}s, and then actions with the
- * numbers of their hosts, as in {@code 3 task value: write 0, kill 1, wait}.
+ * <p>A script has the number of nodes, optionally the word {@code small} for small limits and some
+ * {@link ItemKind}s, and then actions with the numbers of their hosts, as in {@code 3 task value:
+ * write 0, kill 1, wait}.
  */
 public final class Incident implements Callable<Void> {
   private static final int ACTIONS = 30;
@@ -31,6 +32,24 @@ public final class Incident implements Callable<Void> {
 
   /** Kafka's client needs real time. {@code dev/run replacement-trial} covers its spools. */
   private static final String NOT_SIMULATED = "kafka";
+
+  private static final String SMALL = "SMALL";
+
+  /** They leave room for a run's items, but make it page, wait and evict. */
+  private static final List<String> SMALL_LIMITS =
+      List.of(
+          "cluster.link.queue=64KiB",
+          "cluster.link.ring-threshold=2",
+          "events.queue-size=1MiB",
+          "limits.history-answer=2",
+          "limits.memory-budget=16MiB",
+          "limits.publication-names=1",
+          "limits.retained-events=40",
+          "limits.retained-size=1MiB",
+          "mqtt.send-maximum=1",
+          "mqtt.sessions.realm-size=64KiB",
+          "store.checkpoint-size=1MiB",
+          "tasks.realm-size=1MiB");
 
   private final Path folder;
   private final String script;
@@ -68,7 +87,7 @@ public final class Incident implements Callable<Void> {
     if (random.nextBoolean()) {
       kinds.removeIf(_ -> random.nextBoolean());
     }
-    start(random.nextInt(2, 5), kinds);
+    start(random.nextInt(2, 5), random.nextBoolean(), kinds);
     List<Action> weighted =
         Stream.of(Action.values())
             .flatMap(it -> Collections.nCopies(it.weight, it).stream())
@@ -86,8 +105,9 @@ public final class Incident implements Callable<Void> {
     String[] parts = script.toUpperCase(Locale.ROOT).split("[:,]\\s+");
     String[] header = parts[0].split(" ");
     Set<ItemKind> kinds = EnumSet.noneOf(ItemKind.class);
-    Stream.of(header).skip(1).map(ItemKind::valueOf).forEach(kinds::add);
-    start(Integer.parseInt(header[0]), kinds);
+    boolean isSmall = List.of(header).contains(SMALL);
+    Stream.of(header).skip(isSmall ? 2 : 1).map(ItemKind::valueOf).forEach(kinds::add);
+    start(Integer.parseInt(header[0]), isSmall, kinds);
     for (String step : List.of(parts).subList(1, parts.length)) {
       String[] words = step.strip().split(" ");
       Action action = Action.valueOf(words[0]);
@@ -105,9 +125,13 @@ public final class Incident implements Callable<Void> {
     return EnumSet.complementOf(EnumSet.of(ItemKind.RETAINED));
   }
 
-  private void start(int nodes, Set<ItemKind> kinds) throws Exception {
-    setup = nodes + kinds.stream().map(kind -> " " + kind).collect(Collectors.joining());
-    site = new Site(folder, nodes, kinds.isEmpty() ? durableKinds() : kinds, new Random());
+  private void start(int nodes, boolean isSmall, Set<ItemKind> kinds) throws Exception {
+    setup =
+        nodes
+            + (isSmall ? " " + SMALL : "")
+            + kinds.stream().map(kind -> " " + kind).collect(Collectors.joining());
+    List<String> limits = isSmall ? SMALL_LIMITS : List.of();
+    site = new Site(folder, nodes, kinds.isEmpty() ? durableKinds() : kinds, limits, new Random());
     assertThat(NodeInternals.dataFolders(site.hosts.getFirst().node()))
         .as("each StoredData needs an ItemKind")
         .filteredOn(name -> !name.equals(NOT_SIMULATED))

@@ -78,6 +78,11 @@ class IncidentTest {
     run("2 store: rejoin 1, rejoin 1");
   }
 
+  @Test
+  void anEmptyNodeThatIsCutOffGivesNoFinalAnswer() {
+    run("2 small: write 0, replace_isolated 1, write 1, wait, stop 1, start 1, heal, write 1");
+  }
+
   private static void run(String script) {
     Sweeps.run(Incident.class, folder, script);
   }

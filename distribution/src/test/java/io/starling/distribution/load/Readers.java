@@ -4,9 +4,11 @@ import static io.starling.distribution.load.Deployment.ORDERS;
 import static io.starling.distribution.load.Deployment.REALM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.client.AbortException;
 import io.starling.client.RegisterRequest;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
+import io.starling.client.WampException;
 import io.starling.simulator.Simulation;
 import io.starling.wamp.message.InvocationPolicy;
 import java.util.BitSet;
@@ -45,7 +47,10 @@ final class Readers {
     }
   }
 
-  /** Connects a worker to a host, so that each side of a network partition has one. */
+  /**
+   * Connects a worker to a host whenever it listens, ready or not, so that each side of a network
+   * partition has one.
+   */
   void addWorker(Host host) throws InterruptedException {
     workers.put(
         host,
@@ -68,6 +73,14 @@ final class Readers {
           @Override
           void joined(WampClient client) {
             session.accept(client);
+          }
+
+          @Override
+          void refused(WampException refusal) {
+            super.refused(refusal);
+            if (refusal instanceof AbortException) { // A real client would stop for good.
+              Simulation.current().fail(new AssertionError("a valid login got " + refusal));
+            }
           }
         };
     application.start();

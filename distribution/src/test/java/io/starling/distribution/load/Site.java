@@ -57,10 +57,13 @@ final class Site {
 
   private final Set<Host> withFullDisk = new HashSet<>();
   private final List<String> advisedRemovals = new ArrayList<>();
+  private final List<String> limits;
   private boolean isCut;
   private int machinesUsed;
 
-  Site(Path folder, int nodes, Set<ItemKind> kinds, RandomGenerator random) throws Exception {
+  Site(Path folder, int nodes, Set<ItemKind> kinds, List<String> limits, RandomGenerator random)
+      throws Exception {
+    this.limits = limits;
     this.folder = folder;
     this.cluster = new Cluster(hosts, random);
     for (int i = 0; i < nodes; i++) {
@@ -80,7 +83,7 @@ final class Site {
   }
 
   Host newMachine() throws IOException {
-    return Host.member(folder, machinesUsed++, ALL_MACHINES);
+    return Host.member(folder, machinesUsed++, ALL_MACHINES).withLimits(limits);
   }
 
   /** Returns an empty machine that has the cluster's settings, and must not become a member. */
