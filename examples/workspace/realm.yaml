@@ -1,4 +1,5 @@
 uri: workspace
+binding_denials: true
 sources:
   - {usernames: all, authmethod: password}
   - {usernames: all, authmethod: ticket}

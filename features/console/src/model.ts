@@ -2064,6 +2064,7 @@ export type RealmChanges = {
   allow_connections?: boolean | null
   apis?: ApiDocument[]
   authmethods?: string[] | string | null
+  binding_denials?: boolean | null
   bridges?: BridgeDocument[]
   call_timeout_maximum?: string | null
   circuit_breakers?: RealmDocumentCircuitBreakers[] | null
@@ -2125,6 +2126,7 @@ export type RealmDocument = {
   allow_connections?: boolean | null
   apis?: ApiDocument[]
   authmethods?: string[] | string | null
+  binding_denials?: boolean | null
   bridges?: BridgeDocument[]
   call_timeout_maximum?: string | null
   circuit_breakers?: RealmDocumentCircuitBreakers[] | null

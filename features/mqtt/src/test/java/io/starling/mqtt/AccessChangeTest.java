@@ -59,6 +59,16 @@ class AccessChangeTest {
   }
 
   @Test
+  void declinedGroupExcludesFromAQueuedEvent() {
+    broker.assignRole("staff", "billing");
+    login().request("news", 1).drop();
+
+    broker.wamp().send("[16,1,{'exclude_authrole':['billing']},'news',['not for billing']]");
+
+    assertThat(login().received()).containsExactly("CONNACK 0x100");
+  }
+
+  @Test
   void demotedUserGetsNoQueuedRetainedMessageForTheOldRole() {
     broker.assignRole("admin");
     String retain = "[16,%d,{'retain':true,%s},'news.%1$d',['%s']]";

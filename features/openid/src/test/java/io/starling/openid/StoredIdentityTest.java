@@ -94,4 +94,20 @@ class StoredIdentityTest {
 
     await().until(() -> site.revoked.contains(REALM, stored));
   }
+
+  @Test
+  void aDeclinedGroupBindsWhileTheLoginHasItAndAfterTheLogout() {
+    site.admin("realm.update", Site.REALM, Map.of("binding_denials", true));
+    Principal asStaff =
+        site.router.current(REALM, stored.withCredential(stored.credential() + " staff"));
+    assertThat(asStaff.authrole()).isEqualTo("staff");
+    assertThat(asStaff.declinedGroups()).containsExactly("managers");
+
+    refreshWith("employee");
+    assertThat(site.router.current(REALM, asStaff).declinedGroups()).isEmpty();
+
+    refreshWith("employee", "boss");
+    roleAfterLogout();
+    assertThat(site.router.current(REALM, asStaff)).isEqualTo(asStaff);
+  }
 }

@@ -21,6 +21,7 @@ import io.starling.router.port.TaskCall;
 import io.starling.router.port.TaskUris;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.Roles;
+import io.starling.security.authorization.BindingDenials;
 import io.starling.security.directory.NameHistory;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.UserStatus;
@@ -277,7 +278,7 @@ final class RealmApplication implements Application {
     return caller.grantee().kind() == Caller.Kind.USER
         ? present != null
             && Roles.covers(present, principalOf(caller), Roles.limitOf(rightsOf(owner)))
-        : caller.grantee().roles().containsAll(owner.grantee().roles());
+        : caller.grantee().roles().containsAll(BindingDenials.chosen(owner.grantee().roles()));
   }
 
   /** Only their latest login says which roles an external user still has. */

@@ -15,6 +15,7 @@ import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.FairPool;
+import io.starling.security.authorization.BindingDenials;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.Realm;
@@ -110,7 +111,7 @@ public final class AdminProcedures implements Services {
     with(
         List.of(
             ofRealm("ping", _ -> "pong").returns("string"),
-            ofMaster("doctor", _ -> findings()).returns("string[]").at("GET /doctor")));
+            ofMaster("doctor", this::findings).returns("string[]").at("GET /doctor")));
     with(new RealmProcedures(context, masterRealm, this::readersIn, sections).all());
     with(users.all());
     with(new OAuthProcedures(context, users).all());
@@ -158,7 +159,15 @@ public final class AdminProcedures implements Services {
     return historyReaders.apply(realm);
   }
 
-  private List<String> findings() {
+  private List<String> findings(AdminCall call) {
+    directory.realms().stream()
+        .filter(
+            realm ->
+                realm.effectiveRules().grants().stream()
+                    .anyMatch(rule -> BindingDenials.isAvoidable(realm, rule)))
+        .map(realm -> realm + ": " + BindingDenials.WARNING)
+        .sorted()
+        .forEach(call::warn);
     List<String> all = new ArrayList<>(Findings.of(directory));
     all.addAll(context.changes().overruled());
     return all;

@@ -33,8 +33,9 @@ final class PartialDocument {
   private static final String ENABLED = "enabled";
   private static final String HISTORIES = "event_history";
 
-  /** Keys without which nobody may do more or less. */
-  private static final Set<String> HARMLESS = Set.of("description", "meta", "password");
+  /** Keys that stay without a warning, because keeping them surprises nobody. */
+  private static final Set<String> HARMLESS =
+      Set.of("description", "meta", "password", "binding_denials");
 
   /** More names would hide the others. */
   private static final int NAMES_MAX = 5;

@@ -3,6 +3,7 @@ package io.starling.administration;
 import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.Fate;
 import io.starling.router.port.Principal.Rights;
+import io.starling.security.authorization.BindingDenials;
 import io.starling.security.authorization.Explanation;
 import io.starling.security.authorization.Question;
 import io.starling.security.authorization.Subjects;
@@ -64,7 +65,7 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
   }
 
   private Check permissionOfGroups(String name, Set<String> groups, Question question) {
-    String grantee = groups.stream().findFirst().orElse("GROUP");
+    String grantee = BindingDenials.chosen(groups).stream().findFirst().orElse("GROUP");
     Check check = permission(Rights.vouched(name, groups), grantee, question);
     return check.withText(check.text() + ", assuming the groups " + String.join(", ", groups));
   }

@@ -198,7 +198,10 @@ record WhyEvent(
     if (!receivers.include(
         WhyEvidence.number(session, "session"),
         String.valueOf(session.get("authid")),
-        String.valueOf(session.get("authrole")))) {
+        String.valueOf(session.get("authrole")),
+        session.get("declined_groups") instanceof List<?> groups
+            ? groups.stream().map(String::valueOf).toList()
+            : List.of())) {
       return misses("lists", name + " is excluded by the PUBLISH options", Fate.NOT_LISTED);
     }
     return Boolean.TRUE.equals(session.get("is_slow"))

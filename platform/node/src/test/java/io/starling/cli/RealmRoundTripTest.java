@@ -49,6 +49,7 @@ class RealmRoundTripTest {
           dynamic_authenticator: {procedure: com.login, authmethods: ticket}
           dynamic_authorizers: [{roles: guests, procedure: com.authorize}]
           grant_precedence: most_specific
+          binding_denials: true
           limits: {sessions_per_user: 30}
           groups: [{name: staff}, {name: guests, groups: gone}]
           unresolved: [gone]

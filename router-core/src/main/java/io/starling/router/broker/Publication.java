@@ -170,9 +170,6 @@ record Publication(
   boolean isFor(Peer subscriber) {
     return !(excludePublisher && subscriber.equals(publisher))
         && (receivers.equals(Receivers.ALL)
-            || receivers.include(
-                subscriber.id(),
-                subscriber.principal().authid(),
-                subscriber.principal().authrole()));
+            || subscriber.principal().isAmong(receivers, subscriber.id()));
   }
 }

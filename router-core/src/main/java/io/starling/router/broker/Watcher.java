@@ -7,6 +7,7 @@ import io.starling.router.loop.Timer;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.RetainedView;
 import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.Principal;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.EventDetails;
 import io.starling.wamp.message.Payload;
@@ -63,7 +64,7 @@ final class Watcher extends Timer {
   private @Nullable Uri newest;
 
   private long newestStamp;
-  private String authrole;
+  private Principal viewer;
   private long delay = DELAY_NANOS_MIN;
 
   Watcher(Watchers watchers, Membership membership) {
@@ -75,7 +76,7 @@ final class Watcher extends Timer {
     this.firstTopic = TopicMatch.beginning(membership.members.match, membership.members.uri);
     this.cursor = firstTopic;
     this.queueLimit = loop.limits().outboundSoft() / 2; // The rest is for events and results.
-    this.authrole = peer.principal().authrole();
+    this.viewer = peer.principal();
   }
 
   String user() {
@@ -106,8 +107,10 @@ final class Watcher extends Timer {
 
   /** Receiver lists can name roles, so another role sees other values. */
   void rightsChanged() {
-    if (!authrole.equals(peer.principal().authrole())) {
-      authrole = peer.principal().authrole();
+    Principal before = viewer;
+    viewer = peer.principal();
+    if (!before.authrole().equals(viewer.authrole())
+        || !before.declinedGroups().equals(viewer.declinedGroups())) {
       reload();
     }
   }

@@ -267,7 +267,7 @@ public final class HistoryMeta {
     List<Long> asked = request.publications();
     find(
         call,
-        HistoryView.of(request.viewer(), 0),
+        HistoryView.of(request.viewer(), List.of(), 0),
         asked,
         found -> reply.accept(asked.stream().map(found::get).map(Optional::ofNullable).toList()));
   }
@@ -282,7 +282,11 @@ public final class HistoryMeta {
       MetaProcedures procedures) {
     var scope =
         new FindEvents.Scope(
-            bounds.after(), bounds.before(), view.createdMillis(), (long) incarnation);
+            bounds.after(),
+            bounds.before(),
+            view.createdMillis(),
+            (long) incarnation,
+            view.declinedGroups().isEmpty() ? null : view.declinedGroups());
     FindEvents request = new FindEvents(view.viewer(), scope, call.keywords());
     find(
         call,
@@ -318,7 +322,10 @@ public final class HistoryMeta {
       return;
     }
     HistoryView view =
-        HistoryView.of(request.viewer(), Objects.requireNonNullElse(scope.userCreatedMillis(), 0L));
+        HistoryView.of(
+            request.viewer(),
+            Objects.requireNonNullElse(scope.declinedGroups(), List.of()),
+            Objects.requireNonNullElse(scope.userCreatedMillis(), 0L));
     find(call, view, query(call), new HistoryBounds(scope.after(), scope.before()), reply);
   }
 

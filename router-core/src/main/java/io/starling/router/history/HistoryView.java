@@ -6,6 +6,7 @@ import io.starling.router.memory.TopicMatch;
 import io.starling.router.protocol.NodeRequest.Viewer;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.List;
 
 /**
  * What somebody sees of a history: the events of one subscription that are for them.
@@ -23,6 +24,7 @@ public record HistoryView(
     long session,
     String authid,
     String authrole,
+    List<String> declinedGroups,
     long createdMillis) {
 
   public static HistoryView of(long subscription, MatchPolicy match, Uri uri, Peer viewer) {
@@ -33,11 +35,12 @@ public record HistoryView(
         viewer.id(),
         viewer.principal().authid(),
         viewer.principal().authrole(),
+        List.copyOf(viewer.principal().declinedGroups()),
         viewer.principal().createdMillis());
   }
 
   /** Returns the view that another node has told. */
-  static HistoryView of(Viewer viewer, long createdMillis) {
+  static HistoryView of(Viewer viewer, List<String> declinedGroups, long createdMillis) {
     return new HistoryView(
         viewer.subscription(),
         viewer.match(),
@@ -45,6 +48,7 @@ public record HistoryView(
         viewer.session(),
         viewer.authid(),
         viewer.authrole(),
+        declinedGroups,
         createdMillis);
   }
 
@@ -55,7 +59,7 @@ public record HistoryView(
   /** Returns whether an event is one of the subscription, and for who looks. */
   public boolean shows(KeptEvent event) {
     return TopicMatch.matches(match, uri, event.topic())
-        && event.receivers().include(session, authid, authrole)
+        && event.receivers().include(session, authid, authrole, declinedGroups)
         && !event.predates(createdMillis);
   }
 }

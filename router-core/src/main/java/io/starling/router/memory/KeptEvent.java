@@ -172,8 +172,7 @@ public record KeptEvent(
 
   /** Like {@link #isFor}, but ignores {@code exclude_me}. */
   public boolean isAddressedTo(long session, Principal principal) {
-    return receivers.include(session, principal.authid(), principal.authrole())
-        && !predates(principal.createdMillis());
+    return principal.isAmong(receivers, session) && !predates(principal.createdMillis());
   }
 
   /**

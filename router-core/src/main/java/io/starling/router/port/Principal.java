@@ -2,6 +2,7 @@ package io.starling.router.port;
 
 import io.starling.router.heap.HeapSize;
 import io.starling.wamp.message.Authrole;
+import io.starling.wamp.message.Receivers;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param publicExtra the part of {@code authextra} that is in the session's details
  * @param roleLimit the only groups that a stored user's ticket or cookie allows, whichever role the
  *     session has asked for; empty for no limit
+ * @param declinedGroups the user's groups that {@code authrole} omits, but that {@code
+ *     exclude_authrole} still applies to
  */
 public record Principal(
     String authid,
@@ -35,7 +38,39 @@ public record Principal(
     @Nullable String credential,
     long createdMillis,
     Map<String, Object> publicExtra,
-    Set<String> roleLimit) {
+    Set<String> roleLimit,
+    Set<String> declinedGroups) {
+
+  /** Creates an identity without declined groups, which {@link Authenticator#current} adds. */
+  public Principal(
+      String authid,
+      String authrole,
+      String authmethod,
+      String authprovider,
+      Map<String, Object> authextra,
+      Rights rights,
+      @Nullable String credential,
+      long createdMillis,
+      Map<String, Object> publicExtra,
+      Set<String> roleLimit) {
+    this(
+        authid,
+        authrole,
+        authmethod,
+        authprovider,
+        authextra,
+        rights,
+        credential,
+        createdMillis,
+        publicExtra,
+        roleLimit,
+        Set.of());
+  }
+
+  /** Returns whether a session with this identity passes an event's receiver lists. */
+  public boolean isAmong(Receivers receivers, long session) {
+    return receivers.include(session, authid, authrole, declinedGroups);
+  }
 
   /** Returns the groups that {@link #authrole} lists. */
   public List<String> authroles() {
@@ -123,7 +158,8 @@ public record Principal(
         credential,
         createdMillis,
         publicExtra,
-        roleLimit);
+        roleLimit,
+        declinedGroups);
   }
 
   /** Returns this identity with another authrole. */
@@ -138,7 +174,24 @@ public record Principal(
         credential,
         createdMillis,
         publicExtra,
-        roleLimit);
+        roleLimit,
+        declinedGroups);
+  }
+
+  /** Returns this identity with other declined groups. */
+  public Principal withDeclinedGroups(Set<String> groups) {
+    return new Principal(
+        authid,
+        authrole,
+        authmethod,
+        authprovider,
+        authextra,
+        rights,
+        credential,
+        createdMillis,
+        publicExtra,
+        roleLimit,
+        groups);
   }
 
   /** Returns this identity with other rights. */
@@ -153,7 +206,8 @@ public record Principal(
         credential,
         createdMillis,
         publicExtra,
-        roleLimit);
+        roleLimit,
+        declinedGroups);
   }
 
   /** Returns this identity with a name for its credential. */
@@ -168,7 +222,8 @@ public record Principal(
         name,
         createdMillis,
         publicExtra,
-        roleLimit);
+        roleLimit,
+        declinedGroups);
   }
 
   /** The subject of authorisation. Two are equal only if they are the same object. */

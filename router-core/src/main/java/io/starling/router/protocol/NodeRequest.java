@@ -175,7 +175,8 @@ public sealed interface NodeRequest<R> {
         long after,
         long before,
         @Trailing @Nullable Long userCreatedMillis,
-        @Trailing @Nullable Long incarnation) {}
+        @Trailing @Nullable Long incarnation,
+        @Trailing @Nullable List<String> declinedGroups) {}
   }
 
   /** Asks what the receiver's histories contain. */

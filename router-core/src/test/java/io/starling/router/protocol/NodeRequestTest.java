@@ -106,7 +106,7 @@ class NodeRequestTest {
         .isEqualTo(new MissingRetained(List.of(1L), Optional.empty(), null));
     assertThat(read(MissingRetained.Tombstone.class, "a", 1L, 2L).revision()).isNull();
     assertThat(read(FindEvents.Scope.class, 1L, 2L))
-        .isEqualTo(new FindEvents.Scope(1, 2, null, null));
+        .isEqualTo(new FindEvents.Scope(1, 2, null, null, null));
     assertThat(read(HistoryContents.class, "exact a", 1L, 2L, List.of()).extents()).isNull();
     assertThat(read(HistoryPart.class, new byte[1]).announcesEvents()).isNull();
     assertThat(read(ListCallees.Prospect.class, 1L, "busy").facts()).isEqualTo(List.of("busy"));

@@ -6,6 +6,8 @@ import io.starling.router.port.LoginCookies;
 import io.starling.router.port.Principal;
 import io.starling.security.authentication.CookieLogins.Kind;
 import io.starling.security.authentication.CookieLogins.Login;
+import io.starling.security.authorization.BindingDenials;
+import io.starling.security.directory.Realm;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Role;
 import io.starling.security.ticket.RevokedCredentials;
@@ -149,7 +151,10 @@ final class CookieMethod implements Method {
     if (idAndRole.length == 2) {
       groups.retainAll(Set.of(idAndRole[1]));
     }
-    return withGroups(principal, groups);
+    Realm present = policy.realm(realm);
+    return withGroups(
+        principal,
+        present == null ? groups : BindingDenials.choose(present, login.roles(), groups));
   }
 
   private static Principal withGroups(Principal principal, Set<String> groups) {

@@ -10,6 +10,7 @@ import io.starling.router.port.Authenticator.Step;
 import io.starling.router.port.Compatibility;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
+import io.starling.security.authorization.BindingDenials;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.AuthMethod;
@@ -78,6 +79,10 @@ final class LoginPolicy {
     this.counters = counters;
     this.nanoTime = nanoTime;
     this.log = new LoginLog(nanoTime, refused);
+  }
+
+  @Nullable Realm realm(Uri uri) {
+    return directory.realm(uri);
   }
 
   LoginCounters counters() {
@@ -190,7 +195,8 @@ final class LoginPolicy {
     }
     accepted(claim);
     Uri realm = admitted.realm();
-    Set<String> effective = new HashSet<>(roles);
+    Realm joined = Objects.requireNonNullElse(directory.realm(realm), claim.realm());
+    Set<String> effective = new HashSet<>(BindingDenials.choose(joined, admitted.roles(), roles));
     if (!compatibility.assignsAnonymousRole()) {
       effective.remove(ANONYMOUS);
     }
@@ -349,7 +355,8 @@ final class LoginPolicy {
             claim.method().wireName(),
             PROVIDER,
             proof.authextra(),
-            rights.ofVouched(realm.uri(), claim.authid(), found),
+            rights.ofVouched(
+                realm.uri(), claim.authid(), BindingDenials.choose(realm, groups, found)),
             proof.credential(),
             directory.createdMillis(realm.uri(), claim.authid())),
         proof.expires());

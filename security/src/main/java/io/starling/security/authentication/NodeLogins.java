@@ -5,6 +5,7 @@ import io.starling.router.port.ChannelBindings;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
 import io.starling.router.port.Principal.Rights;
+import io.starling.security.authorization.BindingDenials;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
@@ -138,7 +139,7 @@ public final class NodeLogins {
       List<String> groups = given.stream().map(String::valueOf).toList();
       boolean isAnonymous = groups.equals(List.of(Role.ANONYMOUS.toString())); // Never a group.
       Rights rights = isAnonymous ? Rights.ANONYMOUS : Rights.vouched(authid, Set.copyOf(groups));
-      String role = Authrole.of(groups);
+      String role = Authrole.of(BindingDenials.chosen(groups));
       String endpoint = (String) hello.authExtra().get(ENDPOINT);
       return new Principal(authid, role, NAME, NAME, Map.of(), rights, endpoint, created);
     }

@@ -6,6 +6,7 @@ import io.starling.router.port.OperatorEvents;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
 import io.starling.security.authentication.FairQueue.Room;
+import io.starling.security.authorization.BindingDenials;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.AuthMethod;
@@ -425,13 +426,15 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
   public Principal current(Uri realm, Principal before) {
     Principal principal = cookies.current(realm, before);
     Realm present = directory.realm(realm);
+    if (present == null) {
+      return principal;
+    }
     String current =
-        present == null
-                || (principal.rights().isVouched()
-                    && !principal.authprovider().equals(LoginPolicy.PROVIDER))
+        principal.rights().isVouched() && !principal.authprovider().equals(LoginPolicy.PROVIDER)
             ? null
             : Roles.current(present, principal.rights().shared());
-    return current == null ? principal : principal.withAuthrole(current);
+    return (current == null ? principal : principal.withAuthrole(current))
+        .withDeclinedGroups(BindingDenials.declined(present, principal.rights()));
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,7 @@ public final class Policy {
   private final boolean grantsDisclosure;
   private final Map<Role, List<Grant>> byRole = new HashMap<>();
   private final ConcurrentHashMap<Role, RoleGrants> compiled = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<Role, RoleGrants> compiledDenials = new ConcurrentHashMap<>();
 
   /**
    * Makes a policy.
@@ -128,6 +130,11 @@ public final class Policy {
    * @param roles without those that follow from them
    */
   public Subject of(Set<Role> roles) {
+    return of(roles, Set.of());
+  }
+
+  /** Like {@link #of(Set)}, with the denials of further groups and of their parents. */
+  Subject of(Set<Role> roles, Set<String> declined) {
     Map<Role, Role> reached = reach(roles, false);
     List<RoleGrants> of = new ArrayList<>();
     for (Role role : reached.keySet()) {
@@ -135,10 +142,13 @@ public final class Policy {
         of.add(compiled.computeIfAbsent(role, this::compile));
       }
     }
-    Map<Role, Role> denying = circle.isEmpty() ? reached : reach(roles, true);
+    Set<Role> bound = new HashSet<>(roles);
+    declined.forEach(group -> bound.add(new Role.OfGroup(group)));
+    Map<Role, Role> denying = circle.isEmpty() && declined.isEmpty() ? reached : reach(bound, true);
     for (Role role : denying.keySet()) {
       if (!reached.containsKey(role)) {
-        of.add(new RoleGrants(denials(role), precedence));
+        of.add(
+            compiledDenials.computeIfAbsent(role, _ -> new RoleGrants(denials(role), precedence)));
       }
     }
     return new Subject(this, reached, denying, of);

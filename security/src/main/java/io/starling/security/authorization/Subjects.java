@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Subjects {
 
   /** Among the roles of a session: all groups that its user has. */
-  private static final String ALL_GROUPS = "all";
+  static final String ALL_GROUPS = "all";
 
   private Subjects() {}
 
@@ -115,7 +115,8 @@ public final class Subjects {
                       name.equals(Role.ANONYMOUS.toString())
                           ? Role.ANONYMOUS
                           : new Role.OfGroup(name))
-              .collect(Collectors.toSet()));
+              .collect(Collectors.toSet()),
+          BindingDenials.declined(realm, rights));
     }
     User user = realm.user(rights.subject());
     if (user == null || !realm.isEnabled(user) || rights.roles().isEmpty()) {
@@ -137,6 +138,6 @@ public final class Subjects {
         asked.add(role);
       }
     }
-    return policy.of(asked);
+    return policy.of(asked, BindingDenials.declined(realm, rights));
   }
 }

@@ -268,6 +268,11 @@ public final class Realm {
     return found == null ? GrantPrecedence.DENY : found;
   }
 
+  /** Returns whether a session that chooses roles keeps the denials of its other groups. */
+  public boolean hasBindingDenials() {
+    return Boolean.TRUE.equals(inherited(realm -> realm.authorization().bindingDenials()));
+  }
+
   /** Returns the router that the realm imitates. */
   public Compatibility compatibility() {
     return definition.routing().compatibility();

@@ -1,8 +1,11 @@
 package io.starling.security.document;
 
 import io.starling.router.port.DynamicAuthorizer;
+import io.starling.security.authorization.BindingDenials;
 import io.starling.security.model.Authorization;
+import io.starling.security.model.Grant;
 import io.starling.security.model.GrantPrecedence;
+import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Role;
 import io.starling.security.model.RoleAuthorizer;
 import io.starling.settings.DocumentKeys;
@@ -15,8 +18,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** A realm's keys {@code grant_precedence} and {@code dynamic_authorizers}. */
+/**
+ * A realm's keys {@code grant_precedence}, {@code binding_denials} and {@code dynamic_authorizers}.
+ */
 final class AuthorizationDocument {
 
   static final String PRECEDENCE = "grant_precedence";
@@ -33,7 +39,8 @@ final class AuthorizationDocument {
     String name = keys.grantPrecedence();
     return new Authorization(
         name == null ? null : GrantPrecedence.valueOf(name.toUpperCase(Locale.ROOT)),
-        realm.has(AUTHORIZERS) ? authorizers(realm) : null);
+        realm.has(AUTHORIZERS) ? authorizers(realm) : null,
+        keys.bindingDenials());
   }
 
   private static List<RoleAuthorizer> authorizers(Location realm) {
@@ -80,12 +87,27 @@ final class AuthorizationDocument {
     }
   }
 
+  /** Points out denials that users can avoid. */
+  static void checkDenials(
+      Location realm,
+      List<Grant> grants,
+      RealmDefinition own,
+      @Nullable RealmDefinition prototype) {
+    RealmDefinition deciding =
+        own.authorization().bindingDenials() == null && prototype != null ? prototype : own;
+    if (!Boolean.TRUE.equals(deciding.authorization().bindingDenials())
+        && grants.stream().anyMatch(Grant::deniesGroup)) {
+      realm.report(Severity.REMARK, "grants", BindingDenials.WARNING);
+    }
+  }
+
   /** Adds the keys to the form of a realm. */
   static void write(Authorization authorization, Map<String, Object> form) {
     GrantPrecedence precedence = authorization.precedence();
     if (precedence != null) {
       form.put(PRECEDENCE, precedence.wireName());
     }
+    ObjectForms.putIfSaid(form, "binding_denials", authorization.bindingDenials());
     List<RoleAuthorizer> authorizers = authorization.authorizers();
     if (authorizers != null) {
       form.put(AUTHORIZERS, authorizers.stream().map(AuthorizationDocument::form).toList());

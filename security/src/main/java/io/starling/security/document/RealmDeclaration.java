@@ -81,6 +81,12 @@ public record RealmDeclaration(
                     + " [`most_specific`](rights.md#let-the-most-specific-rule-win).")
         @Nullable String grantPrecedence,
     @Key(
+            unset = "inherited from the prototype, else false",
+            doc =
+                "Applies the [denials of all of a user's groups](rights.md#make-denials-binding),"
+                    + " even if a session or ticket has only some of these roles.")
+        @Nullable Boolean bindingDenials,
+    @Key(
             fallback = "{}",
             as = LimitsDocument.Keys.class,
             doc =

@@ -379,6 +379,8 @@ public final class RealmDocuments {
                           grant, names, defined.routing().compatibility(), unresolved::takes)
                           .stream())
               .toList();
+      AuthorizationDocument.checkDenials(
+          section, grants, defined, prototype == null ? null : prototype.definition());
       List<Source> sources =
           section.child("sources").children().stream()
               .flatMap(source -> sources(source, names).stream())

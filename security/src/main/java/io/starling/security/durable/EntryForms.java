@@ -17,6 +17,7 @@ import io.starling.security.model.User;
 import io.starling.store.Cell;
 import io.starling.store.Entry;
 import io.starling.store.Key;
+import io.starling.store.View;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import io.starling.wamp.uri.Uri;
@@ -60,7 +61,16 @@ final class EntryForms {
   record Form(Key key, byte[] value) {}
 
   private static final Set<String> OBJECTS =
-      Set.of(REALM, USER, GROUP, GRANT, SOURCE, COOKIE_SOURCE, LISTENER_SOURCE, HISTORY);
+      Set.of(
+          REALM,
+          USER,
+          GROUP,
+          GRANT,
+          SOURCE,
+          COOKIE_SOURCE,
+          LISTENER_SOURCE,
+          HISTORY,
+          StoredBinding.NAME);
 
   private EntryForms() {}
 
@@ -113,25 +123,28 @@ final class EntryForms {
 
   /** Returns whether an entry says what a realm itself is. */
   static boolean isOfDefinition(Key key) {
-    return key.type().equals(REALM) || key.type().equals(HISTORY);
+    return key.type().equals(REALM)
+        || key.type().equals(HISTORY)
+        || key.type().equals(StoredBinding.NAME);
   }
 
-  /**
-   * Returns what is said of a realm.
-   *
-   * @param histories the entries of its histories
-   */
-  static RealmDefinition definition(Entry entry, Stream<Entry> histories) {
-    RealmDefinition definition = definition(entry.key(), fields(entry));
+  /** Returns the definition of a realm, with the parts that have entries of their own. */
+  static RealmDefinition definition(Entry entry, View view) {
+    Entry binding = view.get(StoredBinding.key(entry.key().realm()));
+    Stream<Entry> histories = view.entries(entry.key().realm(), HISTORY);
+    RealmDefinition definition =
+        definition(entry.key(), fields(entry), binding == null ? null : binding.value());
     return definition.withHistories(
         StoredHistories.over(definition.histories(), histories.filter(EntryForms::isWhole)));
   }
 
-  private static RealmDefinition definition(Key key, Map<String, byte[]> fields) {
+  static RealmDefinition definition(
+      Key key, Map<String, byte[]> fields, byte @Nullable [] binding) {
     Uri realm = Uri.of(key.realm());
     RealmSettings routing = routing(realm, fields);
     return StoredObjects.definition(
-        document(key, fields), routing == null ? RealmSettings.lenient(realm) : routing);
+        StoredBinding.document(key, fields, binding),
+        routing == null ? RealmSettings.lenient(realm) : routing);
   }
 
   /** Returns what a realm is declared or stored to route like. */
@@ -154,7 +167,8 @@ final class EntryForms {
     Uri realm = update.realm();
     Map<String, Object> form = document(key, fields);
     switch (key.type()) {
-      case REALM -> update.define(definition(key, fields));
+      case REALM -> update.define(definition(key, fields, null));
+      case StoredBinding.NAME -> {}
       case HISTORY -> {
         // Belongs to what is said of the realm, but has to be one that can be read.
         HistorySettings _ = StoredHistories.read(Objects.requireNonNull(fields.get(Cell.WHOLE)));

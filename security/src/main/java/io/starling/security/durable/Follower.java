@@ -122,7 +122,7 @@ final class Follower implements Listener {
     realms.forEach(
         (realm, entries) -> {
           incarnations.put(Uri.of(realm), view.incarnation(realm));
-          take(Uri.of(realm), entries);
+          takeWhole(view, Uri.of(realm), entries);
         });
     taken = view.version();
   }
@@ -206,7 +206,8 @@ final class Follower implements Listener {
       following.drop(realm);
       incarnations.remove(realm);
     } else if (present == null) {
-      take(
+      takeWhole(
+          view,
           realm,
           view.entries(realm.text())
               .filter(it -> EntryForms.isObject(it.key()) && EntryForms.isWhole(it))
@@ -234,11 +235,11 @@ final class Follower implements Listener {
     }
   }
 
-  /** Reads only the changed histories, unless the realm's own entry has changed too. */
+  /** Reads only the changed histories, unless another part of the definition has changed too. */
   private static RealmDefinition redefined(
       RealmDefinition before, View view, Entry realm, List<Key> changed) {
-    if (changed.contains(realm.key())) {
-      return EntryForms.definition(realm, view.entries(realm.key().realm(), EntryForms.HISTORY));
+    if (changed.stream().anyMatch(key -> !key.type().equals(EntryForms.HISTORY))) {
+      return EntryForms.definition(realm, view);
     }
     HistoryList histories = before.histories();
     for (Key key : changed) {
@@ -248,20 +249,16 @@ final class Follower implements Listener {
   }
 
   /** Takes a realm as a whole. */
-  private void take(Uri realm, List<Entry> entries) {
+  private void takeWhole(View view, Uri realm, List<Entry> entries) {
     RealmUpdate update = new RealmUpdate(realm);
     for (Entry entry : entries) {
       if (entry.key().type().equals(EntryForms.REALM)) {
-        update.define(EntryForms.definition(entry, entries.stream().filter(Follower::isHistory)));
-      } else if (!isHistory(entry)) {
+        update.define(EntryForms.definition(entry, view));
+      } else if (!EntryForms.isOfDefinition(entry.key())) {
         put(update, null, entry);
       }
     }
     following.take(update);
-  }
-
-  private static boolean isHistory(Entry entry) {
-    return entry.key().type().equals(EntryForms.HISTORY);
   }
 
   private void put(RealmUpdate update, @Nullable Entry before, Entry now) {

@@ -31,7 +31,7 @@ public final class MergeRules implements Conflicts {
   public Comparator<Cell> order(Key key) {
     return switch (key.type()) {
       case EntryForms.USER -> USER;
-      case EntryForms.REALM, EntryForms.GROUP -> OBJECT;
+      case EntryForms.REALM, EntryForms.GROUP, StoredBinding.NAME -> OBJECT;
       case LoginSecret.KIND -> LATEST.order(key).reversed();
       default -> LATEST.order(key);
     };

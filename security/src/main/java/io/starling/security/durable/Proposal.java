@@ -286,7 +286,10 @@ final class Proposal implements Edits, SecretStore.Writing {
                   ? definition.histories().stream().filter(one -> !one.durable()).toList()
                   : last.histories();
           Map<String, byte[]> fields = new LinkedHashMap<>();
-          fields.put(Cell.WHOLE, Incarnation.write(ObjectForms.definition(definition), made));
+          Map<String, Object> form = ObjectForms.definition(definition);
+          writeBinding(
+              transaction, StoredBinding.key(key.realm()), StoredBinding.takeFrom(form), made);
+          fields.put(Cell.WHOLE, Incarnation.write(form, made));
           fields.put(
               EntryForms.ROUTING,
               Incarnation.write(
@@ -313,6 +316,13 @@ final class Proposal implements Edits, SecretStore.Writing {
           }
         });
     return transaction;
+  }
+
+  private void writeBinding(Transaction transaction, Key key, Map<String, Object> form, long made) {
+    Map<String, byte[]> before = fieldsOf(key);
+    if (!form.isEmpty() || !before.isEmpty()) {
+      write(transaction, key, before, Map.of(Cell.WHOLE, Incarnation.write(form, made)));
+    }
   }
 
   /**

@@ -57,7 +57,9 @@ public final class StoredDocuments {
     Map<String, Map<String, byte[]>> histories = new HashMap<>();
     entries.forEach(
         (key, fields) -> {
-          if (!EntryForms.isObject(key) || !fields.containsKey(Cell.WHOLE)) {
+          if (!EntryForms.isObject(key)
+              || !fields.containsKey(Cell.WHOLE)
+              || key.type().equals(StoredBinding.NAME)) {
             return;
           }
           if (key.type().equals(EntryForms.HISTORY)) {
@@ -66,14 +68,16 @@ public final class StoredDocuments {
                 .put(key.id(), Objects.requireNonNull(fields.get(Cell.WHOLE)));
             return;
           }
-          Map<String, Object> object = EntryForms.document(key, fields);
           Map<String, Object> realm = documents.computeIfAbsent(key.realm(), _ -> new HashMap<>());
           if (key.type().equals(EntryForms.REALM)) {
-            realm.putAll(object);
+            byte[] binding =
+                entries.getOrDefault(StoredBinding.key(key.realm()), Map.of()).get(Cell.WHOLE);
+            realm.putAll(StoredBinding.document(key, fields, binding));
             RealmSettings stored = EntryForms.routing(Uri.of(key.realm()), fields);
             settings.put(key.realm(), stored == null ? routing.apply(Uri.of(key.realm())) : stored);
           } else {
-            listOf(realm, String.valueOf(LISTS.get(key.type()))).add(object);
+            listOf(realm, String.valueOf(LISTS.get(key.type())))
+                .add(EntryForms.document(key, fields));
           }
         });
     List<RealmDocuments.Document> all = new ArrayList<>();

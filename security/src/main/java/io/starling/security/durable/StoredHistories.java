@@ -75,7 +75,9 @@ final class StoredHistories {
         changed.id(),
         entry != null && EntryForms.isWhole(entry)
             ? read(entry.value())
-            : EntryForms.definition(realm, Stream.empty()).histories().find(changed.id()));
+            : EntryForms.definition(realm.key(), EntryForms.fields(realm), null)
+                .histories()
+                .find(changed.id()));
   }
 
   private static HistoryList with(HistoryList all, String name, @Nullable HistorySettings history) {

@@ -4,16 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a realm decides on requests, apart from its grants. A null part is inherited. A node that
- * does not know these settings allows less without them, never more.
+ * How a realm decides on requests, apart from its grants. A null part is inherited.
  *
  * @param authorizers the first one that names a role of the session is asked
+ * @param bindingDenials whether a session that chooses roles keeps the denials of its other groups
  */
 public record Authorization(
-    @Nullable GrantPrecedence precedence, @Nullable List<RoleAuthorizer> authorizers) {
+    @Nullable GrantPrecedence precedence,
+    @Nullable List<RoleAuthorizer> authorizers,
+    @Nullable Boolean bindingDenials) {
 
   /** Leaves everything to the prototype. */
-  public static final Authorization INHERITED = new Authorization(null, null);
+  public static final Authorization INHERITED = new Authorization(null, null, null);
 
   /** Copies its arguments. */
   public Authorization {

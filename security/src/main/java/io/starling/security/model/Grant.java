@@ -28,4 +28,9 @@ public record Grant(Role role, Resource resource, Effect effect, Set<String> per
       throw new IllegalArgumentException("a grant without permissions");
     }
   }
+
+  /** Returns whether this is a denial for a group. */
+  public boolean deniesGroup() {
+    return effect == Effect.DENY && role instanceof Role.OfGroup;
+  }
 }

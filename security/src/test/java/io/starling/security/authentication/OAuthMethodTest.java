@@ -19,6 +19,7 @@ import io.starling.router.port.Authenticator.Challenge;
 import io.starling.router.port.Authenticator.Postpone;
 import io.starling.router.port.Authenticator.Step;
 import io.starling.router.port.Principal;
+import io.starling.router.port.RealmSettings;
 import io.starling.security.authentication.Logins.Client;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.StoredObjects;
@@ -202,6 +203,25 @@ class OAuthMethodTest {
     assertThat(Logins.accepted(answer(challenge, token)).rights().roles()).containsExactly("staff");
     assertThat(denied(answer(logins.challenge(Client.of(null, "oauth2").as("nowhere")), token)))
         .isEqualTo("wamp.error.no_such_role");
+  }
+
+  @Test
+  void withBindingDenialsTheOtherGroupsOfATokenStillBind() {
+    logins.directory.define(
+        StoredObjects.definition(
+            ObjectForms.changed(
+                ObjectForms.definition(logins.realm().definition()),
+                Map.of("binding_denials", true),
+                "uri"),
+            RealmSettings.lenient(REALM)));
+    String token =
+        issuer.sign(claims().subject("zoe").claim("roles", List.of("boss", "employee")).build());
+    Challenge challenge = logins.challenge(Client.of(null, "oauth2").as("staff"));
+
+    Principal zoe = logins.authenticator.current(REALM, Logins.accepted(answer(challenge, token)));
+
+    assertThat(zoe.authrole()).isEqualTo("staff");
+    assertThat(zoe.declinedGroups()).containsExactly("chiefs");
   }
 
   @Test

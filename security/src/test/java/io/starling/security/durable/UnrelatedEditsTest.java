@@ -62,6 +62,7 @@ class UnrelatedEditsTest extends TwoNodesFixture {
           Map.entry(
               "dynamic_authorizers", List.of(Map.of("roles", "all", "procedure", "com.check"))),
           Map.entry("grant_precedence", "most_specific"),
+          Map.entry("binding_denials", true),
           Map.entry("limits", Map.of("flood_factor", 3)),
           Map.entry("conformance", "strict"),
           Map.entry("request_ids", "strict"),
@@ -309,6 +310,16 @@ class UnrelatedEditsTest extends TwoNodesFixture {
     here.store.adopt().join();
 
     assertAfterExchange(REALM, Map.of("allow_connections", false, "description", "a"));
+  }
+
+  @Test
+  void anOlderNodeCannotEraseBindingDenials() {
+    REALM.put(here, Map.of("binding_denials", true));
+    exchange();
+
+    putAsOlderNode(Map.of("description", "a"));
+
+    assertAfterExchange(REALM, Map.of("binding_denials", true, "description", "a"));
   }
 
   private Entry storedShop() {

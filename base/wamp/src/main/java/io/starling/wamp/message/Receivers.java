@@ -1,5 +1,7 @@
 package io.starling.wamp.message;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,13 @@ public record Receivers(
             && !isExcluded(exclude, session)
             && !isExcluded(excludeAuthid, authid)
             && includesRole(eligibleAuthrole, excludeAuthrole, authrole));
+  }
+
+  /** Like {@link #include(long, String, String)}, with further groups that can only exclude. */
+  public boolean include(
+      long session, String authid, String authrole, Collection<String> declinedGroups) {
+    return include(session, authid, authrole)
+        && (excludeAuthrole == null || Collections.disjoint(excludeAuthrole, declinedGroups));
   }
 
   /**

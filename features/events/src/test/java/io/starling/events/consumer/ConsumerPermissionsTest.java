@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallResult;
+import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
@@ -64,6 +65,27 @@ class ConsumerPermissionsTest {
     await().until(() -> processed.size() >= 2);
     assertThat(processed).containsExactly(3L, 5L);
     assertThat(shop.metric("starling.consumer.skipped")).containsValue(3L);
+  }
+
+  @Test
+  void withBindingDenialsAnExclusionSeesTheGroupThatTheCreatorDeclined() {
+    shop.root().call("starling.realm.update", "shop", Map.of("binding_denials", true)).join();
+    String url = "ws://" + shop.node().listeners().get("http").getFirst() + "/ws";
+    ClientConfig asClerk =
+        ClientConfig.builder(url, "shop")
+            .authentication(Authentication.wampCra("eve", "secret"))
+            .authrole("clerks")
+            .build();
+    try (WampClient eve = WampClient.connect(asClerk).join()) {
+      call(eve, "create", billing());
+    }
+    List<Object> processed = shop.work();
+
+    publish(1, Set.of("guests"), null);
+    publish(2, null, Set.of("clerks"));
+
+    await().until(() -> processed.contains(2L));
+    assertThat(processed).containsExactly(2L);
   }
 
   @Test

@@ -157,7 +157,7 @@ final class PersistentSession {
   private boolean mayReceive(Content content) {
     Uri topic = content.message().topic().uri();
     return session.handle().mayReceive(topic)
-        && content.provenance().admits(session.handle().principal().authrole())
+        && content.provenance().admits(session.handle().principal())
         && (!session.stored().hasRefused() || session.subscriptions().matches(topic));
   }
 

@@ -274,8 +274,8 @@ class ConfigurationErrorsTest {
             + " description, is_prototype, prototype_uri, is_sso_realm, sso_realm_uri,"
             + " allow_connections, security_enabled, authmethods, oauth2_issuers,"
             + " oauth2_close_on_expiry, ticket_close_on_expiry, dynamic_authenticator,"
-            + " dynamic_authorizer, dynamic_authorizers, grant_precedence, limits, users, groups,"
-            + " sources, grants, unresolved";
+            + " dynamic_authorizer, dynamic_authorizers, grant_precedence, binding_denials, limits,"
+            + " users, groups, sources, grants, unresolved";
 
     // The keys of installed features follow.
     assertThat(load(file).warnings()).singleElement().asString().startsWith(message);

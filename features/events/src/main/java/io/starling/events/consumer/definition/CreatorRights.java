@@ -7,6 +7,7 @@ import io.starling.router.port.EventReceivers;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.RealmRights;
 import io.starling.security.authentication.Roles;
+import io.starling.security.authorization.BindingDenials;
 import io.starling.security.authorization.ByName;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
@@ -34,7 +35,12 @@ public final class CreatorRights {
    * @param createdMillis when the user was created
    */
   private record Decision(
-      long version, @Nullable String refusal, String authid, String authrole, long createdMillis) {}
+      long version,
+      @Nullable String refusal,
+      String authid,
+      String authrole,
+      Set<String> declinedGroups,
+      long createdMillis) {}
 
   private final RealmRights grants;
   private final SecurityDirectory directory;
@@ -95,7 +101,7 @@ public final class CreatorRights {
     }
     Decision now = decision();
     return now.refusal == null
-        && (!event.receivers().include(0, now.authid, now.authrole)
+        && (!event.receivers().include(0, now.authid, now.authrole, now.declinedGroups)
             || event.predates(now.createdMillis));
   }
 
@@ -135,7 +141,7 @@ public final class CreatorRights {
     if (known == null || known.version != version) {
       known =
           switch (definition.creator().kind()) {
-            case ADMINISTRATOR -> new Decision(version, null, "", "", 0);
+            case ADMINISTRATOR -> new Decision(version, null, "", "", Set.of(), 0);
             case REMOVED ->
                 refused(
                     version,
@@ -161,12 +167,17 @@ public final class CreatorRights {
     String lack = missingGrant(realm);
     return lack == null
         ? new Decision(
-            version, null, creator, authrole, directory.createdMillis(realm.uri(), creator))
+            version,
+            null,
+            creator,
+            authrole,
+            BindingDenials.declined(realm, rights),
+            directory.createdMillis(realm.uri(), creator))
         : refused(version, lack);
   }
 
   private Decision refused(long version, String reason) {
-    return new Decision(version, "its creator " + creator + " " + reason, "", "", 0);
+    return new Decision(version, "its creator " + creator + " " + reason, "", "", Set.of(), 0);
   }
 
   private @Nullable String missingGrant(Realm realm) {

@@ -1,6 +1,8 @@
 package io.starling.mqtt.persistent.state;
 
+import io.starling.router.port.Principal;
 import io.starling.wamp.message.Receivers;
+import java.util.Collections;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +28,10 @@ public record Provenance(
         publication, receivers.eligibleAuthrole(), excluded == null ? Set.of() : excluded);
   }
 
-  /** Returns whether a client with a role may receive the message. */
-  public boolean admits(String role) {
-    return Receivers.includesRole(eligibleRoles, excludedRoles, role);
+  /** Returns whether a client may receive the message. */
+  public boolean admits(Principal client) {
+    return Receivers.includesRole(eligibleRoles, excludedRoles, client.authrole())
+        && Collections.disjoint(excludedRoles, client.declinedGroups());
   }
 
   /** Returns the approximate memory of the role lists, in bytes. */

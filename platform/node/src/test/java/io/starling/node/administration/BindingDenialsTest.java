@@ -1,0 +1,214 @@
+package io.starling.node.administration;
+
+import static io.starling.node.testing.TestNode.outcome;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.starling.client.CallRequest;
+import io.starling.client.ClientConfig;
+import io.starling.client.PublishRequest;
+import io.starling.client.WampClient;
+import io.starling.client.auth.Authentication;
+import io.starling.node.testing.TestNode;
+import io.starling.testing.FullTier;
+import io.starling.wamp.message.Receivers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Ann is in staff and contractors, and tries to leave the contractors' restrictions behind. */
+@Timeout(120)
+@FullTier
+class BindingDenialsTest {
+
+  private static final String REALMS =
+      """
+      realms:
+        - uri: desk
+          binding_denials: true
+          authmethods: [wampcra, ticket, password]
+          dynamic_authenticator: {procedure: desk.login, authmethods: [password], timeout: 1m}
+          groups: [{name: staff}, {name: outsiders}, {name: contractors, groups: [outsiders]}]
+          users:
+            - {username: ann, password: secret, groups: [staff, contractors]}
+            - {username: service, password: secret}
+          sources:
+            - {usernames: all, authmethod: wampcra}
+            - {usernames: all, authmethod: ticket}
+            - {usernames: all, authmethod: password}
+          event_history: [{uri: desk.news., match: prefix}]
+          grants:
+            - {roles: [service], permissions: [wamp.register, wamp.publish], uri: "*"}
+            - {roles: [staff], permissions: [wamp.subscribe], uri: desk., match: prefix}
+            - {roles: [staff], permissions: [wamp.call, starling.issue], uri: "*"}
+            - {roles: [contractors], permissions: [wamp.subscribe], uri: agency}
+            - {roles: [contractors], permissions: [wamp.subscribe], uri: desk.payroll, effect: deny}
+            - {roles: [outsiders], permissions: [wamp.subscribe], uri: 'desk.{authid}', effect: deny}
+      """;
+  private static final Authentication ANN = Authentication.wampCra("ann", "secret");
+
+  private static TestNode first;
+  private static TestNode second;
+  private static WampClient admin;
+  private static WampClient service;
+
+  @BeforeAll
+  static void start(@TempDir Path one, @TempDir Path two) throws IOException {
+    first = TestNode.start(one, REALMS, TestNode.clustered("a"));
+    second = TestNode.start(two, REALMS, TestNode.joining("b", first));
+    admin = first.administrator();
+    first
+        .join("desk", Authentication.wampCra("service", "secret"))
+        .register("desk.login", _ -> Map.of("roles", List.of("staff", "contractors")))
+        .join();
+    service = second.join("desk", Authentication.wampCra("service", "secret"));
+  }
+
+  @AfterAll
+  static void stop() {
+    second.close();
+    first.close();
+  }
+
+  @BeforeEach
+  void bind() {
+    setBinding(true);
+  }
+
+  private static void setBinding(boolean isBinding) {
+    admin.call("starling.realm.update", "desk", Map.of("binding_denials", isBinding)).join();
+  }
+
+  private static WampClient annAsStaff(String way) {
+    if (way.equals("ticket")) {
+      CallRequest issue =
+          CallRequest.to("starling.ticket.issue").withKwargs(Map.of("roles", List.of("staff")));
+      Map<?, ?> issued = (Map<?, ?>) first.join("desk", ANN).call(issue).join().value();
+      return first.join("desk", Authentication.ticket("ann", (String) issued.get("ticket")));
+    }
+    return WampClient.connect(
+            ClientConfig.builder(
+                    "ws://" + first.node().listeners().get("http").getFirst() + "/ws", "desk")
+                .authentication(
+                    way.equals("external") ? Authentication.password("ann", "any") : ANN)
+                .authrole("staff")
+                .build())
+        .join();
+  }
+
+  private static List<String> topicsOf(WampClient client) {
+    return Stream.of("desk.lunch", "desk.payroll", "desk.ann", "agency")
+        .filter(
+            topic -> client.subscribe(topic, _ -> {}).handle((_, error) -> error == null).join())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"authrole", "ticket", "external"})
+  void choosingARoleRemovesOnlyGrants(String way) {
+    try (WampClient ann = annAsStaff(way)) {
+      assertThat(topicsOf(ann)).containsExactly("desk.lunch");
+
+      setBinding(false);
+      assertThat(topicsOf(ann)).containsExactly("desk.lunch", "desk.payroll", "desk.ann");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"authrole", "ticket", "external"})
+  void anExcludedGroupHidesLiveAndStoredEventsOfAnotherNode(String way) {
+    String topic = "desk.news." + way;
+    List<Object> events = new CopyOnWriteArrayList<>();
+    try (WampClient ann = annAsStaff(way)) {
+      long id = ann.subscribe(topic, event -> events.addAll(event.args())).join().id();
+
+      await()
+          .until(
+              () -> {
+                publishExcluding("contractors", topic);
+                publishExcluding("guests", topic);
+                return events.size() >= 2;
+              });
+
+      assertThat(events).containsOnly("not for guests");
+      assertThat(outcome(ann, "wamp.subscription.get_events", id))
+          .contains("not for guests")
+          .doesNotContain("contractors");
+    }
+  }
+
+  private static void publishExcluding(String group, String topic) {
+    service
+        .publish(
+            PublishRequest.to(topic)
+                .withArgs("not for " + group)
+                .withRetain()
+                .withReceivers(
+                    new Receivers(null, null, Set.of(group), null, null, Set.of("staff"))))
+        .join();
+  }
+
+  @Test
+  void theKeyAppliesToOpenSessions() {
+    setBinding(false);
+    try (WampClient ann = annAsStaff("authrole")) {
+      publishExcluding("contractors", "desk.motto");
+      await().until(() -> outcome(ann, "starling.topic.get", "desk.motto").contains("not for"));
+
+      setBinding(true);
+
+      await().until(() -> !outcome(ann, "starling.topic.get", "desk.motto").contains("not for"));
+      assertThat(topicsOf(ann)).containsExactly("desk.lunch");
+    }
+  }
+
+  @Test
+  void aBackupAndAnExportHaveTheKey() {
+    admin
+        .call("starling.backup.create", Map.of("filename", "desk", "realms", List.of("desk")))
+        .join();
+    setBinding(false);
+
+    admin.call("starling.backup.restore", "desk").join();
+
+    assertThat(outcome(admin, "starling.realm.export", "desk")).contains("binding_denials=true");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDenialThatMembersCanAvoidCausesWarnings(boolean isBinding) {
+    setBinding(isBinding);
+
+    assertThat(
+            List.of(
+                warns("doctor"),
+                warns("rbac.explain", "desk", "ann", "wamp.subscribe", "desk.payroll"),
+                warns("grant.create", "desk", denialFor("contractors")),
+                warns("realm.update", "desk", Map.of("grants", List.of(denialFor("contractors"))))))
+        .containsOnly(!isBinding);
+    assertThat(warns("grant.create", "desk", denialFor("ann"))).isFalse();
+    assertThat(warns("rbac.explain", "desk", "ann", "wamp.subscribe", "desk.lunch")).isFalse();
+    assertThat(outcome(admin, "starling.doctor")).as("no reason to fail").isEqualTo("done[[]]");
+  }
+
+  private static Map<String, String> denialFor(String role) {
+    return Map.of("roles", role, "permissions", "wamp.call", "uri", "desk.pay", "effect", "deny");
+  }
+
+  private static boolean warns(String procedure, Object... args) {
+    Object warnings = admin.call("starling." + procedure, args).join().kwargs().get("warnings");
+    return String.valueOf(warnings).contains("binding_denials: true");
+  }
+}
