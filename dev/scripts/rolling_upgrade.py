@@ -1,5 +1,5 @@
 """Upgrades a cluster of five nodes one by one, and rolls it back to the earlier data. Clients of all nodes call each other and publish
-events and durable events, and an administrator adds users. After each step, durable events that exclude a session must arrive once.
+events and durable events, and an administrator adds users. After each step, it checks durable events that exclude a session.
 
     dev/run rolling-upgrade OLD_TREE NEW_TREE [ROUNDS]
 

@@ -15,7 +15,7 @@ DEADLINE_SECONDS = 120
 
 
 def check_excluded_sessions(addresses: Mapping[str, Any], upgraded: Collection[str]) -> None:
-    """Each node publishes one event for each node, which excludes a subscriber there. All other subscribers must get it once."""
+    """Each node publishes one event for each node, which excludes a subscriber there. Upgraded nodes must store all of theirs."""
     with contextlib.ExitStack() as opened:
         def connect() -> dict[str, Any]:
             return {name: opened.enter_context(wire.Session(wire.WebSocket(address))) for name, address in addresses.items()}
@@ -36,9 +36,10 @@ def check_excluded_sessions(addresses: Mapping[str, Any], upgraded: Collection[s
 
         for name in addresses:
             followed = _read(followers[name], 2 * len(publishers))
-            assert [pair for pair, _ in followed] == pairs, f'the follower on {name} got {followed}'
-            unstored = [pair for pair, is_stored in followed if not is_stored and set(pair) <= set(upgraded)]
-            assert not unstored, f'the follower on {name} got these events without a position: {unstored}'
+            expected = [(pair, pair[0] in upgraded) for pair in pairs]
+            if name not in upgraded:  # It needs the list for its own session, and then also delivers the event live.
+                expected += [((source, name), False) for source in upgraded]
+            assert followed == sorted(expected), f'the follower on {name} got {followed}'
             live = [pair for pair, _ in _read(subscribers[name], 2 * len(publishers))]
             assert live == [pair for pair in pairs if pair[1] != name], f'the subscriber on {name} got {live}'
 

@@ -3,44 +3,28 @@ package io.starling.router.broker;
 import io.starling.router.loop.SessionIds;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
-import io.starling.router.routing.Matches;
 import io.starling.wamp.message.Receivers;
 import java.util.Set;
 
 /**
- * Decides whether durable histories store an event that excludes sessions.
+ * Marks the stored events that exclude sessions, and adapts them for older nodes.
  *
  * <p>A node before cluster protocol 10 assumes that no history has such an event. Its followers
  * would get the event twice: live, and from the history. That node therefore gets the live event
- * without the list. If it needs the list, the event is not stored, as in that node's version.
+ * without the list. If it needs the list, its followers get the duplicate, which is better than not
+ * storing an acknowledged event.
  *
  * <p>Threads: belongs to one loop.
  */
-record DurableExclusions(Topics topics, Recorder recorder) {
+record DurableExclusions(Recorder recorder) {
 
   /** Returns a new publication of this node, marked if it excludes sessions and will be stored. */
   Publication mark(Publication publication) {
-    Set<Long> excluded = publication.receivers().exclude();
-    return excluded != null
+    return publication.receivers().exclude() != null
             && publication.isForLater()
             && recorder.isDurable(publication.topic())
-            && !olderNodeNeedsList(publication, excluded)
         ? publication.asDurableExclusion()
         : publication;
-  }
-
-  private boolean olderNodeNeedsList(Publication publication, Set<Long> excluded) {
-    Matches<Subscription> matches = new Matches<>();
-    topics.match(publication.topic(), matches);
-    for (int i = 0; i < matches.size(); i++) {
-      for (RemoteNode node : matches.get(i).nodes()) {
-        if (!node.knowsDurableExclusions()
-            && needsList(node, excluded, publication.retained() != null)) {
-          return true;
-        }
-      }
-    }
-    return false;
   }
 
   /** A node passes its retained events on to other nodes, so these must keep their lists. */

@@ -86,7 +86,7 @@ final class Publications implements MetaEvents {
     this.histories = histories;
     this.repetitions = new Repetitions(loop, named);
     this.recorder = new Recorder(loop, histories);
-    this.exclusions = new DurableExclusions(topics, recorder);
+    this.exclusions = new DurableExclusions(recorder);
     this.lookup = new IdLookup(loop, named, repetitions, recorder);
     this.limits = loop.limits();
     this.outlet = outlet;

@@ -54,9 +54,7 @@ final class Recorder {
 
   /** Counts a publication that durable readers miss, because of its lists or a missing history. */
   void countIfMissed(Publication publication) {
-    if (publication.receivers().namesSessions()
-        && !publication.isRecordable()
-        && isDurable(publication.topic())) {
+    if (publication.receivers().eligible() != null && isDurable(publication.topic())) {
       loop.count(Counter.HISTORY_EVENTS_SKIPPED);
     }
     if (histories.storage().hasStrandedReaders() && publication.isForLater()) {

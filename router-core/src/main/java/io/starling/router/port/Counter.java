@@ -52,7 +52,9 @@ public enum Counter {
   HISTORY_EVENTS,
   /** Publications not remembered in a history because one alone takes more than it may. */
   HISTORY_EVENTS_REFUSED,
-  /** Publications to a durable topic that were not stored, because their lists name sessions. */
+  /**
+   * Publications to a durable topic that were not stored, because only some sessions are eligible.
+   */
   HISTORY_EVENTS_SKIPPED,
   /** Events that a history forgot because it has too many. */
   HISTORY_EVENTS_FORGOTTEN_NUMBER,

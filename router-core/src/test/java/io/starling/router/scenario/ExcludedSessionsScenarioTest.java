@@ -87,7 +87,7 @@ class ExcludedSessionsScenarioTest {
   }
 
   @Test
-  void anOlderNodeGetsTheEventOnceAndItIsStoredUnlessThatNodeNeedsTheList() {
+  void theEventIsStoredEvenIfAnOlderNodeNeedsTheListAndRepeatsIt() {
     scenario.cluster().network().downgrade(1);
     scenario
         .cluster()
@@ -107,8 +107,10 @@ class ExcludedSessionsScenarioTest {
         S <- [36, $log, *, {}, [1]]
         P -> [16, 2, {'exclude': [$S]}, 'com.log', [2]]
         F <- [36, $log, *, {}, [2]]
+        after 3000 ms
+        F <- [36, $log, *, {'x_place': *, ...}, [2]]
         """);
-    assertSkipped(1);
+    assertSkipped(0);
   }
 
   private void assertSkipped(long events) {
