@@ -395,10 +395,10 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
       if (document.isPaused() || !connections.containsKey(rule.client())) {
         continue;
       }
-      if (readers.get(rule) instanceof Reader reader) {
+      Reader reader = readers.get(rule);
+      evidence.connecting(reader == null);
+      if (reader != null) {
         reader.addTo(evidence);
-      } else {
-        evidence.obstacle(Status.CONNECTING);
       }
     }
     return evidence;

@@ -2,6 +2,7 @@ package io.starling.kafka.in;
 
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.rule.IncomingRule.Start;
+import io.starling.kit.report.Evidence;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ final class Positions {
   private final TopicIdentity topics;
   private final Traffic traffic;
   private final Map<TopicPartition, OffsetAndMetadata> uncommitted = new HashMap<>();
+  private volatile @Nullable Long failingSince;
 
   Positions(Start start, TopicIdentity topics, Traffic traffic) {
     this.start = start;
@@ -108,8 +110,11 @@ final class Positions {
 
   private static long truncatedAt(
       Consumer<?, ?> consumer, TopicPartition partition, OffsetOutOfRangeException gone) {
-    return gone instanceof LogTruncationException truncation
-            && truncation.divergentOffsets().get(partition) instanceof OffsetAndMetadata divergent
+    OffsetAndMetadata divergent =
+        gone instanceof LogTruncationException truncation
+            ? truncation.divergentOffsets().get(partition)
+            : null;
+    return divergent != null
         ? divergent.offset()
         : consumer.endOffsets(List.of(partition)).getOrDefault(partition, 0L);
   }
@@ -119,15 +124,27 @@ final class Positions {
     uncommitted.put(partition, new OffsetAndMetadata(offset, topics.tag(partition.topic())));
   }
 
+  /** Commits the progress. If that fails for now, the next call tries again. */
   void commit(Consumer<?, ?> consumer) {
-    if (uncommitted.isEmpty()) {
-      return;
-    }
     try {
-      consumer.commitSync(Map.copyOf(uncommitted), COMMIT);
-      uncommitted.clear();
+      if (!uncommitted.isEmpty()) {
+        consumer.commitSync(Map.copyOf(uncommitted), COMMIT);
+        uncommitted.clear();
+      }
+      failingSince = null;
     } catch (RebalanceInProgressException | TimeoutException _) {
-      // The commit is repeated after the next poll.
+      if (failingSince == null) {
+        failingSince = System.nanoTime();
+      }
+    }
+  }
+
+  /** Reports commits that keep failing, although fetches can work; safe for all threads. */
+  void addTo(Evidence evidence) {
+    Long since = failingSince;
+    if (since != null) {
+      evidence.waiting(
+          Duration.ofNanos(System.nanoTime() - since), "Kafka does not store the group's offsets");
     }
   }
 

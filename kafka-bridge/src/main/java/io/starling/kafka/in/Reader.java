@@ -125,8 +125,10 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     evidence.obstacle(blockage).items(lag());
     if (!isAway()) {
       evidence.partner(thread.health().contact());
+      positions.addTo(evidence);
     }
-    if (stalledSince instanceof Long since) {
+    Long since = stalledSince;
+    if (since != null) {
       evidence.waiting(
           Duration.ofNanos(System.nanoTime() - since),
           "records wait for slow subscribers, storage or memory");

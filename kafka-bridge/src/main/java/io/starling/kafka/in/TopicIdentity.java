@@ -12,6 +12,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Notices when a rule's topic is deleted and recreated. Kafka's consumer would continue at its old
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicIdentity {
 
+  private static final Logger LOG = LoggerFactory.getLogger(TopicIdentity.class);
   private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
 
   private final List<String> topics;
@@ -56,6 +59,9 @@ final class TopicIdentity {
     } catch (InterruptException stopping) {
       throw stopping;
     } catch (KafkaException _) {
+      LOG.atWarn()
+          .addKeyValue("topics", topics)
+          .log("Kafka did not return the topics' ids, so a recreated topic may go unnoticed");
       needsCheck.set(true);
       nextCheck = System.nanoTime() + RETRY_NANOS;
     }

@@ -101,7 +101,8 @@ public final class Connection implements AutoCloseable {
   }
 
   private static Throwable rootCause(Throwable failure) {
-    return failure.getCause() instanceof Throwable cause ? rootCause(cause) : failure;
+    Throwable cause = failure.getCause();
+    return cause != null ? rootCause(cause) : failure;
   }
 
   /** Returns a broker's error without the node's password, in case the broker has quoted it. */

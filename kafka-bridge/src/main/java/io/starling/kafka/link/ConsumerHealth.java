@@ -81,7 +81,9 @@ public final class ConsumerHealth {
     fetches = fetchesNow;
     heartbeats = heartbeatsNow;
 
-    if (topicProblem == null) {
+    if (isAway) {
+      contact.failed("Kafka is unreachable: " + Connection.NO_ANSWER);
+    } else if (topicProblem == null) {
       lastWithTopics = now;
       if (isAnswered && now - trustedFrom >= 0) {
         contact.succeeded();
@@ -101,9 +103,6 @@ public final class ConsumerHealth {
       LOG.atWarn()
           .addKeyValue("thread", name)
           .log(isAwayNow ? "Kafka is unreachable; reading is paused" : "Kafka is reachable again");
-    }
-    if (isAwayNow) {
-      contact.failed("Kafka is unreachable: " + Connection.NO_ANSWER);
     }
   }
 }

@@ -118,9 +118,8 @@ final class Handover {
     if (!isAway()) {
       return null;
     }
-    return sender.loginFailure() instanceof Throwable login
-        ? connection.describe(login)
-        : awayReason;
+    Throwable login = sender.loginFailure();
+    return login != null ? connection.describe(login) : awayReason;
   }
 
   /** Gives a record of an event that is nowhere else; false when Kafka is away. */

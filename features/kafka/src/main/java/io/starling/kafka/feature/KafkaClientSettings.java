@@ -47,7 +47,7 @@ public record KafkaClientSettings(
   }
 
   private static List<String> servers(Map<String, String> properties) {
-    return Stream.of(properties.getOrDefault(SERVERS, "").split(","))
+    return Stream.of(properties.getOrDefault(SERVERS, "").split(",", -1))
         .map(String::strip)
         .filter(server -> !server.isEmpty())
         .toList();

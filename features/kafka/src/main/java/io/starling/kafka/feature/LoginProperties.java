@@ -98,7 +98,8 @@ final class LoginProperties {
           option.group(1), quoted == null ? option.group(4) : quoted.replaceAll("\\\\(.)", "$1"));
     }
     for (String key : CREDENTIALS) {
-      if (properties.get("sasl." + key) instanceof String value) {
+      String value = properties.get("sasl." + key);
+      if (value != null) {
         found.put(key, value);
       }
     }

@@ -54,6 +54,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
   /** Tells of each attempt to reach a broker and to log in, of which the bridge tells once. */
   private static final String KAFKA_CONNECTIONS = "org.apache.kafka.clients.NetworkClient";
 
+  /** Repeats the login errors that the bridge reports, without hiding a quoted password. */
+  private static final String KAFKA_ADMIN = "org.apache.kafka.clients.admin";
+
   /** Logs an error whenever the bridge ends a poll at its size limit. */
   private static final String KAFKA_POLLS =
       "org.apache.kafka.clients.consumer.internals.CompletedFetch";
@@ -158,6 +161,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger(CHANNEL_IDS).setLevel(Level.ERROR);
     context.getLogger(KAFKA_CLIENT).setLevel(Level.WARN);
     context.getLogger(KAFKA_CONNECTIONS).setLevel(Level.OFF);
+    context.getLogger(KAFKA_ADMIN).setLevel(Level.OFF);
     context.getLogger(KAFKA_POLLS).setLevel(Level.OFF);
     settings.levels().forEach((name, level) -> setLevel(context, name, level(level)));
   }
