@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** A connection to Kafka: {@code kafka.clients.NAME}. */
 public record KafkaClientSettings(
     @Key(
-            fallback = "[]",
-            doc =
-                "Bootstrap brokers, such as `kafka1:9092`. Required unless `properties` has"
-                    + " `bootstrap.servers`.")
+            unset = "`bootstrap.servers` in `properties`",
+            doc = "Bootstrap brokers, such as `kafka1:9092`.")
         List<String> brokers,
     @Key(
             unset = "not encrypted",
@@ -40,7 +38,7 @@ public record KafkaClientSettings(
     Map<String, String> shown = new TreeMap<>(properties);
     login = LoginProperties.extract(shown, login);
     properties = Map.copyOf(shown);
-    brokers = brokers.isEmpty() ? servers(properties) : List.copyOf(brokers);
+    brokers = brokers == null ? servers(properties) : List.copyOf(brokers);
     if (brokers.isEmpty()) {
       throw ConfigException.of("brokers", "must list at least one broker");
     }
