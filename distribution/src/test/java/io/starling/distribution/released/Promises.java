@@ -105,6 +105,11 @@ public final class Promises {
   }
 
   private static boolean isNoLongerAsked(String line, Set<String> after) {
-    return line.startsWith(ASKED) && after.contains(line.substring(ASKED.length()));
+    if (!line.startsWith(ASKED)) {
+      return false;
+    }
+    String optional = line.substring(ASKED.length());
+    return after.stream()
+        .anyMatch(it -> it.equals(optional) || it.startsWith(optional + ", default "));
   }
 }

@@ -52,6 +52,14 @@ class PromisesTest {
             "starling backup restore: newly asked: ! argument 2");
   }
 
+  @Test
+  void aRequiredKeyCanGetADefaultButNotAnotherType() {
+    Promises released = Promises.parse("a\n  ! key: text");
+
+    assertThat(released.brokenBy(Promises.parse("a\n  key: text, default b"))).isEmpty();
+    assertThat(released.brokenBy(Promises.parse("a\n  key: path, default b"))).hasSize(1);
+  }
+
   private static Iterable<String> brokenBy(String now) {
     return Promises.parse(RELEASED).brokenBy(Promises.parse(now));
   }
