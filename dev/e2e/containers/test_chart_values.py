@@ -60,14 +60,27 @@ def test_the_ingress_host_can_be_a_wildcard(tmp_path: pathlib.Path) -> None:
     assert spec['tls'] == [{'secretName': '2027', 'hosts': ['*.example.com']}]
 
 
-@pytest.mark.parametrize(('value', 'name'), [
-    ('enabled=true', 'shop'), ('nameOverride=router', 'shop-router'), ('fullnameOverride=wamp', 'wamp'), ('enabled=false', None)])
-def test_the_names_of_a_subchart(tmp_path: pathlib.Path, value: str, name: str | None) -> None:
+@pytest.fixture
+def parent(tmp_path: pathlib.Path) -> pathlib.Path:
     shutil.copytree(CHART, tmp_path / 'charts/starling')
     dependency = {'name': 'starling', 'version': '*', 'condition': 'starling.enabled'}
     (tmp_path / 'Chart.yaml').write_text(yaml.safe_dump({'apiVersion': 'v2', 'name': 'shop', 'version': '1.0.0', 'dependencies': [dependency]}))
+    return tmp_path
 
-    made = helm('template', 'shop', tmp_path, f'--set=starling.{value}')
+
+def test_a_parent_chart_can_remove_a_key_of_the_security_context(parent: pathlib.Path) -> None:
+    (parent / 'values.yaml').write_text(yaml.safe_dump({'starling': {'podSecurityContext': {'runAsUser': '', 'runAsGroup': '', 'fsGroup': ''}}}))
+
+    made = helm('template', 'shop', parent)
+
+    [nodes] = (each for each in yaml.safe_load_all(made.stdout) if each and each['kind'] == 'StatefulSet')
+    assert set(nodes['spec']['template']['spec']['securityContext']) == {'runAsNonRoot', 'seccompProfile'}
+
+
+@pytest.mark.parametrize(('value', 'name'), [
+    ('enabled=true', 'shop'), ('nameOverride=router', 'shop-router'), ('fullnameOverride=wamp', 'wamp'), ('enabled=false', None)])
+def test_the_names_of_a_subchart(parent: pathlib.Path, value: str, name: str | None) -> None:
+    made = helm('template', 'shop', parent, f'--set=starling.{value}')
 
     assert made.returncode == 0, made.stderr
     names = {each['metadata']['name'] for each in yaml.safe_load_all(made.stdout) if each}

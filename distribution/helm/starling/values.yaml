@@ -69,8 +69,8 @@ persistence:
 terminationGracePeriodSeconds: 30
 podAnnotations: {}
 podLabels: {}
-# Changes to the defaults: the user and group 10001, a read-only root, and no capabilities. null removes a key. On OpenShift,
-# remove runAsUser, runAsGroup and fsGroup.
+# Changes to the defaults: the user and group 10001, a read-only root, and no capabilities. "" removes a key. On OpenShift,
+# remove runAsUser, runAsGroup and fsGroup. null works too, except in a parent chart's values.yaml.
 podSecurityContext: {}
 securityContext: {}
 initContainers: []

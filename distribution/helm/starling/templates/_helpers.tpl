@@ -28,13 +28,13 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- end }}
 
 {{/*
-Replaces keys of a map, and removes those that are set to null. The argument is (list DEFAULTS CHANGES).
+Replaces keys of a map, and removes those that are null or "". The argument is (list DEFAULTS CHANGES).
 Such defaults are not in values.yaml, because an upgrade with --reuse-values ignores that file.
 */}}
 {{- define "starling.overlay" -}}
 {{- $result := first . }}
 {{- range $key, $value := last . }}
-{{- if kindIs "invalid" $value }}{{ $_ := unset $result $key }}{{ else }}{{ $_ := set $result $key $value }}{{ end }}
+{{- if or (kindIs "invalid" $value) (eq (toString $value) "") }}{{ $_ := unset $result $key }}{{ else }}{{ $_ := set $result $key $value }}{{ end }}
 {{- end }}
 {{- toYaml $result }}
 {{- end }}
