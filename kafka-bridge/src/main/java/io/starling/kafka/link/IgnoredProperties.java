@@ -52,6 +52,6 @@ public final class IgnoredProperties {
       return "the node does not contact a Schema Registry";
     }
     return "Kafka's Java client does not know it, and only passes it to plugins"
-        + Suggestion.of(key, KNOWN).map(known -> "; did you mean " + known + "?").orElse("");
+        + Suggestion.of(key, KNOWN).map(question -> "; " + question).orElse("");
   }
 }

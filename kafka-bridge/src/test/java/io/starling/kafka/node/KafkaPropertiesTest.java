@@ -97,7 +97,7 @@ class KafkaPropertiesTest {
           acks: 1                        | always all
           value.deserializer: a.B        | set encoding in the rule
           ssl.ca.location: ca.pem        | set tls.ca
-          lingr.ms: 5                    | linger.ms
+          lingr.ms: 5                    | plugins; did you mean 'linger.ms'?
           bootstrap.servers: 127.0.0.1:2 | brokers
           security.protocol: SASL_SSL    | login
           """)
