@@ -56,6 +56,7 @@ public final class Connection implements AutoCloseable {
   private final OutboundPolicy outbound;
   private final MemoryBudget budget;
   private final ConsumerMemory consumerMemory;
+  private final ProtocolProbe probe;
   private final SharedProducer producer = new SharedProducer(this::makeProducer);
   private final TopicIds topicIds = new TopicIds(this::makeAdmin);
 
@@ -80,6 +81,7 @@ public final class Connection implements AutoCloseable {
     this.name = name;
     this.node = node;
     this.properties = Map.copyOf(properties);
+    this.probe = new ProtocolProbe(properties);
     this.tracer = tracer;
     this.outbound = outbound;
   }
@@ -141,8 +143,13 @@ public final class Connection implements AutoCloseable {
     producer.discard(broken, thrown);
   }
 
-  private Producer<byte[], byte[]> makeProducer() {
+  private void checkBeforeConnecting() {
     outbound.requireOpen(KafkaException::new);
+    probe.check();
+  }
+
+  private Producer<byte[], byte[]> makeProducer() {
+    checkBeforeConnecting();
     Map<String, Object> settings = new HashMap<>();
     settings.put(ProducerConfig.LINGER_MS_CONFIG, "5");
     settings.put(ProducerConfig.BATCH_SIZE_CONFIG, String.valueOf(ProducerBuffer.BATCH_SIZE));
@@ -204,7 +211,7 @@ public final class Connection implements AutoCloseable {
    */
   KafkaConsumer<byte[], byte[]> consumer(
       @Nullable String group, int fetchSize, Deserializer<byte[]> deserializer) {
-    outbound.requireOpen(KafkaException::new);
+    checkBeforeConnecting();
     Map<String, Object> settings = group == null ? withoutGroup() : inGroup(group);
     settings.put(TokenLogin.OUTBOUND, outbound);
     settings.putIfAbsent(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, fetchSize);
@@ -247,7 +254,7 @@ public final class Connection implements AutoCloseable {
   }
 
   private Admin makeAdmin() {
-    outbound.requireOpen(KafkaException::new);
+    checkBeforeConnecting();
     Map<String, Object> settings = new HashMap<>(ofConsumer());
     settings.put(TokenLogin.OUTBOUND, outbound);
     return withOwnClasses(() -> Admin.create(settings));

@@ -1,0 +1,93 @@
+package io.starling.kafka.link;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Checks that a connection without TLS leads to Kafka. The library takes the first four bytes of
+ * any answer as a size, and allocates it without a limit (KAFKA-4090). A TLS alert reads as 336
+ * MiB, and an HTTP response as over 1 GiB.
+ *
+ * <p>Threads: safe for all.
+ */
+final class ProtocolProbe {
+
+  /** Size, API key, version, correlation id and an empty client id. It needs no login. */
+  private static final byte[] API_VERSIONS =
+      HexFormat.of().parseHex("0000000a" + "0012" + "0000" + "00000000" + "0000");
+
+  private static final int ANSWER_SIZE_MAX = 1 << 20;
+  private static final int ANSWER_MILLIS = 2_000;
+  private static final int TLS_ALERT = 0x15;
+
+  private final List<Callable<Answer>> requests;
+  private volatile boolean isNeeded;
+
+  private record Answer(String broker, int size) {}
+
+  ProtocolProbe(Map<String, String> properties) {
+    String brokers = properties.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "");
+    String protocol = properties.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "");
+    requests =
+        Stream.of(brokers.split(",", -1))
+            .<Callable<Answer>>map(broker -> () -> ask(broker.strip()))
+            .toList();
+    isNeeded = !protocol.endsWith("SSL");
+  }
+
+  /**
+   * Asks all bootstrap brokers, unless Kafka has answered before. The first answer counts.
+   *
+   * @throws KafkaException if it is in another protocol
+   */
+  void check() {
+    if (!isNeeded) {
+      return;
+    }
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    try {
+      requireKafka(threads.invokeAny(requests, ANSWER_MILLIS, TimeUnit.MILLISECONDS));
+      isNeeded = false;
+    } catch (ExecutionException | TimeoutException _) {
+      // The library reports outages and invalid addresses.
+    } catch (InterruptedException e) {
+      throw new InterruptException(e);
+    } finally {
+      threads.shutdown(); // Closing would wait for a name lookup.
+    }
+  }
+
+  /** Needs no timeouts, because canceling its virtual thread closes the socket. */
+  private static Answer ask(String broker) throws IOException {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(Utils.getHost(broker), Utils.getPort(broker)));
+      socket.getOutputStream().write(API_VERSIONS);
+      return new Answer(broker, new DataInputStream(socket.getInputStream()).readInt());
+    }
+  }
+
+  private static void requireKafka(Answer answer) {
+    if (answer.size() >>> 24 == TLS_ALERT) {
+      throw new KafkaException(answer.broker() + " expects TLS; add 'tls: {}' to the connection");
+    }
+    if (answer.size() > ANSWER_SIZE_MAX) {
+      throw new KafkaException(answer.broker() + " is not a Kafka broker; check the port");
+    }
+  }
+}
