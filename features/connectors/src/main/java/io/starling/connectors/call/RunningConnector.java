@@ -51,9 +51,6 @@ public final class RunningConnector implements AutoCloseable {
 
   private static final Set<Long> LOGIN_REFUSALS = Set.of(401L, 403L);
 
-  /** A lookup can find nothing, but a webhook has only one URL. */
-  private static final Set<Long> WEBHOOK_REFUSALS = Set.of(401L, 403L, 404L, 405L);
-
   private static final int CAUSES_MAX = 5;
 
   /** An issuer's error description can be of any length. */
@@ -185,11 +182,16 @@ public final class RunningConnector implements AutoCloseable {
     return document().procedures().getFirst().isWebhook();
   }
 
+  private boolean isFromWorkingService(long status) {
+    return isWebhook()
+        ? WebhookBinding.isFromWorkingReceiver((int) status)
+        : status / 100 == 4 && !LOGIN_REFUSALS.contains(status);
+  }
+
   private CallCounts.Meaning meaning(Failure failure) {
-    Set<Long> ofAllCalls = isWebhook() ? WEBHOOK_REFUSALS : LOGIN_REFUSALS;
     boolean isAboutTheCall =
         failure.kwargs().get("status") instanceof Long status
-            ? status / 100 == 4 && !ofAllCalls.contains(status)
+            ? isFromWorkingService(status)
             : failure.error().equals(WampUris.PAYLOAD_SIZE_EXCEEDED);
     return isAboutTheCall ? CallCounts.Meaning.REFUSED : CallCounts.Meaning.FAILED;
   }

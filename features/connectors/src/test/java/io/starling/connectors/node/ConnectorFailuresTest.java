@@ -275,9 +275,19 @@ class ConnectorFailuresTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {401, 403})
-  void aWebhookWhoseSignatureIsRefusedIsBlocked(int status) {
-    String name = "unsigned" + status;
+  @ValueSource(ints = {401, 402, 403, 408, 415})
+  void aWebhookThatItsReceiverRefusesIsBlocked(int status) {
+    assertThat(webhookStatusAfterFive(status)).contains("state=blocked", "status " + status);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {410, 422, 429})
+  void aReceiverThatUnsubscribesRefusesAnEventOrThrottlesStillWorks(int status) {
+    assertThat(webhookStatusAfterFive(status)).contains("state=idle");
+  }
+
+  private static String webhookStatusAfterFive(int status) {
+    String name = "answered" + status;
     site.service.on(name, _ -> Response.of(status, ""));
     site.administer(
         "webhook.add",
@@ -288,7 +298,7 @@ class ConnectorFailuresTest {
       site.administer("webhook.test", "shop", name);
     }
 
-    assertThat(site.status("webhook-" + name)).contains("state=blocked", "status " + status);
+    return site.status("webhook-" + name);
   }
 
   @ParameterizedTest
