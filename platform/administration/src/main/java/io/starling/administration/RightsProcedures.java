@@ -20,7 +20,6 @@ import io.starling.security.model.Role;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -143,15 +142,7 @@ final class RightsProcedures {
                         && grant.permissions().stream().anyMatch(less.permissions()::contains))
             .toList();
     List<Grant> kept =
-        touched.stream()
-            .filter(grant -> !less.permissions().containsAll(grant.permissions()))
-            .map(
-                grant -> {
-                  Set<String> permissions = new HashSet<>(grant.permissions());
-                  permissions.removeAll(less.permissions());
-                  return new Grant(grant.role(), grant.resource(), grant.effect(), permissions);
-                })
-            .toList();
+        touched.stream().flatMap(grant -> grant.without(less.permissions()).stream()).toList();
     draft.removeGrants(realm.uri(), touched);
     draft.addGrants(realm.uri(), kept);
     return !touched.isEmpty();

@@ -116,6 +116,7 @@ public final class DurableDirectory implements Changes {
     PastDeclarations.takeOutOfRealms(store);
     DurableDirectory made = new DurableDirectory(store, directory);
     made.follower.start();
+    new RevocationWatch(store, made::revokeLater).start();
     return made;
   }
 
@@ -184,6 +185,21 @@ public final class DurableDirectory implements Changes {
   }
 
   private void remove(Uri realm, List<Key> objects) {
+    repair(realm, objects.toString(), (draft, _) -> Declarations.remove(draft, realm, objects));
+  }
+
+  /** Rewrites the grants, so that older nodes and backups lose the revoked permissions too. */
+  private void revokeLater(Uri realm) {
+    Thread.startVirtualThread(
+        () ->
+            repair(
+                realm,
+                "revoked permissions",
+                (_, proposal) ->
+                    proposal.updated(CarriedPermissions.withoutRevoked(proposal.seen(), realm))));
+  }
+
+  private void repair(Uri realm, String objects, BiConsumer<SecurityDirectory, Proposal> removal) {
     Consumer<StoreException> stillThere =
         failure ->
             LOG.atError()
@@ -194,11 +210,13 @@ public final class DurableDirectory implements Changes {
     try {
       Insistence.run(
           () ->
-              run(
-                  draft -> {
+              call(
+                  (draft, proposal) -> {
+                    proposal.markAsRepair();
                     if (draft.realm(realm) != null) {
-                      Declarations.remove(draft, realm, objects);
+                      removal.accept(draft, proposal);
                     }
+                    return true;
                   }),
           stillThere);
     } catch (StoreException failure) {

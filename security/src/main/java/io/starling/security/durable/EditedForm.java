@@ -1,5 +1,7 @@
 package io.starling.security.durable;
 
+import static java.util.function.Predicate.not;
+
 import io.starling.store.Cell;
 import io.starling.store.Key;
 import io.starling.wamp.message.SerializerFormat;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,12 +24,13 @@ import java.util.stream.Stream;
  * write.
  *
  * @param settings the values by path: a key, or {@code key/item} for an item of a collection
- * @param edits the last edits by path, including those that removed a setting
+ * @param edits the last edits by path, including those that removed a setting, or an item of an
+ *     {@link AccessList}
  */
 record EditedForm(Map<String, Object> settings, Map<String, Edit> edits) {
 
   private static final String EDITS = "_edits";
-  private static final String ITEM = "/";
+  static final String ITEM = "/";
 
   /** Above this number, the oldest edits of items are dropped. Keys are fewer, and always stay. */
   private static final int EDITS_MAX = 128;
@@ -127,14 +131,22 @@ record EditedForm(Map<String, Object> settings, Map<String, Edit> edits) {
       return this;
     }
     Map<String, Edit> all = new TreeMap<>(before.edits);
-    differences(before)
-        .flatMap(path -> coupledWith(path).stream())
+    Stream.concat(
+            differences(before).flatMap(path -> coupledWith(path).stream()), removedItems(before))
         .forEach(
             path -> {
               long last = before.editOf(path).time;
               all.put(path, new Edit(Math.max(nowMillis, last + 1), last));
             });
     return new EditedForm(settings, all);
+  }
+
+  private Stream<String> removedItems(EditedForm before) {
+    return Stream.of(AccessList.values())
+        .flatMap(
+            list ->
+                list.pathsIn(before.settings).stream()
+                    .filter(not(list.pathsIn(settings)::contains)));
   }
 
   /**
@@ -157,12 +169,37 @@ record EditedForm(Map<String, Object> settings, Map<String, Edit> edits) {
             }
           });
     }
+    for (AccessList list : AccessList.values()) {
+      merged.applyRemovals(list, forms);
+    }
     return merged;
+  }
+
+  /**
+   * Takes the items that any form has removed out of the winning list. An absent list can allow
+   * them, so it gives way to a list that is present.
+   */
+  private void applyRemovals(AccessList list, List<EditedForm> forms) {
+    Predicate<Object> isRemoved =
+        item -> {
+          String path = list.pathOf(item);
+          return forms.stream()
+              .filter(form -> form.editOf(path).equals(editOf(path)))
+              .noneMatch(form -> list.pathsIn(form.settings).contains(path));
+        };
+    if (list.itemsIn(settings).stream().anyMatch(isRemoved)) {
+      Stream.concat(Stream.of(this), forms.stream())
+          .filter(form -> form.settings.containsKey(list.key))
+          .findFirst()
+          .map(form -> list.itemsIn(form.settings).stream().filter(not(isRemoved)).toList())
+          .ifPresent(items -> settings.put(list.key, items));
+    }
   }
 
   /** Returns whether a merge may have discarded one of this form's edits. */
   boolean isOverruledBy(EditedForm merged) {
     return differences(merged)
+        .filter(path -> !edits.containsKey(path) || !lacksOnlyRemovedItems(merged, path))
         .anyMatch(
             path -> {
               Edit winner = merged.editOf(path);
@@ -171,6 +208,18 @@ record EditedForm(Map<String, Object> settings, Map<String, Edit> edits) {
                   || winner.equals(Edit.NONE)
                   || (own != 0 && own != winner.replaced);
             });
+  }
+
+  /** Returns whether a path is an access list whose items the merge has kept, unless removed. */
+  private boolean lacksOnlyRemovedItems(EditedForm merged, String path) {
+    return Stream.of(AccessList.values())
+        .filter(list -> list.key.equals(path) && merged.settings.containsKey(path))
+        .anyMatch(
+            list ->
+                list.itemsIn(settings).stream()
+                    .filter(not(list.itemsIn(merged.settings)::contains))
+                    .map(list::pathOf)
+                    .allMatch(item -> merged.editOf(item).time > editOf(item).time));
   }
 
   boolean isSameObject(EditedForm other) {

@@ -12,7 +12,7 @@ import java.util.List;
  * has lost it, and who is disabled on one is disabled. Of two realms, users or groups of the same
  * name the one that was made first holds, but for what a configuration made on an empty disk. Of
  * two login secrets the first holds, of other changes the later. Edits of different settings of one
- * object all hold: see {@link EditedForm}.
+ * object all hold: see {@link EditedForm}. For grants, see {@link CarriedPermissions}.
  */
 public final class MergeRules implements Conflicts {
 

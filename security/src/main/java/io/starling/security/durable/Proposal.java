@@ -11,6 +11,7 @@ import io.starling.security.directory.RealmUpdate;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.RoutingDocument;
+import io.starling.security.model.Grant;
 import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
 import io.starling.security.token.SecretStore;
@@ -68,11 +69,13 @@ final class Proposal implements Edits, SecretStore.Writing {
   private final Map<Key, Value> entries = new LinkedHashMap<>();
   private final Map<Key, RealmDefinition> definitions = new LinkedHashMap<>();
   private final Map<Key, EditedUser> users = new LinkedHashMap<>();
+  private final Map<Uri, Map<Grant, Boolean>> grants = new LinkedHashMap<>();
   private final List<RealmUpdate> unkept = new ArrayList<>();
   private final Set<Key> unmetered = new HashSet<>();
   private final List<Runnable> afterCommit = new ArrayList<>();
   private boolean isYielding;
   private boolean isDeletion;
+  private boolean isRepair;
 
   /**
    * Makes one that changes nothing, yet.
@@ -129,6 +132,7 @@ final class Proposal implements Edits, SecretStore.Writing {
         .grants()
         .forEach(
             (grant, comes) -> {
+              grants.computeIfAbsent(uri, _ -> new LinkedHashMap<>()).put(grant, comes);
               if (comes) {
                 put(EntryForms.of(uri, grant));
               } else {
@@ -211,7 +215,7 @@ final class Proposal implements Edits, SecretStore.Writing {
   }
 
   boolean isMetered(Key key) {
-    return !unmetered.contains(key);
+    return !unmetered.contains(key) && !key.type().equals(CarriedPermissions.WITNESS);
   }
 
   @Override
@@ -237,6 +241,11 @@ final class Proposal implements Edits, SecretStore.Writing {
   /** Exempts the change from the quota: it deletes something, even if it writes a marker. */
   void markAsDeletion() {
     isDeletion = true;
+  }
+
+  /** Says that the change repeats the removals of other nodes, and so revokes nothing itself. */
+  void markAsRepair() {
+    isRepair = true;
   }
 
   boolean isDeletion() {
@@ -313,6 +322,14 @@ final class Proposal implements Edits, SecretStore.Writing {
           }
           if (EntryForms.isObject(key)) {
             mark(transaction, key, value.bytes == null);
+          }
+        });
+    grants.forEach(
+        (uri, changes) -> {
+          Realm realm = directory.realm(uri);
+          if (realm != null && !removedRealms.contains(uri.text())) {
+            new CarriedPermissions(seen, uri, realm.rules().grants(), changes)
+                .write(transaction, !isRepair);
           }
         });
     return transaction;

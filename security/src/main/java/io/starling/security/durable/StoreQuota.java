@@ -94,6 +94,7 @@ public final class StoreQuota {
   /** A deletion must not count as growth, although it can write a marker or the time of an edit. */
   private static long sizeOf(Key key, Map<String, byte[]> fields) {
     Map<String, byte[]> metered = new HashMap<>(fields);
+    metered.keySet().removeIf(field -> field.startsWith(CarriedPermissions.MARK));
     metered.replaceAll(
         (field, value) ->
             EditedForm.isUsedFor(key, field)

@@ -1,5 +1,7 @@
 package io.starling.security.model;
 
+import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -27,6 +29,13 @@ public record Grant(Role role, Resource resource, Effect effect, Set<String> per
     if (permissions.isEmpty()) {
       throw new IllegalArgumentException("a grant without permissions");
     }
+  }
+
+  /** Returns what is left without some permissions, if anything is. */
+  public Optional<Grant> without(Set<String> revoked) {
+    Set<String> rest = new HashSet<>(permissions);
+    rest.removeAll(revoked);
+    return rest.isEmpty() ? Optional.empty() : Optional.of(new Grant(role, resource, effect, rest));
   }
 
   /** Returns whether this is a denial for a group. */

@@ -253,6 +253,66 @@ class UnrelatedEditsTest extends TwoNodesFixture {
         Map.of(key, Map.of("a/b", 1)));
   }
 
+  /** An empty column is an absent list. */
+  @ParameterizedTest
+  @CsvSource({
+    "wampcra ticket password anonymous, wampcra ticket password, password anonymous wampcra,"
+        + " password wampcra",
+    "ticket password, ticket, cryptosign ticket password, cryptosign ticket",
+    "ticket password, ticket, password, ''",
+    ", ticket password, anonymous ticket oauth2, ticket oauth2",
+    "ticket anonymous oauth2, ticket oauth2, , ticket",
+    "ticket anonymous oauth2, , ticket oauth2, ticket"
+  })
+  void noRemovedLoginMethodReturns(
+      @Nullable String base, @Nullable String first, @Nullable String second, String merged) {
+    assertMerge(REALM, methods(base), methods(first), methods(second), methods(merged));
+    boolean isUnsettingDiscarded = first == null || second == null;
+    assertThat(here.durable.overruled()).hasSize(isUnsettingDiscarded ? 1 : 0);
+  }
+
+  @Test
+  void anInheritedLoginMethodDoesNotReturn() {
+    Map<String, ?> heir = Map.of("prototype_uri", "com.prototype");
+    assertMerge(
+        REALM,
+        heir,
+        union(heir, methods("ticket oauth2")),
+        union(heir, methods("ticket cryptosign")),
+        union(heir, methods("ticket")));
+  }
+
+  @Test
+  void aRemovedLoginMethodCanBeAddedAgain() {
+    assertMerge(
+        REALM, methods("ticket password"), methods("ticket"), methods("password"), methods(""));
+    REALM.put(here, methods("ticket"));
+    REALM.put(there, union(methods(""), Map.of("description", "a")));
+
+    assertAfterExchange(REALM, union(methods("ticket"), Map.of("description", "a")));
+  }
+
+  @Test
+  void noRemovedIssuerReturnsAndADiscardedOneIsReported() {
+    assertMerge(
+        REALM, issuers("a", "b", "c"), issuers("b", "c", "d"), issuers("a", "c"), issuers("c"));
+    assertThat(here.durable.overruled()).hasSize(1);
+  }
+
+  private static Map<String, ?> methods(@Nullable String names) {
+    return names == null
+        ? Map.of()
+        : Map.of("authmethods", names.isEmpty() ? List.of() : List.of(names.split(" ", -1)));
+  }
+
+  private static Map<String, ?> issuers(String... names) {
+    return Map.of(
+        "oauth2_issuers",
+        Stream.of(names)
+            .map(name -> Map.of("issuer", "https://id.example/" + name, "audiences", "shop"))
+            .toList());
+  }
+
   @ParameterizedTest
   @CsvSource({
     "is_prototype,prototype_uri",
