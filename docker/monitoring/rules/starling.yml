@@ -340,6 +340,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses publications until consumers catch up: {{ $labels.subject }}"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#durable-events
+      - alert: StarlingTombstonesEvicted
+        expr: max by (namespace, job, subject) (starling_alarm{name="tombstones_evicted"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "An offline member can bring removed retained events of {{ $labels.subject }} back"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#durable-events
       - alert: StarlingErasurePending
         expr: >-
           starling_alarm{name="erasure_pending"} == 1

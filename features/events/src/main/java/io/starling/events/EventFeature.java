@@ -22,6 +22,7 @@ import io.starling.kit.report.ClusterReport;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.Place;
+import io.starling.router.memory.RetainedEvents;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
@@ -40,6 +41,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -231,6 +233,7 @@ public final class EventFeature implements Feature, StoredData {
             .causedBy(AlarmCause.UNAVAILABLE_NODE),
         new Condition("erasure_pending", Severity.WARNING, eraser::failures)
             .causedBy(AlarmCause.OWN_DISK),
+        new Condition("tombstones_evicted", Severity.CRITICAL, this::realmsLackingTombstones),
         new Condition("history_full", Severity.CRITICAL, storage::full),
         new Condition(
                 "events_without_room",
@@ -244,6 +247,23 @@ public final class EventFeature implements Feature, StoredData {
                                 + " durable topics are refused; free some space, or lower that"
                                 + " setting"))
             .causedBy(AlarmCause.OWN_DISK));
+  }
+
+  private Map<String, String> realmsLackingTombstones() {
+    Map<String, String> texts = new TreeMap<>();
+    for (Realm realm : directory.realms()) {
+      RetainedEvents events = started.isDone() ? started.join().retained(realm.uri()) : null;
+      if (events != null && events.lacksTombstones(System.nanoTime())) {
+        texts.put(
+            realm.uri().text(),
+            "an offline member can bring removed retained events back, because their tombstones"
+                + " found no room; before it reconnects, stop it and delete "
+                + new HistoryFolders(Path.of(FOLDER)).retained(realm.uri())
+                + " in its data directory, which also discards the retained events that only it"
+                + " has. If it has returned with that folder, remove the events again");
+      }
+    }
+    return texts;
   }
 
   @Override

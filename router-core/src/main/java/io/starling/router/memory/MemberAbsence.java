@@ -45,6 +45,11 @@ final class MemberAbsence {
             .anyMatch(it -> it.isMissed() || (!it.isTombstone() && it.position() <= lastPosition));
   }
 
+  /** Returns false while the events are loaded from disk. */
+  boolean hasBegun() {
+    return cluster != null;
+  }
+
   /** Returns whether all members are back, and have had the time to catch up. */
   boolean isOver(long now) {
     if (!isOver && cluster != null && now - checkedAt >= CHECK_NANOS) {

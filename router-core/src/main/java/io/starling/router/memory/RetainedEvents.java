@@ -120,6 +120,12 @@ public interface RetainedEvents {
   /** Returns what is known of a topic, the latest first. */
   List<Change> changes(Uri topic, long now);
 
+  /**
+   * Returns whether a node has evicted a tombstone that a missing member may need. This ends when
+   * all members have been back for some minutes.
+   */
+  boolean lacksTombstones(long now);
+
   /** Returns the number of events kept. */
   int size();
 

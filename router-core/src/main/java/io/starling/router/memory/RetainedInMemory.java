@@ -78,7 +78,6 @@ public final class RetainedInMemory implements RetainedEvents {
   private volatile int size;
   private volatile long bytes;
   private long nominalBytes;
-  private Runnable onHeldEvicted = () -> {};
   private @Nullable Long refusedAt;
   private Reservation memory = MemoryAccount.unlimited(MemoryHolder.RETAINED_EVENTS).open();
 
@@ -120,15 +119,12 @@ public final class RetainedInMemory implements RetainedEvents {
   /**
    * Holds the tombstones of the current values and of recent removals, until the cluster is
    * complete.
-   *
-   * @param onOverflow runs once, if there is no room for them
    */
-  public void holdTombstones(RemoteRoutes cluster, Runnable onOverflow, long now) {
+  public void holdTombstones(RemoteRoutes cluster, long now) {
     synchronized (writing) {
-      onHeldEvicted = onOverflow;
       absence.begin(cluster, position, now);
       if (!absence.isOver(now)) {
-        marks.recent(now).forEach(mark -> setHeld(mark, true));
+        marks.recent(now).forEach(this::holdAsPrecaution);
       }
     }
   }
@@ -159,9 +155,9 @@ public final class RetainedInMemory implements RetainedEvents {
         if (entry.isHeld()) { // Its sender may know of a member that this node has never met.
           present.stream()
               .filter(it -> it.isTombstone() && !it.isHeld())
-              .forEach(it -> setHeld(it, true));
+              .forEach(this::holdAsPrecaution);
         }
-        settleMemory();
+        settleMemory(now);
         return next.reversed().stream()
             .filter(it -> !it.isReset())
             .findFirst()
@@ -171,6 +167,9 @@ public final class RetainedInMemory implements RetainedEvents {
       boolean fits = hasRoom(present, next, wasAdmitted(change) ? OVERDRAFT : 1);
       if (fits) {
         change(entry.topic(), present, next);
+        if (entry.isHeld() && absence.hasBegun() && !absence.affects(present)) {
+          marks.markAsPrecaution(entry);
+        }
       } else {
         refusedAt = now;
         if (next.getFirst().equals(entry)) {
@@ -185,7 +184,7 @@ public final class RetainedInMemory implements RetainedEvents {
       }
       // Last: who reads the position finds the event.
       position = entry.position();
-      settleMemory();
+      settleMemory(now);
       listener.accept(change.topic());
       return fits ? entry.position() : 0;
     }
@@ -234,24 +233,47 @@ public final class RetainedInMemory implements RetainedEvents {
   }
 
   /** Reserves what is in use now, and forgets the oldest marks if there is no room for them. */
-  private void settleMemory() {
-    evictMarks(Long.MAX_VALUE);
+  private void settleMemory(long now) {
+    boolean hasEvictedHeld = evictMarks(Long.MAX_VALUE);
     long used = bytes + marks.bytes();
     if (used != memory.bytes() && !memory.tryResize(used)) {
-      evictMarks(memory.bytes() - bytes);
+      hasEvictedHeld |= evictMarks(memory.bytes() - bytes);
+    }
+    if (hasEvictedHeld && !absence.isOver(now) && !hasOverflowed()) {
+      put(Tombstones.OVERFLOW, now);
     }
   }
 
-  private void evictMarks(long bytesMax) {
+  @Override
+  public boolean lacksTombstones(long now) {
+    if (hasOverflowed()) {
+      expire(now);
+    }
+    return hasOverflowed();
+  }
+
+  private boolean hasOverflowed() {
+    return topics.getOrDefault(Tombstones.OVERFLOW.topic(), List.of()).stream()
+        .anyMatch(RetainedEntry::isHeld);
+  }
+
+  /** Returns whether a held tombstone had to give way. */
+  private boolean evictMarks(long bytesMax) {
+    boolean hasEvictedHeld = false;
     for (var mark = marks.excess(bytesMax); mark != null; mark = marks.excess(bytesMax)) {
       if (mark.isHeld()) {
         setHeld(mark, false);
-        onHeldEvicted.run();
-        onHeldEvicted = () -> {};
+        hasEvictedHeld = true;
       } else {
         forget(mark);
       }
     }
+    return hasEvictedHeld;
+  }
+
+  private void holdAsPrecaution(RetainedEntry mark) {
+    setHeld(mark, true);
+    marks.markAsPrecaution(mark.withMissed(true));
   }
 
   private void setHeld(RetainedEntry mark, boolean isHeld) {
@@ -337,7 +359,7 @@ public final class RetainedInMemory implements RetainedEvents {
       for (List<RetainedEntry> present : matching(match, uri)) {
         cleared += clear(present, stamp, now) ? 1 : 0;
       }
-      settleMemory();
+      settleMemory(now);
       return cleared;
     }
   }
@@ -468,7 +490,7 @@ public final class RetainedInMemory implements RetainedEvents {
   public void expire(long now) {
     synchronized (writing) {
       forgetOver(now);
-      settleMemory();
+      settleMemory(now);
     }
   }
 

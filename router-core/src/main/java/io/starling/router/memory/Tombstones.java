@@ -1,6 +1,8 @@
 package io.starling.router.memory;
 
+import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.port.EventLimits;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Tombstones {
 
+  /**
+   * Records that a held tombstone was evicted. As a held tombstone itself, it reaches the disk and
+   * the other nodes, and is released with the rest. Its early stamp protects it from eviction.
+   */
+  static final Change OVERFLOW = new Change(Uri.of("starling.tombstones.evicted"), 1, null, 0);
+
   /** How many of each kind stay, even if memory is short. */
   private static final int COUNT_MIN = 1_000;
 
@@ -25,11 +33,15 @@ final class Tombstones {
   /** How long a member can have missed removals before its link ends. */
   private static final long UNNOTICED_NANOS = Duration.ofMinutes(1).toNanos();
 
+  private static final Comparator<RetainedEntry> BY_STAMP =
+      Comparator.comparingLong(RetainedEntry::stamp).thenComparingLong(RetainedEntry::position);
+
   private final NavigableSet<RetainedEntry> ordinary = new TreeSet<>(RetainedEntry.BY_EXPIRY);
-  private final NavigableSet<RetainedEntry> held =
-      new TreeSet<>(
-          Comparator.comparingLong(RetainedEntry::stamp)
-              .thenComparingLong(RetainedEntry::position));
+  private final NavigableSet<RetainedEntry> held = new TreeSet<>(BY_STAMP);
+
+  /** Also held, although this node knows of no missing member that has their values. */
+  private final NavigableSet<RetainedEntry> precautionary = new TreeSet<>(BY_STAMP);
+
   private final long ordinaryMax;
   private final long heldMax;
   private long bytes;
@@ -45,8 +57,15 @@ final class Tombstones {
     NavigableSet<RetainedEntry> kind = tombstone.isHeld() ? held : ordinary;
     if (number > 0) {
       kind.add(tombstone);
-    } else {
-      kind.remove(tombstone);
+    } else if (!kind.remove(tombstone)) {
+      precautionary.remove(tombstone);
+    }
+  }
+
+  /** Lets a held tombstone give way before the others. */
+  void markAsPrecaution(RetainedEntry tombstone) {
+    if (!tombstone.topic().equals(OVERFLOW.topic()) && held.remove(tombstone)) {
+      precautionary.add(tombstone);
     }
   }
 
@@ -56,7 +75,8 @@ final class Tombstones {
 
   /**
    * Returns the next tombstone that exceeds the limits, or null. A lost member can need a held one
-   * for each event and each recent removal. The oldest stay, because they concern the most members.
+   * for each event and each recent removal. Precautionary ones go first. Of the others, the oldest
+   * stay, because they concern the most members.
    *
    * @param bytesMax the memory that is left for tombstones
    */
@@ -65,11 +85,15 @@ final class Tombstones {
     if (ordinary.size() > (lacksMemory ? COUNT_MIN : ordinaryMax)) {
       return ordinary.first();
     }
-    return held.size() > (lacksMemory ? COUNT_MIN : heldMax) ? held.last() : null;
+    if (held.size() + precautionary.size() <= (lacksMemory ? COUNT_MIN : heldMax)) {
+      return null;
+    }
+    return precautionary.isEmpty() ? held.last() : precautionary.first();
   }
 
   List<RetainedEntry> held(int limit) {
-    return held.isEmpty() ? List.of() : held.stream().limit(limit).toList();
+    NavigableSet<RetainedEntry> kind = held.isEmpty() ? precautionary : held;
+    return kind.isEmpty() ? List.of() : kind.stream().limit(limit).toList();
   }
 
   /** Returns the ordinary tombstones that may not have reached a member that is lost now. */

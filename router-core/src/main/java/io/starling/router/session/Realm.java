@@ -38,8 +38,6 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What all loops share of a realm: its settings, its routing tables and what it remembers.
@@ -47,8 +45,6 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: safe for all.
  */
 public final class Realm {
-
-  private static final Logger LOG = LoggerFactory.getLogger(Realm.class);
 
   private volatile RealmSettings settings;
   private final int incarnation;
@@ -323,15 +319,7 @@ public final class Realm {
 
   /** Keeps a member that is missing now from bringing removed retained events back. */
   public void holdTombstones(RemoteRoutes cluster, long now) {
-    retained.holdTombstones(
-        cluster,
-        () ->
-            LOG.atWarn()
-                .addKeyValue("realm", settings.uri())
-                .log(
-                    "no room for all tombstones that an offline member needs; it can bring removed"
-                        + " retained events back"),
-        now);
+    retained.holdTombstones(cluster, now);
   }
 
   /** Informs the subscribers that they may have missed the events of another node. */

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The tombstones that a node holds for a missing member, and their limits. */
@@ -26,7 +27,6 @@ class HeldTombstonesTest {
   private final RetainedInMemory store =
       new RetainedInMemory(EventLimits.DEFAULT, new Stamps(cluster), 0);
   private long now;
-  private int warnings;
 
   @Test
   void aTombstoneIsHeldUntilTheMemberIsForgotten() {
@@ -61,8 +61,7 @@ class HeldTombstonesTest {
 
   @Test
   void withoutMemoryTheyOutlastOtherTombstonesButGiveWayToValues() {
-    var budget = new MemoryBudget(4 << 20, 1 << 20);
-    store.chargeTo(budget.account(Uri.of("shop"), MemoryHolder.RETAINED_EVENTS));
+    limitMemory(4 << 20);
     write("old", 2_000);
     loseMember();
     remove("old", 2_000);
@@ -70,16 +69,46 @@ class HeldTombstonesTest {
     remove("other", 20_000);
     assertThat(isKnown("old1999")).isTrue();
     assertThat(isKnown("other0")).isFalse();
-    assertThat(warnings).isZero();
+    assertThat(store.lacksTombstones(now)).isFalse();
 
     write("new", 20_000);
     assertThat(isKnown("old1999")).isFalse();
     assertThat(isKnown("old0")).isTrue();
-    assertThat(warnings).isOne();
+    assertThat(store.lacksTombstones(now)).isTrue();
+
+    passDays(30);
+    assertThat(store.lacksTombstones(now)).isTrue();
+    cluster.otherMembers().clear();
+    passDays(2);
+    loseMember();
+    assertThat(store.lacksTombstones(now)).isFalse();
+  }
+
+  @Test
+  void removalsThatTheMemberHasProbablySeenGiveWayFirst() {
+    limitMemory(8 << 20);
+    write("old", 2_000);
+    remove("brief", 20_000);
+    loseMember();
+    List<Change> ofOtherNode = store.missing(new long[0], null, now).changes();
+
+    write("new", 1_000);
+    remove("old", 2_000);
+    write("newer", 1_000);
+    ofOtherNode.forEach(change -> store.put(change, now));
+    remove("other", 2_000);
+
+    assertThat(IntStream.range(0, 2_000).filter(i -> !isKnown("old" + i)).count()).isZero();
+    assertThat(store.size()).isEqualTo(2_000);
+  }
+
+  private void limitMemory(long bytes) {
+    var budget = new MemoryBudget(bytes, 1 << 20);
+    store.chargeTo(budget.account(Uri.of("shop"), MemoryHolder.RETAINED_EVENTS));
   }
 
   private void loseMember() {
-    store.holdTombstones(cluster, () -> warnings++, now);
+    store.holdTombstones(cluster, now);
   }
 
   private void write(String prefix, int count) {
