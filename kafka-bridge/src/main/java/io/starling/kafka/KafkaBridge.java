@@ -5,6 +5,7 @@ import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.KafkaMetrics;
 import io.starling.kafka.feature.RuleKind;
 import io.starling.kafka.in.Reader;
+import io.starling.kafka.in.StoredTopics;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.ConsumerMemory;
 import io.starling.kafka.link.ProducerBuffer;
@@ -71,6 +72,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   private final Outgoing outgoing;
   private final Production production;
   private final Calls calls;
+  private final StoredTopics storedTopics;
   private final DocumentStore<RuleDocument> rules;
   private final RealmBindings<RuleDocument> bindings;
   private volatile @Nullable Router router;
@@ -107,6 +109,9 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
             this::trafficOf,
             surroundings.documents().store()::incarnation);
     this.production = new Production(connections);
+    this.storedTopics =
+        new StoredTopics(
+            surroundings.documents().store(), surroundings.documents().masterRealm(), changes);
 
     this.rules = new DocumentStore<>(new RuleKind<>(this::parse), surroundings.documents(), this);
     this.bindings = new RealmBindings<>("kafka", surroundings.documents(), RuleDocument::realms);
@@ -159,6 +164,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   @Override
   public void commit(List<Edit<RuleDocument>> edits, SecretStore.Writing writing) {
     bindings.commit(edits, writing);
+    storedTopics.commit(edits, writing);
   }
 
   @Override
@@ -225,6 +231,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
                             () -> bindings.serves(rule.document(), rule.realm()),
                             isPaused,
                             connection,
+                            storedTopics,
                             there,
                             trafficOf(rule.document()),
                             surroundings.node()))

@@ -84,6 +84,10 @@ final class BridgedRouter implements AutoCloseable {
     this(properties, BUDGET);
   }
 
+  BridgedRouter(Map<String, String> properties, SecretStore store) {
+    this(new BrokerBridge.Client(properties, SpoolSettings.DEFAULT), store, temporary());
+  }
+
   BridgedRouter(Map<String, String> properties, long budgetBytes) {
     this(
         new BrokerBridge.Client(properties, SpoolSettings.DEFAULT),
@@ -127,7 +131,6 @@ final class BridgedRouter implements AutoCloseable {
                 RemoteRoutes.NONE,
                 bridge.outlet(),
                 contract));
-    bridge.start(router.router());
     client = router.connect("realm1");
     publisher = router.connect("realm1");
     client
@@ -135,6 +138,7 @@ final class BridgedRouter implements AutoCloseable {
             SubscribeRequest.to("com.").withMatch(MatchPolicy.PREFIX),
             event -> events.add(new Heard(event.topic(), event.args())))
         .join();
+    bridge.start(router.router());
   }
 
   private static Path temporary() {
@@ -155,6 +159,10 @@ final class BridgedRouter implements AutoCloseable {
 
   void load(String document) {
     bridge.rules().editor().load(document, REQUEST);
+  }
+
+  void delete(String id) {
+    bridge.rules().editor().change(Action.DELETE, id, REQUEST);
   }
 
   void setPaused(String id, boolean isPaused) {

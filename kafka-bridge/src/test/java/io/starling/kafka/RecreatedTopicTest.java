@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.token.MemorySecrets;
+import io.starling.security.token.SecretStore;
 import io.starling.testing.FullTier;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +34,7 @@ class RecreatedTopicTest {
 
   private final TestBroker broker = TestBroker.shared();
   private final Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()));
+  private final SecretStore store = new MemorySecrets(new SecurityDirectory());
 
   @AfterEach
   void close() {
@@ -79,6 +83,61 @@ class RecreatedTopicTest {
   }
 
   @Test
+  void aTopicThatIsRecreatedWhileTheNodeIsDownIsReadFromItsFirstRecord() throws Exception {
+    create("offline", 1);
+    try (BridgedRouter router = reading("offline", "classic")) {
+      readFive(router, "offline");
+    }
+    recreate("offline", 1);
+    await().atMost(SOON).until(() -> offsets("offline").isEmpty());
+    write("offline", 5, 20);
+
+    try (BridgedRouter router = reading("offline", "classic")) {
+      expect(router, 5, 20);
+    }
+
+    admin.deleteConsumerGroups(List.of("starling-offline")).all().get(); // As if it had expired.
+    expectOnlyNewRecords("offline");
+  }
+
+  @Test
+  void aTopicThatIsFirstCreatedWhileTheNodeIsDownIsReadFromItsFirstRecord() throws Exception {
+    try (BridgedRouter router = reading("awaited", "classic")) {
+      await()
+          .atMost(SOON)
+          .until(() -> router.wrong("kafka_blocked").toString().contains("no topic"));
+    }
+    create("awaited", 1);
+    write("awaited", 0, 5);
+
+    try (BridgedRouter router = reading("awaited", "classic")) {
+      expect(router, 0, 5);
+    }
+  }
+
+  @Test
+  void aNewRuleInheritsNothingFromADeletedOne() throws Exception {
+    create("reused", 1);
+    try (BridgedRouter router = reading("reused", "classic")) {
+      readFive(router, "reused");
+      router.delete("reused");
+    }
+    recreate("reused", 1);
+    await().atMost(SOON).until(() -> offsets("reused").isEmpty());
+    write("reused", 5, 20);
+
+    expectOnlyNewRecords("reused");
+  }
+
+  private void expectOnlyNewRecords(String topic) {
+    try (BridgedRouter router = reading(topic, "classic")) {
+      await().atMost(SOON).until(() -> !offsets(topic).isEmpty());
+      write(topic, 100, 101);
+      expect(router, 100, 101);
+    }
+  }
+
+  @Test
   void expiredRecordsAreCountedOnce() throws Exception {
     TopicPartition partition = new TopicPartition("expiring", 0);
     create("expiring", 1);
@@ -104,7 +163,8 @@ class RecreatedTopicTest {
                 "group.protocol",
                 protocol,
                 "allow.auto.create.topics",
-                "false"));
+                "false"),
+            store);
     router.load(
         "{id: %1$s, consumers: [{topics: [%1$s], action: {realm: realm1, topic: com.in}}]}"
             .formatted(topic));

@@ -6,6 +6,7 @@ import io.starling.kit.report.Evidence;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +39,10 @@ final class Positions {
   private final TopicIdentity topics;
   private final Traffic traffic;
   private final Map<TopicPartition, OffsetAndMetadata> uncommitted = new HashMap<>();
+
+  /** The topics that were assigned since the last commit. */
+  private final Set<String> starting = new HashSet<>();
+
   private volatile @Nullable Long failingSince;
 
   Positions(Start start, TopicIdentity topics, Traffic traffic) {
@@ -60,6 +65,7 @@ final class Positions {
         .filter(partition -> !isValid(partition, committed.get(partition)))
         .collect(Collectors.groupingBy(TopicPartition::topic))
         .forEach((topic, fresh) -> start(consumer, topic, fresh));
+    partitions.forEach(partition -> starting.add(partition.topic()));
   }
 
   private boolean isValid(TopicPartition partition, @Nullable OffsetAndMetadata committed) {
@@ -75,11 +81,11 @@ final class Positions {
         consumer.partitionsFor(topic).stream()
             .map(partition -> new TopicPartition(topic, partition.partition()))
             .collect(Collectors.toSet());
+    // Another node stores the topic's id after its offsets, so they are read in the opposite order.
+    boolean skipsOld = start == Start.LATEST && !topics.isCreatedLater(topic);
     boolean isNewGroup = consumer.committed(all).values().stream().allMatch(Objects::isNull);
     Map<TopicPartition, Long> offsets =
-        isNewGroup && start == Start.LATEST && !topics.isCreatedLater(topic)
-            ? consumer.endOffsets(all)
-            : consumer.beginningOffsets(fresh);
+        isNewGroup && skipsOld ? consumer.endOffsets(all) : consumer.beginningOffsets(fresh);
     offsets.forEach(this::advance);
     fresh.forEach(partition -> consumer.seek(partition, offsets.getOrDefault(partition, 0L)));
   }
@@ -131,6 +137,8 @@ final class Positions {
         consumer.commitSync(Map.copyOf(uncommitted), COMMIT);
         uncommitted.clear();
       }
+      starting.forEach(topics::started);
+      starting.clear();
       failingSince = null;
     } catch (RebalanceInProgressException | TimeoutException _) {
       if (failingSince == null) {
@@ -153,6 +161,7 @@ final class Positions {
   }
 
   void forgetAll() {
+    starting.clear();
     uncommitted.clear();
   }
 }

@@ -92,6 +92,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
       BooleanSupplier servesRealm,
       boolean isPaused,
       Connection connection,
+      StoredTopics storedTopics,
       Router router,
       Traffic traffic,
       String node) {
@@ -102,7 +103,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     this.traffic = traffic;
     this.events = new EventMaker(rule, node, connection);
     this.deadLetters = new DeadLetters(connection, rule.deadLetters(), traffic);
-    this.topics = new TopicIdentity(rule.topics(), connection.topicIds());
+    this.topics = new TopicIdentity(rule, connection.topicIds(), storedTopics);
     this.positions = new Positions(rule.start(), topics, traffic);
     this.thread =
         new ConsumerThread(

@@ -1,10 +1,10 @@
 package io.starling.kafka.in;
 
 import io.starling.kafka.link.TopicIds;
+import io.starling.kafka.rule.IncomingRule;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,7 +27,11 @@ final class TopicIdentity {
   private static final Logger LOG = LoggerFactory.getLogger(TopicIdentity.class);
   private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
 
-  private final List<String> topics;
+  /** Replaces the id in the stored tag of a topic that the rule is waiting for. */
+  private static final String MISSING = "missing";
+
+  private final IncomingRule rule;
+  private final StoredTopics stored;
   private final TopicIds lookup;
 
   /** The topics to which the current consumer's positions belong. */
@@ -39,8 +43,9 @@ final class TopicIdentity {
   private volatile String clusterPrefix = "";
   private long nextCheck = System.nanoTime();
 
-  TopicIdentity(List<String> topics, TopicIds lookup) {
-    this.topics = topics;
+  TopicIdentity(IncomingRule rule, TopicIds lookup, StoredTopics stored) {
+    this.rule = rule;
+    this.stored = stored;
     this.lookup = lookup;
   }
 
@@ -55,12 +60,12 @@ final class TopicIdentity {
       return;
     }
     try {
-      lookup.of(topics).forEach(this::compare);
+      lookup.of(rule.topics()).forEach(this::compare);
     } catch (InterruptException stopping) {
       throw stopping;
     } catch (KafkaException _) {
       LOG.atWarn()
-          .addKeyValue("topics", topics)
+          .addKeyValue("topics", rule.topics())
           .log("Kafka did not return the topics' ids, so a recreated topic may go unnoticed");
       needsCheck.set(true);
       nextCheck = System.nanoTime() + RETRY_NANOS;
@@ -87,11 +92,32 @@ final class TopicIdentity {
 
   void missing(String topic) {
     createdLater.add(topic);
+    if (!clusterPrefix.isEmpty() && stored.tag(rule, topic).isEmpty()) {
+      stored.save(rule, topic, clusterPrefix + MISSING);
+    }
   }
 
-  /** Returns whether a topic was created after the reader started, so all its records are new. */
+  /** Records that Kafka has the group's offsets for the current topic of this name. */
+  void started(String topic) {
+    if (hasId(topic) || stored.tag(rule, topic).equals(clusterPrefix + MISSING)) {
+      stored.save(rule, topic, tag(topic));
+    }
+  }
+
+  /**
+   * Returns whether a topic was created after the rule started, so all its records are new.
+   *
+   * @throws KafkaException if that depends on an id whose lookup has failed
+   */
   boolean isCreatedLater(String topic) {
-    return createdLater.contains(topic);
+    String earlier = stored.tag(rule, topic);
+    if (createdLater.contains(topic) || earlier.equals(clusterPrefix + MISSING)) {
+      return true;
+    }
+    if (!hasId(topic) && isOfThisCluster(earlier)) {
+      throw new KafkaException("Kafka did not return the id of the topic " + topic);
+    }
+    return isOfDeletedTopic(topic, earlier);
   }
 
   boolean hasId(String topic) {
@@ -105,6 +131,10 @@ final class TopicIdentity {
 
   /** Offsets without a tag are valid, and so are those that were mirrored from another cluster. */
   boolean isOfDeletedTopic(String topic, String tag) {
-    return hasId(topic) && tag.startsWith(clusterPrefix) && !tag.equals(tag(topic));
+    return hasId(topic) && isOfThisCluster(tag) && !tag.equals(tag(topic));
+  }
+
+  private boolean isOfThisCluster(String tag) {
+    return !clusterPrefix.isEmpty() && tag.startsWith(clusterPrefix);
   }
 }
