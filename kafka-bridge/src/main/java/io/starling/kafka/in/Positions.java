@@ -18,6 +18,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,13 +36,18 @@ final class Positions {
   /** The library would retry a commit for a deleted topic for a minute. */
   private static final Duration COMMIT = Duration.ofSeconds(5);
 
+  private static final Duration LOOKUP = Duration.ofSeconds(30);
+
   private final Start start;
   private final TopicIdentity topics;
   private final Traffic traffic;
   private final Map<TopicPartition, OffsetAndMetadata> uncommitted = new HashMap<>();
 
+  /** Committed even for a revoked partition, whose next owner would otherwise replay it. */
+  private final Map<TopicPartition, OffsetAndMetadata> starts = new HashMap<>();
+
   /** The topics that were assigned since the last commit. */
-  private final Set<String> starting = new HashSet<>();
+  private final Set<String> assignedTopics = new HashSet<>();
 
   private volatile @Nullable Long failingSince;
 
@@ -64,8 +70,8 @@ final class Positions {
     partitions.stream()
         .filter(partition -> !isValid(partition, committed.get(partition)))
         .collect(Collectors.groupingBy(TopicPartition::topic))
-        .forEach((topic, fresh) -> start(consumer, topic, fresh));
-    partitions.forEach(partition -> starting.add(partition.topic()));
+        .forEach((topic, candidates) -> start(consumer, topic, candidates));
+    partitions.forEach(partition -> assignedTopics.add(partition.topic()));
   }
 
   private boolean isValid(TopicPartition partition, @Nullable OffsetAndMetadata committed) {
@@ -76,18 +82,28 @@ final class Positions {
    * A new group starts in all partitions at once. So if a topic has any offset, a partition without
    * a valid one was created later, and all its records are new.
    */
-  private void start(Consumer<?, ?> consumer, String topic, List<TopicPartition> fresh) {
+  private void start(Consumer<?, ?> consumer, String topic, List<TopicPartition> candidates) {
     Set<TopicPartition> all =
         consumer.partitionsFor(topic).stream()
             .map(partition -> new TopicPartition(topic, partition.partition()))
             .collect(Collectors.toSet());
     // Another node stores the topic's id after its offsets, so they are read in the opposite order.
     boolean skipsOld = start == Start.LATEST && !topics.isCreatedLater(topic);
-    boolean isNewGroup = consumer.committed(all).values().stream().allMatch(Objects::isNull);
-    Map<TopicPartition, Long> offsets =
-        isNewGroup && skipsOld ? consumer.endOffsets(all) : consumer.beginningOffsets(fresh);
-    offsets.forEach(this::advance);
-    fresh.forEach(partition -> consumer.seek(partition, offsets.getOrDefault(partition, 0L)));
+    Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(all);
+    boolean isNewGroup = committed.values().stream().allMatch(Objects::isNull);
+    List<TopicPartition> fresh = // Another node may just have committed the start.
+        candidates.stream().filter(each -> !isValid(each, committed.get(each))).toList();
+    try {
+      Map<TopicPartition, Long> offsets =
+          isNewGroup && skipsOld
+              ? consumer.endOffsets(all, LOOKUP)
+              : consumer.beginningOffsets(fresh, LOOKUP);
+      offsets.forEach((partition, offset) -> starts.put(partition, tagged(partition, offset)));
+      fresh.forEach(partition -> consumer.seek(partition, offsets.getOrDefault(partition, 0L)));
+    } catch (RetriableException _) {
+      throw new TimeoutException(
+          "a partition of the topic " + topic + " has no leader that answers");
+    }
   }
 
   /** Moves each position that Kafka no longer has to the oldest unread record. */
@@ -127,18 +143,23 @@ final class Positions {
 
   /** Sets the offset that the next commit stores. */
   void advance(TopicPartition partition, long offset) {
-    uncommitted.put(partition, new OffsetAndMetadata(offset, topics.tag(partition.topic())));
+    uncommitted.put(partition, tagged(partition, offset));
+  }
+
+  private OffsetAndMetadata tagged(TopicPartition partition, long offset) {
+    return new OffsetAndMetadata(offset, topics.tag(partition.topic()));
   }
 
   /** Commits the progress. If that fails for now, the next call tries again. */
   void commit(Consumer<?, ?> consumer) {
+    Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(starts);
+    offsets.putAll(uncommitted);
     try {
-      if (!uncommitted.isEmpty()) {
-        consumer.commitSync(Map.copyOf(uncommitted), COMMIT);
-        uncommitted.clear();
+      if (!offsets.isEmpty()) {
+        consumer.commitSync(offsets, COMMIT);
       }
-      starting.forEach(topics::started);
-      starting.clear();
+      assignedTopics.forEach(topics::started);
+      forgetAll();
       failingSince = null;
     } catch (RebalanceInProgressException | TimeoutException _) {
       if (failingSince == null) {
@@ -161,7 +182,8 @@ final class Positions {
   }
 
   void forgetAll() {
-    starting.clear();
+    starts.clear();
+    assignedTopics.clear();
     uncommitted.clear();
   }
 }
