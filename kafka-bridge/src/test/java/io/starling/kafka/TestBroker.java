@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -189,6 +190,25 @@ public final class TestBroker implements AutoCloseable {
                 .formatted(name.toLowerCase(Locale.ROOT), SCRAM_LOGIN));
   }
 
+  /**
+   * Makes it the second broker of another one's cluster, behind a proxy. Call it before the start.
+   */
+  void join(TestBroker first, int proxyPort) throws IOException {
+    Files.writeString(
+        directory.resolve("log/meta.properties"), "node.id=2\n", StandardOpenOption.APPEND);
+    Files.writeString(
+        directory.resolve("server.properties"),
+        """
+        process.roles=broker
+        node.id=2
+        controller.quorum.voters=1@%s
+        listeners=PLAINTEXT://%s
+        advertised.listeners=PLAINTEXT://127.0.0.1:%d
+        """
+            .formatted(first.address("CONTROLLER"), address(), proxyPort),
+        StandardOpenOption.APPEND);
+  }
+
   /** The address for clients. */
   public String address() {
     return address("PLAINTEXT");
@@ -199,7 +219,7 @@ public final class TestBroker implements AutoCloseable {
     return "127.0.0.1:" + port(listener);
   }
 
-  private int port(String listener) {
+  int port(String listener) {
     return Objects.requireNonNull(ports.get(listener), listener);
   }
 
@@ -226,7 +246,7 @@ public final class TestBroker implements AutoCloseable {
   }
 
   /** Has it speak the newest protocols, as a broker does whose disk was formatted for it. */
-  private void upgradeProtocols() {
+  void upgradeProtocols() {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", address()))) {
       Map<String, SupportedVersionRange> known =
           admin.describeFeatures().featureMetadata().get().supportedFeatures();

@@ -26,7 +26,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -284,7 +284,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
   private static Map<TopicPartition, Long> ends(KafkaConsumer<byte[], byte[]> consumer) {
     try {
       return consumer.endOffsets(consumer.assignment(), POLL);
-    } catch (TimeoutException away) {
+    } catch (RetriableException away) {
       return Map.of();
     }
   }

@@ -82,8 +82,9 @@ public final class ConsumerHealth {
     heartbeats = heartbeatsNow;
 
     if (isAway) {
-      contact.failed("Kafka is unreachable: " + Connection.NO_ANSWER);
-    } else if (topicProblem == null) {
+      return;
+    }
+    if (topicProblem == null) {
       lastWithTopics = now;
       if (isAnswered && now - trustedFrom >= 0) {
         contact.succeeded();
@@ -91,6 +92,12 @@ public final class ConsumerHealth {
     } else if (now - lastWithTopics > SETTLING_NANOS) {
       contact.failed(topicProblem);
     }
+  }
+
+  /** Records a metadata timeout. A busy node has these too, so the contact's patience applies. */
+  void observeSilence(Consumer<?, ?> consumer) {
+    lastWithTopics = System.nanoTime();
+    observeConnections(consumer.metrics(), lastWithTopics);
   }
 
   private void observeConnections(Map<MetricName, ? extends Metric> metrics, long now) {
@@ -103,6 +110,9 @@ public final class ConsumerHealth {
       LOG.atWarn()
           .addKeyValue("thread", name)
           .log(isAwayNow ? "Kafka is unreachable; reading is paused" : "Kafka is reachable again");
+    }
+    if (isAway) {
+      contact.failed("Kafka is unreachable: " + Connection.NO_ANSWER);
     }
   }
 }

@@ -2,17 +2,17 @@ package io.starling.kafka.link;
 
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
@@ -119,11 +119,12 @@ public final class ConsumerThread implements AutoCloseable {
     try (KafkaConsumer<byte[], byte[]> made =
         connection.consumer(group, memory.chooseFetchSize(), limit)) {
       consumer = made;
+      PartitionLeaders leaders = new PartitionLeaders(made, begun);
       health.consumerStarted();
-      health.observe(made, false, inspectTopics(made));
+      observe(made, false, leaders);
       work.begin(made);
       hasBegun = true;
-      poll(made, limit);
+      poll(made, limit, leaders);
     } catch (WakeupException _) {
       // It ends.
     } catch (RuntimeException | Error failure) { // Also of a bug: reading does not end for ever.
@@ -151,7 +152,7 @@ public final class ConsumerThread implements AutoCloseable {
     }
   }
 
-  private void poll(KafkaConsumer<byte[], byte[]> made, PollLimit limit)
+  private void poll(KafkaConsumer<byte[], byte[]> made, PollLimit limit, PartitionLeaders leaders)
       throws InterruptedException {
     long observed = System.nanoTime();
     boolean hasRead = false;
@@ -161,40 +162,38 @@ public final class ConsumerThread implements AutoCloseable {
       rest = work.step(made).toMillis();
       hasRead |= limit.hasRead();
       if (System.nanoTime() - observed > ConsumerHealth.PERIOD.toNanos()) {
-        health.observe(made, hasRead, inspectTopics(made));
+        observe(made, hasRead, leaders);
         observed = System.nanoTime();
         hasRead = false;
       }
     }
   }
 
+  private void observe(
+      KafkaConsumer<byte[], byte[]> made, boolean hasRead, PartitionLeaders leaders) {
+    try {
+      health.observe(made, hasRead, inspectTopics(made, leaders));
+    } catch (TimeoutException _) {
+      health.observeSilence(made);
+    }
+  }
+
   /** Counts the topics' brokers, and returns why a topic cannot be read, or null. */
-  private @Nullable String inspectTopics(KafkaConsumer<byte[], byte[]> made) {
-    Set<TopicPartition> fetched = new HashSet<>(made.assignment());
-    fetched.removeAll(made.paused()); // The library keeps only their leaders up to date.
-    Set<Node> leaders = new HashSet<>();
+  private @Nullable String inspectTopics(
+      KafkaConsumer<byte[], byte[]> made, PartitionLeaders leaders) {
+    List<PartitionInfo> all = new ArrayList<>();
     String problem = null;
     for (String topic : topics) {
-      List<PartitionInfo> partitions;
-      try {
-        partitions = made.partitionsFor(topic, ANSWER); // Cached if the topic exists.
-      } catch (TimeoutException _) {
-        return Connection.NO_ANSWER;
-      }
+      List<PartitionInfo> partitions = made.partitionsFor(topic, ANSWER); // Cached if it exists.
       if (partitions.isEmpty()) {
         work.missing(topic);
         problem = "Kafka has no topic " + topic;
       }
-      for (PartitionInfo partition : partitions) {
-        if (partition.leader() != null) {
-          leaders.add(partition.leader());
-        } else if (fetched.contains(new TopicPartition(topic, partition.partition()))) {
-          problem = "a partition of the Kafka topic " + topic + " has no leader";
-        }
-      }
+      all.addAll(partitions);
     }
-    memory.setBrokers(leaders.size());
-    return problem;
+    memory.setBrokers(
+        (int) all.stream().map(PartitionInfo::leader).filter(Objects::nonNull).distinct().count());
+    return problem != null ? problem : leaders.inspect(all, System.nanoTime());
   }
 
   /** Returns the evidence that reading works. */
