@@ -546,7 +546,8 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     }
     subscriptions.closed();
     registrations.closed();
-    RuntimeException cause = SessionEnds.exception(end);
+    RuntimeException cause =
+        everJoined ? SessionEnds.exception(end) : SessionEnds.firstLoginException(end);
     news.closed(cause);
     mailbox.close();
     retries.close();

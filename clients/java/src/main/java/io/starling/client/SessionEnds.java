@@ -47,6 +47,15 @@ final class SessionEnds {
     };
   }
 
+  /** Explains a login that ended without a reason, which is how Starling postpones one. */
+  static RuntimeException firstLoginException(SessionEnd end) {
+    return end instanceof SessionEnd.TransportLost lost && lost.cause() == null
+        ? new ConnectionException(
+            "the connection was lost during the login; the node may be busy, waiting for its"
+                + " cluster, or unable to reach its authenticator. Try again, or use another node")
+        : exception(end);
+  }
+
   /** Returns whether a further attempt makes sense. */
   static boolean isWorthRetrying(SessionEnd end, boolean isRecovering) {
     return switch (end) {
