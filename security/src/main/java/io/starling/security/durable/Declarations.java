@@ -480,8 +480,10 @@ final class Declarations {
       List<? extends Declared<?>> declared) {
     durable.call(
         (draft, proposal) -> {
-          if (isFirst) {
-            proposal.yieldToOthers();
+          if (durable.declaresProvisionally()) {
+            proposal.numberWith(Incarnation::provisional);
+          } else if (isFirst) {
+            proposal.numberWith(Incarnation::yielding);
           }
           draft.merge(part.apply(draft).withUnresolved(realm.unresolved()));
           declared.forEach(

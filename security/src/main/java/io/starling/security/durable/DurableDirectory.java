@@ -80,6 +80,7 @@ public final class DurableDirectory implements Changes {
   private volatile @Nullable StoreQuota quota;
   private volatile BuiltMemory builtMemory = BuiltMemory.UNLIMITED;
   private volatile LongSupplier clockLeadMillis = () -> 0;
+  private volatile boolean declaresProvisionally;
 
   /** The present change; null outside of changes. Guarded by the lock. */
   private @Nullable Present present;
@@ -155,6 +156,31 @@ public final class DurableDirectory implements Changes {
     Declarations declarations = new Declarations(this, store);
     declarations.apply(realms);
     return declarations.abandoned(realms, directory);
+  }
+
+  /** Makes newly declared objects lose to any namesake, until {@link #confirmDeclarations}. */
+  public void declareProvisionally() {
+    declaresProvisionally = true;
+  }
+
+  boolean declaresProvisionally() {
+    return declaresProvisionally;
+  }
+
+  /** Makes all provisional objects ordinary, including those of other nodes and earlier starts. */
+  public void confirmDeclarations() {
+    lock.lock();
+    try {
+      declaresProvisionally = false;
+      ProvisionalObjects.confirm(store);
+    } catch (CompletionException e) {
+      LOG.atWarn()
+          .addKeyValue("error", reasonOf(e).getMessage())
+          .log(
+              "the configured realms cannot be saved; free some disk space, then restart the node");
+    } finally {
+      lock.unlock();
+    }
   }
 
   /**

@@ -21,6 +21,9 @@ final class Incarnation {
   /** Set in the numbers of what yields; milliseconds need it in the year 2109. */
   private static final long YIELDING = 1L << 62;
 
+  /** Provisional numbers start here, above all others. They also have the bit for yielding. */
+  private static final long PROVISIONAL = Long.MAX_VALUE - Integer.MAX_VALUE;
+
   private Incarnation() {}
 
   /**
@@ -37,6 +40,16 @@ final class Incarnation {
    */
   static long yielding() {
     return now() | YIELDING;
+  }
+
+  /** Returns the number for one of the {@link ProvisionalObjects}. */
+  static long provisional() {
+    return ThreadLocalRandom.current().nextLong(PROVISIONAL, Long.MAX_VALUE);
+  }
+
+  static boolean isProvisional(byte @Nullable [] value) {
+    Long number = of(value);
+    return number != null && number >= PROVISIONAL;
   }
 
   /**

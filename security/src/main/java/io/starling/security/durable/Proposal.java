@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ final class Proposal implements Edits, SecretStore.Writing {
   private final List<RealmUpdate> unkept = new ArrayList<>();
   private final Set<Key> unmetered = new HashSet<>();
   private final List<Runnable> afterCommit = new ArrayList<>();
-  private boolean isYielding;
+  private LongSupplier incarnations = Incarnation::now;
   private boolean isDeletion;
   private boolean isRepair;
 
@@ -90,9 +91,9 @@ final class Proposal implements Edits, SecretStore.Writing {
     this.isKept = isKept;
   }
 
-  /** Lets what is made from now on yield to what other nodes may have of the same name. */
-  void yieldToOthers() {
-    isYielding = true;
+  /** Sets the source of the {@link Incarnation} of each object that is created from now on. */
+  void numberWith(LongSupplier numbers) {
+    incarnations = numbers;
   }
 
   @Override
@@ -178,7 +179,7 @@ final class Proposal implements Edits, SecretStore.Writing {
     if (number != null) {
       return number;
     }
-    return isYielding ? Incarnation.yielding() : Incarnation.now();
+    return incarnations.getAsLong();
   }
 
   private void put(EntryForms.Form form) {
