@@ -56,6 +56,10 @@ public final class AdminException extends RuntimeException {
     return code;
   }
 
+  boolean isAboutMissingObject() {
+    return code.startsWith("no_such_") || code.equals("not_found");
+  }
+
   String text() {
     return String.valueOf(getMessage());
   }

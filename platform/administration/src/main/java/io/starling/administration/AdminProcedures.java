@@ -68,6 +68,10 @@ public final class AdminProcedures implements Services {
 
   private static final int DOCUMENTS_WAITING = 200;
 
+  private static final String NOT_JOINED =
+      "this node has not joined its cluster yet, so it does not have the cluster's data; use"
+          + " another node, or see 'starling alarm list'";
+
   private record Named(AdminProcedure procedure, boolean isAlias) {}
 
   private final AdminContext context;
@@ -90,6 +94,7 @@ public final class AdminProcedures implements Services {
   private volatile EventArchive eventArchive = new CombinedArchive(Map.of());
   private volatile Runnable saveLosses = () -> {};
   private volatile BooleanSupplier awaitHolders = () -> true;
+  private volatile BooleanSupplier hasJoined = () -> true;
   private volatile Supplier<List<String>> absentNodes = List::of;
   private volatile @Nullable ExternalUsers externals;
   private @Nullable TraceProcedures traces;
@@ -236,6 +241,14 @@ public final class AdminProcedures implements Services {
     awaitHolders = holders;
   }
 
+  /**
+   * Refuses changes to stored data until the node has joined its cluster, because the join would
+   * discard them. Until then, results have a warning, and a missing object is a temporary error.
+   */
+  public void restrictUntil(BooleanSupplier joined) {
+    hasJoined = joined;
+  }
+
   /** Has answers about all nodes name the members of the cluster to which there is no link. */
   public void nameAbsentNodes(Supplier<List<String>> absent) {
     absentNodes = absent;
@@ -366,6 +379,7 @@ public final class AdminProcedures implements Services {
   }
 
   private void handle(Named named, ServiceCall call, Acting acting) {
+    boolean isWaiting = !hasJoined.getAsBoolean();
     try {
       AdminCall admitted = admitted(named.procedure, call);
       admitted.invokeWith(this);
@@ -376,10 +390,7 @@ public final class AdminProcedures implements Services {
         named.procedure.checkKeywords(call.kwargs().keySet());
       }
       named.procedure.checkSelectors(call.kwargs());
-      if (named.procedure.changes() && context.witness().refuses()) {
-        throw new AdminException(
-            AdminException.AUDIT_FAILED, "nothing was changed: the audit log cannot be written");
-      }
+      checkNodeState(named.procedure, admitted, isWaiting);
       boolean wantsNext = named.procedure.isPaged() && admitted.flagKeyword(Pages.PAGED);
       Object result = named.procedure.work().run(admitted);
       String excess = AnswerSize.excess(result, call);
@@ -402,7 +413,11 @@ public final class AdminProcedures implements Services {
             "the action was performed but not recorded: the audit log cannot be written");
       }
     } catch (AdminException refusal) {
-      refuse(named, acting, call, refusal.code(), refusal.text());
+      AdminException reported =
+          isWaiting && refusal.isAboutMissingObject()
+              ? AdminException.unavailable(refusal.text() + ", but " + NOT_JOINED)
+              : refusal;
+      refuse(named, acting, call, reported.code(), reported.text());
     } catch (ValueMemory.Refusal full) {
       acting.ended(full.error().text());
       call.error(full.error(), full.text());
@@ -422,6 +437,19 @@ public final class AdminProcedures implements Services {
           .log("An administrative call failed");
       acting.ended("internal_error");
       call.error(WampUris.INTERNAL_ERROR, "the router failed while it handled the call");
+    }
+  }
+
+  private void checkNodeState(AdminProcedure procedure, AdminCall call, boolean isWaiting) {
+    if (procedure.changes() && context.witness().refuses()) {
+      throw new AdminException(
+          AdminException.AUDIT_FAILED, "nothing was changed: the audit log cannot be written");
+    }
+    if (isWaiting) {
+      if (procedure.isReplicated()) {
+        throw AdminException.unavailable("nothing was changed: " + NOT_JOINED);
+      }
+      call.warn(NOT_JOINED);
     }
   }
 
