@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with an empty disk starts while its cluster is down, and its files are outdated. */
@@ -82,6 +83,30 @@ class JoinGateTest {
     }
   }
 
+  @Test
+  void aNodeThatHasWaitedSinceBeforeTheClusterExistedUndoesNothing() throws Throwable {
+    start("late", "node.bootstrap=false").close();
+    assertThatALateNodeUndoesNothing(() -> {});
+  }
+
+  @Test
+  void aFounderThatHasWaitedKeepsItsChangesWhenALoneNodeJoins() throws Throwable {
+    start("founder", "node.bootstrap=false").close();
+    assertThatALateNodeUndoesNothing(() -> start("late").close());
+  }
+
+  private void assertThatALateNodeUndoesNothing(Executable beforeJoin) throws Throwable {
+    try (TestNode founder = start("founder")) {
+      root(founder).call("starling.user.disable", "shop", "dismissed").join();
+      beforeJoin.execute();
+
+      try (TestNode late = start("late", "cluster.join=" + address(founder, "cluster"))) {
+        await().until(() -> get(late, "admin-http", "/ready").statusCode() == 200);
+        assertThat(login(late, "shop", "dismissed")).contains("authentication_denied");
+      }
+    }
+  }
+
   private static void changeAtRunTime(WampClient root) {
     Map<String, String> hired = Map.of("username", "hired", "password", PASSWORD);
     root.call("starling.user.add", "shop", hired).join();
@@ -108,6 +133,12 @@ class JoinGateTest {
     all.assertThat(get(node, "admin-http", "/serving").body()).contains("joining");
     all.assertThat(TestNode.outcome(root(node), "starling.mqtt.session.list", "shop"))
         .startsWith("done");
+    all.assertThat(TestNode.outcome(root(node), "starling.user.disable", "shop", "dismissed"))
+        .startsWith("starling.error.unavailable [nothing was changed");
+    all.assertThat(TestNode.outcome(root(node), "starling.user.get", "shop", "hired"))
+        .startsWith("starling.error.unavailable");
+    all.assertThat(root(node).call("starling.user.list", "shop").join().kwargs())
+        .containsKey("warnings");
     all.assertAll();
   }
 
@@ -117,6 +148,8 @@ class JoinGateTest {
     assertThat(login(node, "unknown", "hired")).contains("no_such_realm");
     assertThat(get(node, "http", "/api/orders").statusCode()).isEqualTo(404);
     assertThat(bridges(node)).hasSize(2);
+    assertThat(root(node).call("starling.user.disable", "shop", "hired").join().kwargs())
+        .doesNotContainKey("warnings");
     assertThat(TestNode.outcome(root(node), "starling.bridge.status")).contains("state=paused");
     await().until(() -> !NodeInternals.isFenced(node.node()));
   }
@@ -142,7 +175,8 @@ class JoinGateTest {
   private static String login(TestNode node, String realm, String user) {
     try {
       return node.login(realm, Authentication.wampCra(user, PASSWORD));
-    } catch (CompletionException _) {
+    } catch (CompletionException closed) {
+      assertThat(closed).hasMessageContaining("waiting for its cluster");
       return POSTPONED;
     }
   }

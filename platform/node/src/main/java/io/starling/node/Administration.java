@@ -232,6 +232,14 @@ final class Administration implements AutoCloseable {
     }
   }
 
+  void declareProvisionally() {
+    durable.declareProvisionally();
+  }
+
+  void confirmDeclarations() {
+    durable.confirmDeclarations();
+  }
+
   /** Nodes of a cluster have all in common but what each notes for itself. */
   private static StoreSettings settings(Configuration configuration) {
     StoreSettings settings = configuration.store().settings();

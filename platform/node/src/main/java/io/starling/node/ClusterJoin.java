@@ -70,6 +70,9 @@ final class ClusterJoin {
         }
       }
       boolean hasJoined = gate.isOpen() || existing.isReached(cluster);
+      if (!hasJoined) {
+        administration.declareProvisionally();
+      }
       declare();
       cluster.awaitRoutes(progress);
       if (!hasJoined) {

@@ -335,6 +335,7 @@ public final class Node {
     procedures.consult(features::historyReaders, losses::durableLosses);
     procedures.saveLossesWith(losses.losses()::flush);
     procedures.backUp(archive());
+    procedures.restrictUntil(gate::isOpen);
     administration.onOtherCredentials(features::credentialsChanged);
     administration.onRealmRemoved(features::realmRemoved);
   }
@@ -400,6 +401,7 @@ public final class Node {
    */
   private void openListeners(
       EffectiveConfiguration effective, HttpRoutes admin, Runnable needsTime) {
+    gate.whenJoined(administration::confirmDeclarations);
     if (cluster == null) {
       administration.declare();
     } else {
