@@ -7,6 +7,7 @@ import io.starling.kit.report.Status;
 import io.starling.router.history.api.Place;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -120,8 +121,11 @@ final class RuleJob implements Job {
     Evidence evidence = new Evidence().rate(context.counts().rate());
     if (links.isEmpty()) {
       evidence.obstacle(
-          "node %s has no rabbitmq.connections.%s in its configuration"
-              .formatted(context.cluster().nodeName(), rule.connection()));
+          String.format(
+              Locale.ROOT,
+              "node %s has no rabbitmq.connections.%s in its configuration",
+              context.cluster().nodeName(),
+              rule.connection()));
     }
     links.forEach(link -> link.addTo(evidence));
     return evidence.statusOf(context.subject());

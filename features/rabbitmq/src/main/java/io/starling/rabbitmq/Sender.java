@@ -22,6 +22,7 @@ import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -295,8 +296,11 @@ final class Sender extends Link {
         refused(sent.item());
       } else if (sent.isReturned()) {
         String reason =
-            "no queue is bound to exchange '%s' for routing key '%s'"
-                .formatted(entry.exchange(), sent.message().routingKey());
+            String.format(
+                Locale.ROOT,
+                "no queue is bound to exchange '%s' for routing key '%s'",
+                entry.exchange(),
+                sent.message().routingKey());
         deliveries.requestFailed(RuleCounts.shorten(reason));
         failed(sent.item(), reason);
       } else {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -99,7 +100,11 @@ final class PartitionLeaders {
   private static String describe(TopicPartition partition, @Nullable Node leader) {
     return leader == null
         ? "the Kafka partition " + partition + " has no leader"
-        : "the leader of the Kafka partition %s does not answer; check the broker at %s:%s"
-            .formatted(partition, leader.host(), leader.port());
+        : String.format(
+            Locale.ROOT,
+            "the leader of the Kafka partition %s does not answer; check the broker at %s:%s",
+            partition,
+            leader.host(),
+            leader.port());
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -40,8 +41,12 @@ public record KafkaSettings(
             ignored.forEach(
                 (key, advice) ->
                     warnings.add(
-                        "kafka.clients.%s.properties: %s is not used: %s"
-                            .formatted(name, key, advice)));
+                        String.format(
+                            Locale.ROOT,
+                            "kafka.clients.%s.properties: %s is not used: %s",
+                            name,
+                            key,
+                            advice)));
           }
         });
     return warnings.stream().sorted().toList();
