@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -170,11 +171,10 @@ class AttemptRulesTest {
     awaitEnd(0);
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aCrashRepeatsNoJobThatHasOneAttempt(Engine tested) throws Exception {
+  @Test
+  void aCrashRepeatsNoTaskThatHasOneAttempt() throws Exception {
     attempts = 1;
-    start(tested, "1s");
+    start(Engine.TASK, "1s");
     submit(3);
     awaitCalls(3);
 

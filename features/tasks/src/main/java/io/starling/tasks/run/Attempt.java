@@ -120,7 +120,9 @@ final class Attempt {
 
   /** Applies the policy to this attempt's failure. */
   Ruling judge(Verdict verdict) {
-    return new AttemptRules(policy.attempts(), policy.backoff(), policy.retriesErrors())
+    boolean retriesSuspects = policy.attempts() > 1; // One attempt means: do not repeat it.
+    return new AttemptRules(
+            policy.attempts(), policy.backoff(), policy.retriesErrors(), retriesSuspects)
         .judge(
             hasNewCheckpoint ? tally.afterProgress() : tally,
             verdict,

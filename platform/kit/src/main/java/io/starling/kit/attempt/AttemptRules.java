@@ -8,13 +8,14 @@ import java.util.random.RandomGenerator;
  * Decides what a failed attempt costs, and whether and when its job runs again.
  *
  * <p>A worker that crashes fails all its jobs, although usually only one is the cause. A job that
- * loses its last attempt in this way therefore comes under {@link Suspicion}, and runs again. With
- * only one attempt it does not, because that setting is for work that must not be repeated.
+ * loses its last attempt in this way therefore comes under {@link Suspicion}, and runs again.
  *
  * @param attempts how many attempts can fail, or {@link #UNLIMITED}
  * @param retriesErrors whether errors are retried even if they are not transient
+ * @param retriesSuspects false if every crash counts against all jobs of its worker
  */
-public record AttemptRules(int attempts, Backoff backoff, boolean retriesErrors) {
+public record AttemptRules(
+    int attempts, Backoff backoff, boolean retriesErrors, boolean retriesSuspects) {
 
   public static final int UNLIMITED = Integer.MAX_VALUE;
 
@@ -77,7 +78,7 @@ public record AttemptRules(int attempts, Backoff backoff, boolean retriesErrors)
   }
 
   private boolean isBlamedForCrash(Tally tally, boolean isAlone) {
-    return isAlone || attempts == 1 || tally.suspicion() == Suspicion.PRIME;
+    return isAlone || !retriesSuspects || tally.suspicion() == Suspicion.PRIME;
   }
 
   /** Returns whether the loss of its worker can make a starting attempt its job's last one. */

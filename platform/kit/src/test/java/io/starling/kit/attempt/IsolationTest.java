@@ -52,7 +52,7 @@ class IsolationTest {
   @MethodSource("seeds")
   void onlyPoisonJobsFailAndNoOtherJobWaitsLong(long seed) {
     random = new Random(seed);
-    rules = new AttemptRules(random.nextInt(2, 6), RetrySchedule.DEFAULT.backoff(), true);
+    rules = new AttemptRules(random.nextInt(2, 6), RetrySchedule.DEFAULT.backoff(), true, true);
     int workers = random.nextInt(1, 4);
     for (int i = 0; i < JOBS; i++) {
       Job job = new Job();

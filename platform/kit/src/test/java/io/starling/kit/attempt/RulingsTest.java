@@ -29,13 +29,13 @@ class RulingsTest {
     "3, cccccc",
     "3, ccEEcccc",
     "2, ccccEE",
-    "1, c",
+    "1, cC",
     "1, DDE",
     "2, DDDCC",
     "2, DDDDDDDDDDDD"
   })
   void onlyTheLastOfTheseAttemptsEndsTheJob(int attempts, String endings) {
-    AttemptRules rules = new AttemptRules(attempts, RetrySchedule.DEFAULT.backoff(), true);
+    AttemptRules rules = new AttemptRules(attempts, RetrySchedule.DEFAULT.backoff(), true, true);
     Map<Character, Cause> causes =
         Map.of('E', Cause.ERROR, 'D', Cause.DEPARTURE, 'C', Cause.CRASH, 'c', Cause.CRASH);
     Tally tally = Tally.NONE;
@@ -60,7 +60,7 @@ class RulingsTest {
     "starling.error.reject, true, REJECTED"
   })
   void onlyTransientErrorsAreAlwaysRetried(String error, boolean retriesErrors, Fate fate) {
-    AttemptRules rules = new AttemptRules(5, RetrySchedule.DEFAULT.backoff(), retriesErrors);
+    AttemptRules rules = new AttemptRules(5, RetrySchedule.DEFAULT.backoff(), retriesErrors, true);
     Verdict verdict = Verdict.of(Failure.of(Uri.of(error), "failed"));
 
     assertThat(rules.judge(Tally.NONE, verdict, false, random).fate()).isEqualTo(fate);
@@ -74,7 +74,7 @@ class RulingsTest {
   })
   void aRetryWaitsForTheLongerOfTheScheduleAndRetryAfter(
       String error, String backoff, long least, long most) {
-    AttemptRules rules = new AttemptRules(5, RetrySchedule.parse(backoff).backoff(), true);
+    AttemptRules rules = new AttemptRules(5, RetrySchedule.parse(backoff).backoff(), true, true);
     Failure failure = new Failure(Uri.of(error), List.of(), Map.of("retry_after_ms", 20_000L));
 
     assertThat(rules.judge(Tally.NONE, Verdict.of(failure), false, random).pauseMillis())

@@ -156,7 +156,8 @@ public record ConsumerDocument(
 
   /** Returns the rules for failed attempts. */
   public AttemptRules rules() {
-    return new AttemptRules(attempts == 0 ? AttemptRules.UNLIMITED : attempts, schedule(), true);
+    return new AttemptRules(
+        attempts == 0 ? AttemptRules.UNLIMITED : attempts, schedule(), true, true);
   }
 
   /** Returns whether a node that speaks cluster protocol 4 can read this document. */
