@@ -124,7 +124,9 @@ public interface RetainedEvents {
    * Returns whether a node has evicted a tombstone that a missing member may need. This ends when
    * all members have been back for some minutes.
    */
-  boolean lacksTombstones(long now);
+  default boolean lacksTombstones(long now) {
+    return false;
+  }
 
   /** Returns the number of events kept. */
   int size();
