@@ -358,10 +358,7 @@ final class Follower implements Listener {
     secrets.add(new OfKind(kind, follower));
     List<Entry> entries =
         store.view().entries().filter(entry -> entry.key().type().equals(kind)).toList();
-    tell(
-        kind,
-        follower::changed,
-        decoded(entries, entry -> new SecretStore.Kept(null, secret(entry))));
+    tell(kind, follower, decoded(entries, entry -> new SecretStore.Kept(null, secret(entry))));
   }
 
   SecretStore.@Nullable Entry find(Uri realm, String kind, String id) {
@@ -378,7 +375,7 @@ final class Follower implements Listener {
     if (!changes.isEmpty()) {
       tell(
           of.kind,
-          commit.known() == null ? of.follower::changed : of.follower::caughtUp,
+          commit.known() == null ? of.follower : of.follower::caughtUp,
           decoded(changes, it -> new SecretStore.Kept(secret(it.before()), secret(it.after()))));
     }
   }

@@ -44,8 +44,11 @@ final class ProvisionalObjects {
         Entry object = objects.next();
         long old = Objects.requireNonNull(Incarnation.of(object.value(Cell.WHOLE)));
         bytes += renumber(transaction, object, old, number);
-        if (object.key().type().equals(EntryForms.REALM)
-            && view.get(StoredBinding.key(object.key().realm())) instanceof Entry binding) {
+        Entry binding =
+            object.key().type().equals(EntryForms.REALM)
+                ? view.get(StoredBinding.key(object.key().realm()))
+                : null;
+        if (binding != null) {
           bytes += renumber(transaction, binding, old, number);
         }
       }

@@ -92,7 +92,7 @@ final class TicketRevocations {
             take(together, records::addRemovalsLater);
           }
 
-          /** A ticket's successor, or the record of its logout, can be in another part. */
+          // A ticket's successor, or the record of its logout, can be in another part.
           @Override
           public void caughtUp(List<SecretStore.Kept> part) {
             take(part, (_, _) -> {});
@@ -260,7 +260,11 @@ final class TicketRevocations {
     return Stream.concat(
             Stream.ofNullable(realm),
             directory.relyingOn(keeper == null ? uri : keeper, authid).stream())
-        .filter(each -> each.user(authid) instanceof User account && each.keeper(account) != null)
+        .filter(
+            each -> {
+              User account = each.user(authid);
+              return account != null && each.keeper(account) != null;
+            })
         .distinct();
   }
 
