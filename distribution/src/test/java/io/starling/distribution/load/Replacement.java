@@ -237,7 +237,8 @@ public final class Replacement implements Callable<Void> {
   }
 
   private void waitsForTheReturnOf(Host first, Host empty) throws Exception {
-    fleet.call(empty, "realm.create", Deployment.realm(Application.USER));
+    assertThatThrownBy(() -> fleet.call(empty, "realm.create", Deployment.realm(Application.USER)))
+        .hasMessageContainingAll("starling.error.unavailable", "nothing was changed");
     Thread.sleep(Duration.ofSeconds(20));
 
     assertThat(fleet.cluster.isReady(empty)).isFalse();
