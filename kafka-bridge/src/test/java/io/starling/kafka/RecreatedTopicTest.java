@@ -68,16 +68,16 @@ class RecreatedTopicTest {
 
   @Test
   void anOffsetOfTheOldTopicThatWasCommittedLateIsIgnored() throws Exception {
-    create("late", 1);
-    try (BridgedRouter router = reading("late", "classic")) {
-      readFive(router, "late");
+    create("late-commit", 1);
+    try (BridgedRouter router = reading("late-commit", "classic")) {
+      readFive(router, "late-commit");
     }
-    Map<TopicPartition, OffsetAndMetadata> old = offsets("late");
-    recreate("late", 1);
-    write("late", 5, 20);
-    admin.alterConsumerGroupOffsets("starling-late", old).all().get();
+    Map<TopicPartition, OffsetAndMetadata> old = offsets("late-commit");
+    recreate("late-commit", 1);
+    write("late-commit", 5, 20);
+    admin.alterConsumerGroupOffsets("starling-late-commit", old).all().get();
 
-    try (BridgedRouter router = reading("late", "classic")) {
+    try (BridgedRouter router = reading("late-commit", "classic")) {
       expect(router, 5, 20);
     }
   }
@@ -102,15 +102,15 @@ class RecreatedTopicTest {
 
   @Test
   void aTopicThatIsFirstCreatedWhileTheNodeIsDownIsReadFromItsFirstRecord() throws Exception {
-    try (BridgedRouter router = reading("awaited", "classic")) {
+    try (BridgedRouter router = reading("created-offline", "classic")) {
       await()
           .atMost(SOON)
           .until(() -> router.wrong("kafka_blocked").toString().contains("no topic"));
     }
-    create("awaited", 1);
-    write("awaited", 0, 5);
+    create("created-offline", 1);
+    write("created-offline", 0, 5);
 
-    try (BridgedRouter router = reading("awaited", "classic")) {
+    try (BridgedRouter router = reading("created-offline", "classic")) {
       expect(router, 0, 5);
     }
   }

@@ -95,7 +95,8 @@ public final class TestBroker implements AutoCloseable {
 
   /**
    * A broker that runs as long as the tests do, for all that neither end it nor list its topics. It
-   * also listens as {@code SCRAM}, where clients have to log in.
+   * also listens as {@code SCRAM}, where clients have to log in. Each test needs topic names that
+   * no other test class uses.
    */
   public static synchronized TestBroker shared() {
     TestBroker present = shared;
