@@ -86,10 +86,12 @@ public record Census(
       evidence.retrying(failingRepeatedly > count(Phase.RUNNING) ? KEEPS_FAILING : null);
     }
 
+    /** Only running tasks excuse a wait. Other calls can occupy the workers without end. */
     private boolean isLackOfCapacity(Obstacle obstacle) {
-      return obstacle == Obstacle.WORKERS_BUSY
-          || obstacle == Obstacle.CONCURRENCY
-          || (obstacle == Obstacle.QUEUED && count(Phase.RUNNING) > 0);
+      return count(Phase.RUNNING) > 0
+          && (obstacle == Obstacle.WORKERS_BUSY
+              || obstacle == Obstacle.CONCURRENCY
+              || obstacle == Obstacle.QUEUED);
     }
 
     /** Returns how long the oldest blocked task has been due. */

@@ -51,6 +51,21 @@ class CensusTest {
     }
   }
 
+  @Test
+  void tasksAreBlockedWhileOtherCallsOccupyEveryWorker() {
+    application.isOccupied = true;
+    startTwoTasks(4);
+
+    cluster.time.advance(70_000);
+    assertThat(row().state()).isEqualTo(State.BLOCKED);
+    assertThat(row().problem()).contains(Obstacle.WORKERS_BUSY.message);
+    assertThat(row().blockedMillis()).isGreaterThan(60_000);
+
+    application.isOccupied = false;
+    cluster.time.advance(5_000);
+    assertThat(row().state()).isEqualTo(State.FLOWING);
+  }
+
   private void startTwoTasks(int concurrency) {
     application.policies.put(KEPT, new TaskPolicy(2, DAY, null, concurrency, DAY, null));
     cluster.startNodes(1);

@@ -59,6 +59,9 @@ final class SimulatedApplication implements Application {
   Consumer<Call> worker = _ -> {};
   int capacity = Integer.MAX_VALUE;
 
+  /** Whether calls other than tasks use all capacity. */
+  boolean isOccupied;
+
   List<Call> open() {
     return calls.stream().filter(call -> !call.isOver).toList();
   }
@@ -66,7 +69,7 @@ final class SimulatedApplication implements Application {
   @Override
   public Runnable invoke(Assignment assignment, Consumer<Signal> signals) {
     Call call = new Call(assignment, signals);
-    if (open().size() >= capacity) {
+    if (isOccupied || open().size() >= capacity) {
       call.end(new Signal.Refused(true));
     } else {
       calls.add(call);
