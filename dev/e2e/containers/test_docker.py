@@ -77,7 +77,7 @@ def test_removed_containers_hand_their_events_over_or_leave_them_in_their_volume
 
     scaled_away = unused_volumes()
     assert len(scaled_away) == 1
-    docker.run('docker', 'rm', '--force', 'starling-node-2')  # No hand-over. The recovery follows docs/rare-cases.md.
+    docker.run('docker', 'rm', '--force', 'starling-node-2')  # No hand-over. The recovery follows docs/recovery.md.
     volume, = unused_volumes() - scaled_away
     compose(docker, 'run', '--detach', '--name=rescue', f'--volume={volume}:/data', 'node')
     until(lambda: 'Ready.' in docker.run('docker', 'logs', 'rescue'), 'the rescue node is ready', DEADLINE, pause=1)
@@ -152,6 +152,6 @@ def test_the_data_of_anonymous_volumes_is_recovered_after_down_and_moves_to_name
     for volume in rescuers:
         docker.run('docker', 'exec', f'rescue-{volume}', *starling_command('cluster', 'leave'))
         docker.run('docker', 'rm', '--force', f'rescue-{volume}')
-    shell(docker, example('rare-cases.md', 'backup create move'))
+    shell(docker, example('backups.md', 'backup create move'))
 
     assert 'kept' in on_persistent(docker, 3, 'history', 'read', 'realm1', 'com.orders')

@@ -19,9 +19,9 @@ node:
   name: starling
   # What the node keeps on disk. Relative paths start at the working directory.
   data-dir: data
-  # Identifies the pod or machine. A node that has left its cluster joins again once it changes: docs/rare-cases.md.
+  # Identifies the pod or machine. A node that has left its cluster joins again once it changes: docs/recovery.md.
   # instance: i-0abc123
-  # The id of a removed member that joins again with its data: docs/rare-cases.md.
+  # The id of a removed member that joins again with its data: docs/recovery.md.
   # rejoin: 5e21c7a4-90b3-4c1e-8f6d-2a7b9c0d1e3f
   # Set it to false once the cluster runs, so that empty nodes never start a second one.
   bootstrap: true

@@ -14,7 +14,7 @@ public record DiskSettings(
             fallback = "refuse",
             doc =
                 "What to do if the store is damaged: refuse to start, or continue with"
-                    + " [the data before the damage](rare-cases.md#repair-a-damaged-store).")
+                    + " [the data before the damage](recovery.md#repair-a-damaged-store).")
         OnDamage onDamage,
     @Key(
             bytes = true,

@@ -19,7 +19,7 @@ public record AuthenticationSettings(
             fallback = "false",
             doc =
                 "Enables the method `scram` used by [Autobahn and"
-                    + " Crossbar.io](rare-cases.md#autobahns-scram), which differs from"
+                    + " Crossbar.io](logins.md#autobahns-scram), which differs from"
                     + " `wamp-scram`.")
         boolean autobahnScram,
     @Key(inline = true, doc = "How passwords are hashed.") PasswordSettings passwords,
@@ -38,7 +38,7 @@ public record AuthenticationSettings(
             max = "100000",
             doc =
                 "Guaranteed capacity of the queue of logins that [wait for a password"
-                    + " check](rare-cases.md#serve-many-logins-at-once). The queue can grow"
+                    + " check](logins.md#serve-many-logins-at-once). The queue can grow"
                     + " further, up to `waiting-size`. Users who have logged in from the same"
                     + " address before have a separate queue.")
         int hashingQueue,
@@ -59,13 +59,13 @@ public record AuthenticationSettings(
             doc =
                 "Memory limit for a login queue that grows beyond `hashing-queue` or"
                     + " `signature-queue`. Further clients are [disconnected and"
-                    + " retry](rare-cases.md#temporary-login-failures). A login takes 2 KiB, or"
+                    + " retry](logins.md#temporary-login-failures). A login takes 2 KiB, or"
                     + " more if its HELLO is large.")
         long waitingSize,
     @Key(
             fallback = "true",
             doc =
-                "[Upgrades weak password records](rare-cases.md#password-record-upgrades) when a"
+                "[Upgrades weak password records](logins.md#password-record-upgrades) when a"
                     + " client logs in with a method that sends the plain password.")
         boolean upgradePasswords,
     @Key(

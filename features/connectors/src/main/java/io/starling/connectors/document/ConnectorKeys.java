@@ -50,7 +50,7 @@ public record ConnectorKeys(
     @Key(
             fallback = "true",
             doc =
-                "`false` opens a [new connection](rare-cases.md#services-that-respond-twice)"
+                "`false` opens a [new connection](connectors.md#services-that-respond-twice)"
                     + " for each request.")
         boolean reuseConnections,
     @Key(min = "1", doc = "The list of procedures.") List<Operation> procedures) {

@@ -68,7 +68,7 @@ public record ListenerSettings(
             onlyFor = {"http", "raw-tcp", "raw-unix"},
             doc =
                 "Realm that checks the login of a client whose [HELLO names no"
-                    + " realm](rare-cases.md#assign-a-realm).")
+                    + " realm](logins.md#assign-a-realm).")
         @Nullable String defaultRealm,
     @Key(
             fallback = "[]",

@@ -28,13 +28,13 @@ public record NodeSettings(
             unset = "none",
             doc =
                 "Identifies the pod or machine. A node that has left its cluster [joins"
-                    + " again](rare-cases.md#reuse-a-volume) once this value changes.")
+                    + " again](recovery.md#reuse-a-volume) once this value changes.")
         @Nullable String instance,
     @Key(
             unset = "none",
             doc =
                 "The id of a removed member. The node with that id [joins again with its"
-                    + " data](rare-cases.md#recover-the-data-of-a-removed-node), under a new id.")
+                    + " data](recovery.md#recover-the-data-of-a-removed-node), under a new id.")
         @Nullable String rejoin,
     @Key(
             fallback = "true",
