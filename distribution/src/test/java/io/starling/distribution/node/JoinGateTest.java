@@ -32,6 +32,8 @@ class JoinGateTest {
   private static final String PASSWORD = "open sesame";
   private static final String POSTPONED = "closed without ABORT";
   private static final int MQTT_SERVER_UNAVAILABLE = 3;
+  private static final Map<String, String> HIRED =
+      Map.of("username", "hired", "password", PASSWORD);
 
   private static final String REALMS =
       """
@@ -95,6 +97,24 @@ class JoinGateTest {
     assertThatALateNodeUndoesNothing(() -> start("late").close());
   }
 
+  @Test
+  void aNodeThatServedAloneUnderProtocol9KeepsServingButIsNotReady() throws Exception {
+    Path data;
+    try (TestNode alone = start("alone")) {
+      root(alone).call("starling.user.add", "shop", HIRED).join();
+      data = alone.node().dataDirectory();
+    }
+    Files.writeString(data.resolve("joining"), "");
+    Files.writeString(data.resolve("generation"), "empty\n");
+
+    try (TestNode upgraded = start("alone", "node.bootstrap=false")) {
+      assertThat(login(upgraded, "shop", "hired")).isEqualTo("welcome");
+      root(upgraded).call("starling.user.disable", "shop", "dismissed").join();
+      assertThat(get(upgraded, "admin-http", "/serving").body()).contains("joining");
+      assertThat(data.resolve("joining")).exists();
+    }
+  }
+
   private void assertThatALateNodeUndoesNothing(Executable beforeJoin) throws Throwable {
     try (TestNode founder = start("founder")) {
       root(founder).call("starling.user.disable", "shop", "dismissed").join();
@@ -108,9 +128,8 @@ class JoinGateTest {
   }
 
   private static void changeAtRunTime(WampClient root) {
-    Map<String, String> hired = Map.of("username", "hired", "password", PASSWORD);
-    root.call("starling.user.add", "shop", hired).join();
-    root.call("starling.user.add", MASTER, hired).join();
+    root.call("starling.user.add", "shop", HIRED).join();
+    root.call("starling.user.add", MASTER, HIRED).join();
     root.call("starling.user.delete", "shop", "dismissed").join();
     root.call("starling.bridge.pause", "paused").join();
   }

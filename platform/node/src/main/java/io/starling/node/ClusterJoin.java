@@ -69,8 +69,8 @@ final class ClusterJoin {
           throw new NodeException(refused);
         }
       }
-      boolean hasJoined = gate.isOpen() || existing.isReached(cluster);
-      if (!hasJoined) {
+      boolean hasJoined = gate.hasJoined() || existing.isReached(cluster);
+      if (!hasJoined && !gate.isOpen()) {
         administration.declareProvisionally();
       }
       declare();
@@ -85,16 +85,16 @@ final class ClusterJoin {
             .addKeyValue("waited", DurationText.of(limit))
             .log("data from other nodes did not arrive in time; serving clients without it");
       }
-      gate.open();
+      gate.markJoined();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NodeException("interrupted while waiting for other nodes", e);
     }
   }
 
-  /** Opens the gate if the cluster was reached after the start, and returns whether it is open. */
+  /** Joins a cluster that was reached after the start, and returns whether the node has joined. */
   boolean tryToFinish() {
-    if (gate.isOpen()) {
+    if (gate.hasJoined()) {
       return true;
     }
     if (!existing.isReached(cluster)) {
@@ -103,18 +103,18 @@ final class ClusterJoin {
         || System.nanoTime() - unreachedNanos > limit.toNanos()) {
       try {
         cluster.awaitRoutes(_ -> {}); // This also fetches the retained events.
-        gate.open();
+        gate.markJoined();
         LOG.atInfo().log("this node has joined its cluster");
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }
-    return gate.isOpen();
+    return gate.hasJoined();
   }
 
-  /** Returns why the gate is closed, or null if it is open. */
+  /** Returns why the node has not joined, or null if it has. */
   @Nullable String obstacle() {
-    return gate.isOpen() ? null : existing.advice();
+    return gate.hasJoined() ? null : existing.advice();
   }
 
   /**

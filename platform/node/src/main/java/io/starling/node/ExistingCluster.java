@@ -28,7 +28,10 @@ final class ExistingCluster {
 
   /** Explains the wait to an operator. */
   String advice() {
-    return "this node has an empty data directory, and refuses applications until it reaches "
+    return (disk.isGated()
+            ? "this node has an empty data directory, and refuses applications"
+            : "this node has never joined its cluster, and is not ready")
+        + " until it reaches "
         + (isRequired
             ? "a node with data; to start a new cluster, set node.bootstrap to true"
             : "a node in cluster.join; to start a new cluster, add this node's own address to that"

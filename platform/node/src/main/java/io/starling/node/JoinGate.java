@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
  *   <li>the documents of the configuration are not loaded.
  * </ul>
  *
+ * <p>Older versions served before they had joined. On their disks, the gate is open from the start.
+ *
  * <p>The gate never closes again. Threads: safe for all.
  */
 final class JoinGate {
@@ -39,13 +41,19 @@ final class JoinGate {
 
   private final List<Runnable> deferred = new ArrayList<>();
   private volatile boolean isOpen;
+  private volatile boolean hasJoined;
 
   JoinGate(NewDisk disk) {
-    this.isOpen = !disk.isNew();
+    this.isOpen = !disk.isGated();
+    this.hasJoined = !disk.isNew();
   }
 
   boolean isOpen() {
     return isOpen;
+  }
+
+  boolean hasJoined() {
+    return hasJoined;
   }
 
   /** Runs a step now if the gate is open, and otherwise just before it opens. */
@@ -57,7 +65,7 @@ final class JoinGate {
     }
   }
 
-  synchronized void open() {
+  synchronized void markJoined() {
     for (Runnable step : deferred) {
       try {
         step.run();
@@ -69,6 +77,7 @@ final class JoinGate {
     }
     deferred.clear();
     isOpen = true;
+    hasJoined = true;
   }
 
   /** Applies the gate to the routes of a client listener. */

@@ -1,5 +1,7 @@
 package io.starling.node;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.OwnGeneration;
 import io.starling.node.config.NodeSettings;
@@ -20,9 +22,13 @@ import java.nio.file.Path;
  */
 final class NewDisk {
 
+  /** The marker's content. Versions without a {@link JoinGate} leave the marker empty. */
+  private static final String GATED = "gated\n";
+
   private final Path marker;
   private final Path aloneMarker;
   private final OwnGeneration generation;
+  private final boolean isGated;
   private volatile boolean isNew;
   private volatile boolean hasMetMember;
 
@@ -34,9 +40,10 @@ final class NewDisk {
       if (!isClustered) {
         Files.deleteIfExists(marker);
       } else if (!Files.exists(data.resolve("store"))) {
-        SmallFile.write(marker, new byte[0]);
+        SmallFile.write(marker, GATED.getBytes(US_ASCII));
         SmallFile.write(aloneMarker, new byte[0]);
       }
+      this.isGated = Files.exists(marker) && Files.size(marker) > 0;
       this.generation = openGeneration(data, Files.exists(marker));
     } catch (IOException failure) {
       throw new NodeException(
@@ -69,6 +76,11 @@ final class NewDisk {
   /** Returns whether this node started empty, and must not start a new cluster. */
   boolean needsExistingCluster(NodeSettings settings) {
     return isNew && !settings.bootstrap();
+  }
+
+  /** Returns whether the disk was new at the start, and no older version has served from it. */
+  boolean isGated() {
+    return isGated;
   }
 
   boolean hasMetMember() {

@@ -344,7 +344,7 @@ public final class Node {
     return new CheckedArchive(
         new CombinedArchive(storedData.archives()),
         storedData::report,
-        gate::isOpen,
+        gate::hasJoined,
         readiness::isBehind,
         administration.masterRealm());
   }

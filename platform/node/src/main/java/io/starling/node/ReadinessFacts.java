@@ -18,7 +18,7 @@ record ReadinessFacts(
 
   @Override
   public boolean hasReachedCluster() {
-    return (cluster == null || cluster.isReady()) && gate.isOpen();
+    return (cluster == null || cluster.isReady()) && gate.hasJoined();
   }
 
   @Override
