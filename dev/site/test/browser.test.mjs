@@ -58,6 +58,11 @@ test('the address of a merged page leads to its section', () =>
     assert.equal(page.url(), `${BASE}consumers.html#dead-letters`)
   }))
 
+test('an anchor of a split page leads to the page that has its section', () =>
+  visit('rare-cases.html#generations', 1280, async (page) => {
+    assert.equal(page.url(), `${BASE}backups.html#generations`)
+  }))
+
 test('a diagram keeps its size on a phone', () =>
   visit('concepts.html', 375, async (page) => {
     assert.equal((await page.getByAltText('Diagram').boundingBox()).width, 690)
