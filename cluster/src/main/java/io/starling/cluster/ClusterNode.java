@@ -116,6 +116,11 @@ public final class ClusterNode implements AutoCloseable {
     ids.keepTo(kept);
   }
 
+  /** Returns 32 secret random bytes, which are the same on nodes that start a cluster together. */
+  public byte[] foundingSecret() {
+    return ids.unusedKey();
+  }
+
   /** Returns the other nodes, for the router's ports. */
   public RemoteRoutes routes() {
     return routes;

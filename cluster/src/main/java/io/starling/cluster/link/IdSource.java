@@ -26,6 +26,7 @@ public final class IdSource {
   private final UUID self;
   private final RandomGenerator random;
   private Octets key;
+  private Octets unusedKey;
   private UUID origin;
   private boolean keyInUse;
   private boolean keyAsked;
@@ -47,6 +48,7 @@ public final class IdSource {
     this.random = random;
     this.origin = self;
     this.key = Octets.random(KEY_BYTES, random);
+    this.unusedKey = key;
     drawn = random.nextInt(RemoteRoutes.TAGS);
   }
 
@@ -70,6 +72,11 @@ public final class IdSource {
       version++;
     }
     return key.bytes();
+  }
+
+  /** Returns the random key that the linked nodes agreed on before any of them made an id. */
+  public synchronized byte[] unusedKey() {
+    return unusedKey.bytes();
   }
 
   /** Returns the tag for the router, which does not change any more. */
@@ -111,6 +118,9 @@ public final class IdSource {
       origin = theirs.origin();
       key = theirs.key();
       keyInUse = theirs.keyInUse();
+      if (!keyInUse) {
+        unusedKey = key;
+      }
       version++;
     }
     if (theirs.tag() == drawn && tag < 0 && (theirs.tagInUse() || self.compareTo(node) > 0)) {

@@ -30,6 +30,16 @@ class ClusterReadinessTest {
   }
 
   @Test
+  void aNodeThatWaitedBeforeItsClusterExistedTakesItsLoginSecret() {
+    run("early");
+  }
+
+  @Test
+  void emptyNodesThatStartTogetherAgreeOnTheirKeys() {
+    run("together");
+  }
+
+  @Test
   void aRestoredNodeStartsItsClusterEvenIfItMayNotBootstrap() {
     run("restore");
   }

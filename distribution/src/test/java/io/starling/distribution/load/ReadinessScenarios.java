@@ -6,10 +6,14 @@ import io.starling.node.NodeInternals;
 import io.starling.simulator.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The scenarios of {@link ClusterReadinessTest}. */
 public final class ReadinessScenarios implements Callable<Void> {
@@ -30,6 +34,8 @@ public final class ReadinessScenarios implements Callable<Void> {
       case "full" -> fullDisk();
       case "dead" -> deadMember();
       case "clock" -> slowClock();
+      case "early" -> earlyNode();
+      case "together" -> together();
       case "restore" -> restore();
       default -> throw new IllegalArgumentException(scenario);
     }
@@ -80,16 +86,56 @@ public final class ReadinessScenarios implements Callable<Void> {
 
   private void slowClock() throws Exception {
     start(1);
-    Host first = fleet.hosts.getFirst();
-    byte[] key = NodeInternals.derivedKey(first.node());
-    Host empty = Host.member(folder, 1, 0).with("bootstrap: false");
+    Host empty = Host.member(folder, 1, 0);
     empty.skewClock(Duration.ofMinutes(-10));
+    assertTakesLoginSecret(empty);
+  }
+
+  private void earlyNode() throws Exception {
+    Host early = Host.member(folder, 1, 0);
+    early.start();
+    early.kill();
+    start(1);
+    assertTakesLoginSecret(early);
+  }
+
+  private void assertTakesLoginSecret(Host empty) throws Exception {
+    Host first = fleet.hosts.getFirst();
+    String key = derivedKey(first);
 
     items.writeAt(fleet.start(empty)); // It serves at once.
     fleet.awaitReady(empty);
 
-    assertThat(NodeInternals.derivedKey(first.node())).isEqualTo(key);
-    assertThat(NodeInternals.derivedKey(empty.node())).isEqualTo(key);
+    assertThat(derivedKey(first)).isEqualTo(key);
+    assertThat(derivedKey(empty)).isEqualTo(key);
+  }
+
+  private void together() throws Exception {
+    fleet = new Fleet(folder, 0, new Random());
+    Set<String> keys = ConcurrentHashMap.newKeySet();
+    List<Thread> starts = new ArrayList<>();
+    for (int number = 0; number < 3; number++) {
+      Host host = Host.member(folder, number, 0, 1, 2);
+      starts.add(Thread.ofVirtual().start(() -> keys.add(derivedKey(fleet.start(host)))));
+    }
+    for (Thread start : starts) {
+      start.join();
+    }
+    items = new StoredItems(fleet.cluster, EnumSet.of(ItemKind.STORE));
+    for (Host host : fleet.hosts) {
+      fleet.awaitReady(host);
+      items.writeAt(host);
+      keys.add(derivedKey(host));
+    }
+
+    assertThat(fleet.hosts).hasSize(3);
+    assertThat(keys).hasSize(1);
+    Thread.sleep(Duration.ofSeconds(10));
+    assertThat(fleet.alarms()).noneMatch(alarm -> alarm.startsWith("ids_differ"));
+  }
+
+  private static String derivedKey(Host host) {
+    return HexFormat.of().formatHex(NodeInternals.derivedKey(host.node()));
   }
 
   /** A supervisor has started the nodes on empty disks before the operator loads the backup. */

@@ -131,9 +131,7 @@ final class Administration implements AutoCloseable {
     this.secrets = new DurableSecrets(durable);
     this.revoked = new RevokedTokens(secrets, Clock.systemUTC());
     this.loginSecret =
-        disk.needsExistingCluster(configuration.node())
-            ? LoginSecret.following(secrets)
-            : LoginSecretFile.moveTo(secrets, data);
+        disk.isGated() ? LoginSecret.following(secrets) : LoginSecretFile.moveTo(secrets, data);
     this.tickets = Wiring.tickets(security, directory, secrets, Clock.systemUTC());
     revoked.follow(tickets.keys());
     tickets.follow(revoked);

@@ -70,7 +70,9 @@ final class ClusterJoin {
         }
       }
       boolean hasJoined = gate.hasJoined() || existing.isReached(cluster);
-      if (!hasJoined && !gate.isOpen()) {
+      if (hasJoined) {
+        ensureLoginSecret();
+      } else if (!gate.isOpen()) {
         administration.declareProvisionally();
       }
       declare();
@@ -101,6 +103,7 @@ final class ClusterJoin {
       unreachedNanos = System.nanoTime();
     } else if (cluster.routes().outOfReach().isEmpty()
         || System.nanoTime() - unreachedNanos > limit.toNanos()) {
+      ensureLoginSecret();
       try {
         cluster.awaitRoutes(_ -> {}); // This also fetches the retained events.
         gate.markJoined();
@@ -126,6 +129,13 @@ final class ClusterJoin {
     if (conflict != null && (disk.isNew() || cluster.routes().nodes().isEmpty())) {
       throw new NodeException(conflict);
     }
+  }
+
+  /**
+   * Only a new cluster lacks the secret. Its nodes can store it concurrently, so they must agree.
+   */
+  private void ensureLoginSecret() {
+    administration.loginSecret().storeIfAbsent(administration.secrets(), cluster::foundingSecret);
   }
 
   private void declare() {

@@ -28,7 +28,6 @@ final class ClusterWiring {
       Administration kept,
       Path data,
       OwnGeneration generation,
-      JoinGate gate,
       Lockouts lockouts,
       MemberListener listener,
       String version) {
@@ -50,12 +49,8 @@ final class ClusterWiring {
             listener,
             replicator);
     LoginSecret secret = kept.loginSecret();
-    node.keepIdsTo(
-        () -> {
-          // An administrator's session must not commit a waiting node to a key of its own.
-          boolean isUnknown = !gate.isOpen() && (!secret.isStored() || node.isStranded());
-          return isUnknown ? new byte[0] : secret.hmac("ids");
-        });
+    // An administrator's session must not commit a waiting node to a key of its own.
+    node.keepIdsTo(() -> secret.isStored() ? secret.hmac("ids") : new byte[0]);
     return node;
   }
 

@@ -20,7 +20,7 @@ final class ExistingCluster {
   private final NodeReports reports;
 
   ExistingCluster(NodeSettings settings, NewDisk disk, NodeReports reports) {
-    this.isRequired = disk.needsExistingCluster(settings);
+    this.isRequired = disk.isNew() && !settings.bootstrap();
     this.disk = disk;
     this.reports = reports;
     reports.addQuery(HAS_DATA, _ -> !disk.isNew());

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.OwnGeneration;
-import io.starling.node.config.NodeSettings;
 import io.starling.node.host.GenerationFile;
 import io.starling.node.host.NodeException;
 import io.starling.settings.FileTrouble;
@@ -71,11 +70,6 @@ final class NewDisk {
 
   boolean isNew() {
     return isNew;
-  }
-
-  /** Returns whether this node started empty, and must not start a new cluster. */
-  boolean needsExistingCluster(NodeSettings settings) {
-    return isNew && !settings.bootstrap();
   }
 
   /** Returns whether the disk was new at the start, and no older version has served from it. */

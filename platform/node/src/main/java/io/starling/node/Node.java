@@ -193,7 +193,6 @@ public final class Node {
                 administration,
                 data.path(),
                 newDisk.generation(),
-                gate,
                 logins.authenticator().lockouts(),
                 news,
                 version);

@@ -57,7 +57,13 @@ public final class LoginSecret {
    */
   public static LoginSecret in(SecretStore secrets, Supplier<byte[]> made) {
     LoginSecret secret = following(secrets);
-    if (!secret.isStored) {
+    secret.storeIfAbsent(secrets, made);
+    return secret;
+  }
+
+  /** Stores a first secret, unless the store that this one follows has one. */
+  public void storeIfAbsent(SecretStore secrets, Supplier<byte[]> made) {
+    if (!isStored) {
       String text = JSONObjectUtils.toJSONString(Map.of(KIND, encode(made.get())));
       secrets.change(
           writing -> {
@@ -65,12 +71,11 @@ public final class LoginSecret {
             return true;
           });
     }
-    return secret;
   }
 
   /**
    * Returns the stored secret, which is random until the store has one. It stores none, because the
-   * earlier of two secrets wins, and a slow clock would replace the cluster's.
+   * earlier of two secrets wins, and an early start or a slow clock would replace the cluster's.
    */
   public static LoginSecret following(SecretStore secrets) {
     LoginSecret secret = new LoginSecret(RandomBytes.of(BYTES));

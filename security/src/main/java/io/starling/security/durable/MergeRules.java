@@ -45,7 +45,7 @@ public final class MergeRules implements Conflicts {
   }
 
   /**
-   * Every node with an empty disk draws a login secret. Written again, it would overwrite the
+   * An empty node that starts a cluster draws a login secret. Written again, it would overwrite the
    * cluster's secret instead of losing to it, and change every key that is derived from that.
    */
   @Override
