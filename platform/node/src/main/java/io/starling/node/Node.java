@@ -301,8 +301,13 @@ public final class Node {
     return storedData.isStarted() && !storedData.isRebuilding();
   }
 
+  /** Returns whether this node refuses applications, because it has yet to join its cluster. */
+  public boolean isWaiting() {
+    return !gate.isOpen();
+  }
+
   boolean isFenced() {
-    return !gate.isOpen() || news.isFenced();
+    return isWaiting() || news.isFenced();
   }
 
   private boolean isLinkedTo(UUID member) {

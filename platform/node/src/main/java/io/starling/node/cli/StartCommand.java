@@ -18,6 +18,7 @@ import io.starling.settings.ConfigException;
 import io.starling.store.StoreException;
 import java.nio.file.Path;
 import java.security.Security;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -147,13 +148,14 @@ final class StartCommand implements Callable<Integer> {
   }
 
   private void tell(EffectiveConfiguration effective, Node started) {
-    Banner.lines(
-            effective,
-            started.listeners(),
-            started.dataDirectory(),
-            started.clientRealms(),
-            started.bootstrapToken(),
-            Version.number())
-        .forEach(terminal::print);
+    Map<String, List<String>> listeners = started.listeners();
+    Path data = started.dataDirectory();
+    String token = started.bootstrapToken();
+    String version = Version.number();
+    List<String> lines =
+        started.isWaiting()
+            ? Banner.whileWaiting(effective, listeners, data, token != null, version)
+            : Banner.lines(effective, listeners, data, started.clientRealms(), token, version);
+    lines.forEach(terminal::print);
   }
 }

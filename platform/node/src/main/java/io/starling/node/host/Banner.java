@@ -40,6 +40,39 @@ public final class Banner {
       Map<String, Boolean> realms,
       @Nullable String bootstrapToken,
       String version) {
+    FirstUser firstUser = effective.firstUser();
+    List<String> access =
+        new ArrayList<>(
+            firstUser == null
+                ? realms(realms)
+                : firstUser(firstUser, dataDirectory.resolve(FirstPassword.FILE)));
+    if (bootstrapToken != null) {
+      access.addAll(bootstrap(effective, dataDirectory, bootstrapToken));
+    }
+    return around(access, effective, listeners, dataDirectory, version);
+  }
+
+  /** Returns the lines of a node that does not know its cluster's realms or administrators yet. */
+  public static List<String> whileWaiting(
+      EffectiveConfiguration effective,
+      Map<String, List<String>> listeners,
+      Path dataDirectory,
+      boolean hasBootstrapToken,
+      String version) {
+    List<String> access = new ArrayList<>();
+    access.add("WAITING: this empty node refuses applications until it has joined its cluster.");
+    if (hasBootstrapToken) {
+      access.addAll(bootstrapFile("Inspect", effective, dataDirectory));
+    }
+    return around(access, effective, listeners, dataDirectory, version);
+  }
+
+  private static List<String> around(
+      List<String> access,
+      EffectiveConfiguration effective,
+      Map<String, List<String>> listeners,
+      Path dataDirectory,
+      String version) {
     Configuration configuration = effective.configuration();
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -65,14 +98,7 @@ public final class Banner {
         });
     lines.add("  " + pad(DATA, width) + "  " + dataDirectory);
     lines.add("");
-    FirstUser firstUser = effective.firstUser();
-    lines.addAll(
-        firstUser == null
-            ? realms(realms)
-            : firstUser(firstUser, dataDirectory.resolve(FirstPassword.FILE)));
-    if (bootstrapToken != null) {
-      lines.addAll(bootstrap(effective, dataDirectory, bootstrapToken));
-    }
+    lines.addAll(access);
     if (ConsoleFiles.areThere()) {
       consoleUrl(effective, listeners).ifPresent(url -> lines.add("The console is at " + url));
     }
@@ -121,10 +147,9 @@ public final class Banner {
   private static List<String> bootstrap(
       EffectiveConfiguration effective, Path dataDirectory, String token) {
     String realm = effective.configuration().security().masterRealm();
-    String who = "the user " + Bootstrap.USER + " of the realm " + realm;
     Path file = dataDirectory.resolve(Bootstrap.FILE);
     if (effective.developmentMode()) {
-      return List.of("Administer it as " + who + "; the password is in", "  " + file);
+      return bootstrapFile("Administer", effective, dataDirectory);
     }
     return List.of(
         "This node has no administrator yet. Until a user in the group 'administrators' of the",
@@ -135,6 +160,15 @@ public final class Banner {
             + " can log in there with the one-time password",
         "  " + token,
         "The password is also in " + file + ".");
+  }
+
+  private static List<String> bootstrapFile(
+      String verb, EffectiveConfiguration effective, Path dataDirectory) {
+    String realm = effective.configuration().security().masterRealm();
+    String who = "the user " + Bootstrap.USER + " of the realm " + realm;
+    return List.of(
+        verb + " it as " + who + "; the password is in",
+        "  " + dataDirectory.resolve(Bootstrap.FILE));
   }
 
   private static List<String> realms(Map<String, Boolean> realms) {

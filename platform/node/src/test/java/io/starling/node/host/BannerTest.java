@@ -16,6 +16,19 @@ import org.junit.jupiter.api.Test;
 
 class BannerTest {
   @Test
+  void aWaitingNodeClaimsNothingAboutRealmsOrAdministrators() {
+    EffectiveConfiguration effective = Configurations.load(ConfigurationSources.none());
+
+    assertThat(Banner.whileWaiting(effective, Map.of(), Path.of("/d"), true, "1.0"))
+        .endsWith(
+            "",
+            "WAITING: this empty node refuses applications until it has joined its cluster.",
+            "Inspect it as the user bootstrap of the realm starling.master; the password is in",
+            "  /d/bootstrap-token",
+            "Ready. Stop with Ctrl-C.");
+  }
+
+  @Test
   void developmentModeTellsWhereToConnectAndWhoMay() {
     Map<String, List<String>> listeners = new LinkedHashMap<>();
     listeners.put("http", List.of("127.0.0.1:18080"));
