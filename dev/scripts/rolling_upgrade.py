@@ -1,5 +1,6 @@
 """Upgrades a cluster of five nodes one by one, and rolls it back to the earlier data. Clients of all nodes call each other and publish
 events and durable events, and an administrator adds users. After each step, it checks durable events that exclude a session.
+After the first step, an old and a new node edit the same grants.
 
     dev/run rolling-upgrade OLD_TREE NEW_TREE [ROUNDS]
 
@@ -23,6 +24,7 @@ from e2e.python import asyncio_session as autobahn  # before anything else of Au
 from e2e.python import peer as peers
 from e2e.cluster.all_pairs import DURABLE_TOPIC, AllPairs
 from autobahn.wamp.exception import ApplicationError
+from e2e.cluster.edited_grants import check_edited_grants
 from e2e.cluster.excluded_sessions import EXCLUDING_TOPIC, check_excluded_sessions
 from e2e.cluster.nodes import Home, HomeNode, cluster_port
 from e2e.python.peer import Peer
@@ -135,6 +137,8 @@ async def replace_all(nodes, number, name, change, orders):
         users.add(user)
         addresses = {each.name: each.address('http') for each in nodes}
         await asyncio.to_thread(check_excluded_sessions, addresses, [each.name for each in nodes if each.is_upgraded()])
+        if node is nodes[0] and node.is_upgraded():
+            await asyncio.to_thread(check_edited_grants, nodes, f'com.example.granted{number}')
         print(f'round {number}: node {node.name} {name}; {rounds} calls and events between each pair of the others', flush=True)
     return users
 
