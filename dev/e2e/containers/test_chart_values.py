@@ -1,6 +1,8 @@
 """The values that users know from other Helm charts, and the chart as a subchart."""
 
+import json
 import pathlib
+import re
 import shutil
 from typing import Any
 
@@ -85,6 +87,34 @@ def test_the_names_of_a_subchart(parent: pathlib.Path, value: str, name: str | N
     assert made.returncode == 0, made.stderr
     names = {each['metadata']['name'] for each in yaml.safe_load_all(made.stdout) if each}
     assert names == {name + suffix for suffix in ('', '-nodes', '-config', '-cluster', '-realms') if name}
+
+
+def deploy(parent: pathlib.Path, present: dict[tuple[str, str], Any]) -> dict[tuple[str, str], Any]:
+    """Renders the subchart as if Helm could look up the present Services."""
+    chart = parent / 'charts/starling'
+    services = {name: each for (kind, name), each in present.items() if kind == 'Service'}
+    (chart / 'services.json').write_text(json.dumps({**services, '': {'items': list(services.values())}}))
+    helpers = chart / 'templates/_helpers.tpl'
+    helpers.write_text(re.sub(r'lookup "v1" "Service" \S+', 'get (.Files.Get "services.json" | fromJson)', helpers.read_text()))
+    made = helm('template', 'shop', parent, '--set=starling.ingress.enabled=true,starling.ingress.host=example.com')
+    assert made.returncode == 0, made.stderr
+    return {(each['kind'], each['metadata']['name']): each for each in yaml.safe_load_all(made.stdout) if each}
+
+
+def test_a_new_subchart_leaves_the_service_name_to_its_parent(parent: pathlib.Path) -> None:
+    installed = deploy(parent, {})
+
+    assert {kind for kind, name in installed if name == 'shop'} == {'StatefulSet'}
+    [path] = installed['Ingress', 'shop-starling']['spec']['rules'][0]['http']['paths']
+    assert ('Service', path['backend']['service']['name']) in installed
+    assert deploy(parent, installed).keys() == installed.keys()
+
+
+def test_an_existing_subchart_keeps_its_names(parent: pathlib.Path) -> None:
+    upgraded = deploy(parent, {('Service', 'shop-nodes'): {'metadata': {'name': 'shop-nodes'}}})
+
+    assert 'shop-starling' not in {name for _, name in upgraded}
+    assert deploy(parent, upgraded).keys() == upgraded.keys()
 
 
 def test_an_upgrade_with_reused_values_changes_nothing(tmp_path: pathlib.Path) -> None:

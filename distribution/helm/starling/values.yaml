@@ -1,7 +1,7 @@
 # For `condition: starling.enabled` in a parent chart. This chart does not read it.
 enabled: true
 # Objects are named after the release. nameOverride is appended to that name, and fullnameOverride replaces it. Set one of them
-# in a subchart. Do not change them later, because nodes with a new name get new, empty volumes.
+# in a subchart that Argo CD renders. Do not change them later, because nodes with a new name get new, empty volumes.
 nameOverride: ""
 fullnameOverride: ""
 # Labels for the chart's objects and pods.

@@ -3,6 +3,23 @@
 {{ .Values.fullnameOverride | default (list .Release.Name .Values.nameOverride | compact | join "-") | trunc 40 | trimSuffix "-" }}
 {{- end }}
 
+{{/*
+The name of the client Service, and of the other stateless objects that a parent chart can also have. A new subchart appends
+its own name, and records the result on the headless Service. Without access to Kubernetes, a release counts as an existing one.
+*/}}
+{{- define "starling.serviceName" -}}
+{{- $name := include "starling.name" . }}
+{{- if and (contains "/charts/" .Template.BasePath) (not .Values.nameOverride) (not .Values.fullnameOverride) }}
+{{- $present := lookup "v1" "Service" .Release.Namespace (printf "%s-nodes" $name) }}
+{{- if $present }}
+{{- $name = dig "metadata" "annotations" "starling/service-name" $name $present }}
+{{- else if lookup "v1" "Service" .Release.Namespace "" }}
+{{- $name = printf "%s-%s" $name (kebabcase .Chart.Name) | trunc 63 | trimSuffix "-" }}
+{{- end }}
+{{- end }}
+{{- $name }}
+{{- end }}
+
 {{- define "starling.selector" -}}
 app.kubernetes.io/name: {{ .Values.nameOverride | default .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name }}
@@ -24,7 +41,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- end }}
 
 {{- define "starling.serviceAccount" -}}
-{{ .Values.serviceAccount.name | default (dig "create" true .Values.serviceAccount | ternary (include "starling.name" .) "default") }}
+{{ .Values.serviceAccount.name | default (dig "create" true .Values.serviceAccount | ternary (include "starling.serviceName" .) "default") }}
 {{- end }}
 
 {{/*

@@ -2,7 +2,7 @@
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ include "starling.name" . }}
+  name: {{ include "starling.serviceName" . }}
   labels: {{- include "starling.labels" . | nindent 4 }}
   {{- with .Values.ingress.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
@@ -21,5 +21,5 @@ spec:
         paths:
           - path: /
             pathType: Prefix
-            backend: {service: {name: {{ include "starling.name" . }}, port: {name: http}}}
+            backend: {service: {name: {{ include "starling.serviceName" . }}, port: {name: http}}}
 {{- end }}

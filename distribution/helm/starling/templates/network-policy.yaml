@@ -3,7 +3,7 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ include "starling.name" . }}
+  name: {{ include "starling.serviceName" . }}
   labels: {{- include "starling.labels" . | nindent 4 }}
 spec:
   podSelector:

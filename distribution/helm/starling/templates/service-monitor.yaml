@@ -2,7 +2,7 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ include "starling.name" . }}
+  name: {{ include "starling.serviceName" . }}
   labels:
     {{- include "starling.labels" . | nindent 4 }}
     {{- with .Values.serviceMonitor.labels }}

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "starling.name" . }}
+  name: {{ include "starling.serviceName" . }}
   labels: {{- include "starling.labels" . | nindent 4 }}
   {{- with .Values.service.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
@@ -28,6 +28,9 @@ metadata:
   labels:
     {{- include "starling.labels" . | nindent 4 }}
     app.kubernetes.io/component: nodes
+  {{- if ne (include "starling.serviceName" .) (include "starling.name" .) }}
+  annotations: {starling/service-name: {{ include "starling.serviceName" . }}}
+  {{- end }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
