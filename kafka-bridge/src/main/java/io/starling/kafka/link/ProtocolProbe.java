@@ -14,15 +14,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Checks that a connection without TLS leads to Kafka. The library takes the first four bytes of
- * any answer as a size, and allocates it without a limit (KAFKA-4090). A TLS alert reads as 336
- * MiB, and an HTTP response as over 1 GiB.
+ * Checks that a connection leads to Kafka. The library takes the first four bytes of any answer as
+ * a size, and allocates it without a limit (KAFKA-4090). A TLS alert reads as 336 MiB, and an HTTP
+ * response as over 1 GiB.
  *
  * <p>Threads: safe for all.
  */
@@ -34,21 +39,16 @@ final class ProtocolProbe {
 
   private static final int ANSWER_SIZE_MAX = 1 << 20;
   private static final int ANSWER_MILLIS = 2_000;
+  private static final int TLS_ANSWER_MILLIS = 5_000;
   private static final int TLS_ALERT = 0x15;
 
-  private final List<Callable<Answer>> requests;
-  private volatile boolean isNeeded;
+  private final Map<String, String> properties;
+  private volatile boolean isNeeded = true;
 
   private record Answer(String broker, int size) {}
 
   ProtocolProbe(Map<String, String> properties) {
-    String brokers = properties.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "");
-    String protocol = properties.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "");
-    requests =
-        Stream.of(brokers.split(",", -1))
-            .<Callable<Answer>>map(broker -> () -> ask(broker.strip()))
-            .toList();
-    isNeeded = !protocol.endsWith("SSL");
+    this.properties = Map.copyOf(properties);
   }
 
   /**
@@ -62,10 +62,18 @@ final class ProtocolProbe {
     }
     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     try {
-      requireKafka(threads.invokeAny(requests, ANSWER_MILLIS, TimeUnit.MILLISECONDS));
+      String protocol = properties.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "");
+      String brokers = properties.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "");
+      boolean hasTls = protocol.endsWith("SSL");
+      List<Callable<Answer>> requests =
+          Stream.of(brokers.split(",", -1))
+              .<Callable<Answer>>map(broker -> () -> ask(broker.strip(), hasTls))
+              .toList();
+      int millis = hasTls ? TLS_ANSWER_MILLIS : ANSWER_MILLIS;
+      requireKafka(threads.invokeAny(requests, millis, TimeUnit.MILLISECONDS));
       isNeeded = false;
     } catch (ExecutionException | TimeoutException _) {
-      // The library reports outages and invalid addresses.
+      // The library reports outages, invalid addresses and TLS failures.
     } catch (InterruptedException e) {
       throw new InterruptException(e);
     } finally {
@@ -74,11 +82,27 @@ final class ProtocolProbe {
   }
 
   /** Needs no timeouts, because canceling its virtual thread closes the socket. */
-  private static Answer ask(String broker) throws IOException {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(Utils.getHost(broker), Utils.getPort(broker)));
+  private Answer ask(String broker, boolean hasTls) throws IOException {
+    String host = Utils.getHost(broker);
+    try (Socket socket = hasTls ? tlsSocket(host) : new Socket()) {
+      socket.connect(new InetSocketAddress(host, Utils.getPort(broker)));
       socket.getOutputStream().write(API_VERSIONS);
       return new Answer(broker, new DataInputStream(socket.getInputStream()).readInt());
+    }
+  }
+
+  /** Returns an unconnected socket with the library's certificates and TLS settings. */
+  private Socket tlsSocket(String host) throws IOException {
+    AbstractConfig config =
+        new AbstractConfig(new ConfigDef().withClientSslSupport(), properties, false);
+    try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
+      factory.configure(config.values());
+      String identification =
+          config.getString(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
+      SSLSocket socket = (SSLSocket) factory.sslContext().getSocketFactory().createSocket();
+      socket.setSSLParameters(
+          factory.createClientSslEngine(host, -1, identification).getSSLParameters());
+      return socket;
     }
   }
 

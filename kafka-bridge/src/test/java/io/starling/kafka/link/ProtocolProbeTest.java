@@ -8,12 +8,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,7 +27,8 @@ class ProtocolProbeTest {
   private static final String HTTP = "48545450";
   private static final String KAFKA = "00000100";
 
-  private final ServerSocket server;
+  private ServerSocket server;
+  private final Map<String, String> properties = new HashMap<>();
   private final AtomicInteger requests = new AtomicInteger();
   private volatile String answer = "";
 
@@ -66,18 +70,28 @@ class ProtocolProbeTest {
   }
 
   @Test
-  void aConnectionWithTlsIsNotProbed() throws Exception {
+  void aPortBehindTlsIsProbedToo(@TempDir Path folder) throws Exception {
+    server.close();
+    server =
+        TestCertificate.create(folder)
+            .getServerSocketFactory()
+            .createServerSocket(0, 0, server.getInetAddress());
+    properties.put("ssl.truststore.type", "PEM");
+    properties.put("ssl.truststore.location", folder.resolve("ca.pem").toString());
+    answer = HTTP;
     try (Connection connection = connect("SSL")) {
+      assertThatThrownBy(() -> TestConnections.consumer(connection))
+          .hasMessageContaining("is not a Kafka broker");
+      answer = KAFKA;
       TestConnections.consumer(connection).close();
     }
-    assertThat(requests).hasValue(0);
   }
 
   private Connection connect(String protocol) {
     Thread.ofPlatform().daemon().start(this::serve);
-    String address = "127.0.0.1:" + server.getLocalPort();
-    return TestConnections.of(
-        "main", "n1", Map.of("bootstrap.servers", address, "security.protocol", protocol));
+    properties.put("bootstrap.servers", "127.0.0.1:" + server.getLocalPort());
+    properties.put("security.protocol", protocol);
+    return TestConnections.of("main", "n1", properties);
   }
 
   private void serve() {

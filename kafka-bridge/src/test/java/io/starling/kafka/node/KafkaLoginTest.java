@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.starling.kafka.TestBroker;
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.KafkaSettings;
+import io.starling.kafka.link.TestCertificate;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.Losses;
@@ -22,12 +23,10 @@ import io.starling.store.log.JournalKeys;
 import io.starling.testing.LongTier;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
@@ -51,7 +50,7 @@ class KafkaLoginTest {
 
   @BeforeAll
   static void start() throws Exception {
-    makeCertificate();
+    TestCertificate.create(directory);
     String quoted = PASSWORD.replace("\\", "\\\\").replace("\"", "\\\"");
     broker =
         new TestBroker(
@@ -122,38 +121,6 @@ class KafkaLoginTest {
         + '.'
         + base64(claims).replace("=", "")
         + '.';
-  }
-
-  private static void makeCertificate() throws Exception {
-    Path store = directory.resolve("keys.p12");
-    Process made =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=kafka",
-                "-ext",
-                "san=ip:127.0.0.1",
-                "-keystore",
-                store.toString(),
-                "-storepass",
-                "secret",
-                "-alias",
-                "kafka")
-            .inheritIO()
-            .start();
-    assertThat(made.waitFor()).isZero();
-    KeyStore keys = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(store)) {
-      keys.load(in, "secret".toCharArray());
-    }
-    Files.writeString(
-        directory.resolve("ca.pem"),
-        "-----BEGIN CERTIFICATE-----\n"
-            + Base64.getMimeEncoder().encodeToString(keys.getCertificate("kafka").getEncoded())
-            + "\n-----END CERTIFICATE-----\n");
   }
 
   @AfterAll
