@@ -82,6 +82,7 @@ public final class AdminProcedure {
   private boolean actsAsUsers;
   private boolean isHarmless;
   private boolean needsNamedRealm;
+  private boolean isExternal;
   private List<String> pageKeys = List.of();
 
   private AdminProcedure(String name, Scope scope, Work work, Argument... arguments) {
@@ -267,6 +268,19 @@ public final class AdminProcedure {
     boolean onlyReads =
         paths.isEmpty() ? !changes() : paths.stream().allMatch(path -> path.method().equals("GET"));
     return !onlyReads && !isHarmless;
+  }
+
+  /**
+   * Says that it waits for another system. Its large calls then bypass the few threads that read
+   * all realms' large documents.
+   */
+  public AdminProcedure external() {
+    isExternal = true;
+    return this;
+  }
+
+  boolean isExternal() {
+    return isExternal;
   }
 
   /** Says that it returns payloads, so callers also need the grant to see those. */

@@ -349,7 +349,7 @@ public final class AdminProcedures implements Services {
 
   private void begin(Named named, ServiceCall call) {
     context.uploads().begins(call.session());
-    if (call.isLong()) {
+    if (call.isLong() && !named.procedure.isExternal()) {
       documents.run(
           false,
           call.realm(),

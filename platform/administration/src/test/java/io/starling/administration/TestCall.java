@@ -24,6 +24,7 @@ public final class TestCall implements ServiceCall {
   private final Map<String, @Nullable Object> remarks = new HashMap<>();
   private long answerSizeMax = Long.MAX_VALUE;
   private long session = 1;
+  private boolean isLong;
 
   /** A call by a user of a realm, or an anonymous client. */
   public TestCall(
@@ -70,6 +71,17 @@ public final class TestCall implements ServiceCall {
   TestCall taking(long bytes) {
     answerSizeMax = bytes;
     return this;
+  }
+
+  /** Makes the arguments count as large. */
+  public TestCall large() {
+    isLong = true;
+    return this;
+  }
+
+  @Override
+  public boolean isLong() {
+    return isLong;
   }
 
   /** The one answer: a result, or {@code error: text}. */

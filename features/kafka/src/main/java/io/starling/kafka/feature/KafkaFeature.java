@@ -160,6 +160,7 @@ public final class KafkaFeature implements Feature {
                 .harmless()
                 .at("POST /services/kafka_test"),
             ofRealm("kafka.produce", call -> produce(bridge, call), object("record"))
+                .external()
                 .accepts(RECORD_SHAPE)
                 .returns("{topic: string, partition: integer, offset: integer}"));
   }

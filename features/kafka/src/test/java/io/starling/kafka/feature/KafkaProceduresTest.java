@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -127,10 +128,22 @@ class KafkaProceduresTest {
         .startsWith("wamp.error.not_authorized");
   }
 
+  /** The executor of this test is the calling thread. */
+  @Test
+  void aLargeRecordOccupiesNoThreadOfTheSharedDocumentPool() {
+    TestCall call =
+        new TestCall(SHOP, "ann", "starling.kafka.produce", Map.of(), Map.of("topic", "audit"));
+
+    Objects.requireNonNull(procedures.find(call.realm(), call.procedure())).handle(call.large());
+
+    assertThat(bridge.producingThread).isSameAs(Thread.currentThread());
+  }
+
   /** Remembers what it was asked for. */
   private static final class Recording implements BrokerBridge {
 
     private final List<String> asked = new ArrayList<>();
+    private volatile @Nullable Thread producingThread;
 
     private <T> T asked(String what, T answer) {
       asked.add(what);
@@ -160,6 +173,7 @@ class KafkaProceduresTest {
 
     @Override
     public Map<String, Object> produce(Uri realm, Map<String, ?> written) {
+      producingThread = Thread.currentThread();
       return asked("produce for " + realm, Map.of("topic", String.valueOf(written.get("topic"))));
     }
   }
