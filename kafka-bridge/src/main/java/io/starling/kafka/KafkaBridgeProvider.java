@@ -4,9 +4,11 @@ import io.starling.documents.json.Json;
 import io.starling.kafka.feature.BrokerBridge;
 import io.starling.kafka.feature.RuleKind;
 import io.starling.kafka.link.IgnoredProperties;
+import io.starling.kafka.link.InvalidProperties;
 import io.starling.kafka.rule.RuleReader;
 import io.starling.kit.document.Reading;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -29,6 +31,11 @@ public final class KafkaBridgeProvider implements BrokerBridge.Provider {
   @Override
   public Map<String, String> ignoredProperties(Map<String, String> properties) {
     return IgnoredProperties.in(properties);
+  }
+
+  @Override
+  public List<String> invalidProperties(Map<String, String> properties) {
+    return InvalidProperties.in(properties);
   }
 
   @Override

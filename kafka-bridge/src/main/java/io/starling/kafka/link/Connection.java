@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -296,16 +297,13 @@ public final class Connection implements AutoCloseable {
     return rest;
   }
 
-  private interface Making<T> {
-    T make();
-  }
-
-  private static <T> T withOwnClasses(Making<T> making) {
+  /** Calls Kafka's library with its own class loader. */
+  static <T> T withOwnClasses(Supplier<T> making) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(KafkaProducer.class.getClassLoader());
     try {
-      return making.make();
+      return making.get();
     } catch (KafkaException | LinkageError e) { // It says only that there is no client now.
       Throwable cause = rootCause(e);
       throw new KafkaException(e instanceof Error ? cause.toString() : cause.getMessage(), e);

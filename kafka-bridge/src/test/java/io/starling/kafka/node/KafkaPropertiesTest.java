@@ -129,6 +129,35 @@ class KafkaPropertiesTest {
         .hasMessageNotContaining("s3cret");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "linger.ms: x",
+        "max.poll.records: 0",
+        "compression.type: zip",
+        "partitioner.class: a.B"
+      })
+  void aValueThatKafkaRefusesFailsTheCheck(String property) {
+    KafkaSettings settings = read(BROKERS, property);
+
+    assertThatThrownBy(() -> new KafkaProvider().check(settings))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("kafka.clients.default.properties", property.split(":", -1)[0]);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "linger.ms: 20",
+        "linger.ms: '${env:LINGER}'",
+        "acks: ALL",
+        "group.protocol: consumer",
+        "partitioner.class: org.apache.kafka.clients.producer.RoundRobinPartitioner"
+      })
+  void aValidValuePassesTheCheck(String property) {
+    assertThat(new KafkaProvider().check(read(BROKERS, property))).isEmpty();
+  }
+
   @Test
   void propertiesCannotContradictTheLoginSection() {
     assertThat(library(read(BROKERS + LOGIN, "sasl.mechanism: SCRAM-SHA-512")))

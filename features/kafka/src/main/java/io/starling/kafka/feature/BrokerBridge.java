@@ -46,6 +46,11 @@ public interface BrokerBridge extends Feature {
 
     /** Returns advice for each of a connection's properties that has no effect, by its name. */
     Map<String, String> ignoredProperties(Map<String, String> properties);
+
+    /**
+     * Returns an error for each of a connection's properties whose value Kafka's client refuses.
+     */
+    List<String> invalidProperties(Map<String, String> properties);
   }
 
   /**

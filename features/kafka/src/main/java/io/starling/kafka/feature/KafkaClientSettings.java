@@ -84,9 +84,15 @@ public record KafkaClientSettings(
     return new BrokerBridge.Client(library(), spool);
   }
 
+  /** Returns the properties that no other setting overrides. */
+  Map<String, String> effectiveProperties() {
+    Map<String, String> effective = new HashMap<>(properties);
+    effective.keySet().removeAll(overriddenProperties().keySet());
+    return effective;
+  }
+
   private Map<String, String> library() {
-    Map<String, String> library = new HashMap<>(properties);
-    library.keySet().removeAll(overriddenProperties().keySet());
+    Map<String, String> library = new HashMap<>(effectiveProperties());
     library.put(SERVERS, String.join(",", brokers));
     library.put(PROTOCOL, protocol());
     if (tls != null) {

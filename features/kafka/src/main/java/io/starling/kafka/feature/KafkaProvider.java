@@ -55,6 +55,7 @@ public final class KafkaProvider implements FeatureProvider<KafkaSettings> {
 
   @Override
   public List<String> check(KafkaSettings settings) {
+    settings.checkProperties(KafkaProvider::library);
     List<String> warnings = new ArrayList<>(settings.warnings(KafkaProvider::library));
     if (!settings.clients().isEmpty()) {
       warnings.addAll(new DocumentFiles("kafka.rules", settings.rules()).check(kinds().getFirst()));

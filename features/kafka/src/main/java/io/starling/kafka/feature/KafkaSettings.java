@@ -1,5 +1,7 @@
 package io.starling.kafka.feature;
 
+import io.starling.settings.ConfigException;
+import io.starling.settings.ConfigProblem;
 import io.starling.settings.Key;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +30,28 @@ public record KafkaSettings(
     clients = Map.copyOf(clients);
     topics = Map.copyOf(topics);
     rules = List.copyOf(rules);
+  }
+
+  /**
+   * Checks the properties' values. A node starts without this check, because a producer's invalid
+   * property does not affect rules that only read.
+   *
+   * @throws ConfigException if Kafka's client would refuse a value
+   */
+  void checkProperties(Supplier<BrokerBridge.Provider> library) {
+    List<ConfigProblem> problems = new ArrayList<>();
+    clients.forEach(
+        (name, client) -> {
+          if (!client.properties().isEmpty()) {
+            String key = "kafka.clients." + name + ".properties";
+            for (String error : library.get().invalidProperties(client.effectiveProperties())) {
+              problems.add(new ConfigProblem(null, key, error));
+            }
+          }
+        });
+    if (!problems.isEmpty()) {
+      throw new ConfigException(problems);
+    }
   }
 
   /** Returns a warning for each property that is not used as it is written. */
