@@ -216,6 +216,8 @@ public final class Connection implements AutoCloseable {
     Map<String, Object> settings = group == null ? withoutGroup() : inGroup(group);
     settings.put(TokenLogin.OUTBOUND, outbound);
     settings.putIfAbsent(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, fetchSize);
+    // With the library's default, an added partition stays unread for five minutes, without a lag.
+    settings.putIfAbsent(ConsumerConfig.METADATA_MAX_AGE_CONFIG, "30000");
     settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
     return withOwnClasses(() -> new KafkaConsumer<>(settings, deserializer, deserializer));
