@@ -16,7 +16,6 @@ import io.starling.security.model.User;
 import io.starling.security.password.KnownPasswords;
 import io.starling.security.token.BuiltMemory;
 import io.starling.security.token.SecretStore;
-import io.starling.store.Insistence;
 import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.store.StoreException;
@@ -39,7 +38,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,6 +68,7 @@ public final class DurableDirectory implements Changes {
   private final SecurityDirectory directory;
   private final SecurityDirectory.Following following;
   private final Follower follower;
+  private final MergeRepairs repairs = new MergeRepairs(this);
   private final ReentrantLock lock = new ReentrantLock();
   private final Set<Key> transientUsers = ConcurrentHashMap.newKeySet();
   private final List<BiConsumer<Change, SecretStore.Writing>> consequences =
@@ -99,7 +98,7 @@ public final class DurableDirectory implements Changes {
     this.directory = directory;
     this.following = directory.follow();
     this.follower =
-        new Follower(store, directory, following, this::isKept, this::follows, this::removeLater);
+        new Follower(store, directory, following, this::isKept, this::follows, repairs::remove);
   }
 
   /**
@@ -117,7 +116,7 @@ public final class DurableDirectory implements Changes {
     PastDeclarations.takeOutOfRealms(store);
     DurableDirectory made = new DurableDirectory(store, directory);
     made.follower.start();
-    new RevocationWatch(store, made::revokeLater).start();
+    new RevocationWatch(store, made.repairs::revoke).start();
     return made;
   }
 
@@ -199,55 +198,6 @@ public final class DurableDirectory implements Changes {
                 PastDeclarations.passwords(
                     store, PastDeclarations.edit(EntryForms.userKey(realm, username))),
             maker));
-  }
-
-  /** Removes what other nodes had removed before this one declared it; who tells must not wait. */
-  private void removeLater(List<Key> objects) {
-    Thread.startVirtualThread(
-        () ->
-            objects.stream()
-                .collect(Collectors.groupingBy(Key::realm))
-                .forEach((realm, keys) -> remove(Uri.of(realm), keys)));
-  }
-
-  private void remove(Uri realm, List<Key> objects) {
-    repair(realm, objects.toString(), (draft, _) -> Declarations.remove(draft, realm, objects));
-  }
-
-  /** Rewrites the grants, so that older nodes and backups lose the revoked permissions too. */
-  private void revokeLater(Uri realm) {
-    Thread.startVirtualThread(
-        () ->
-            repair(
-                realm,
-                "revoked permissions",
-                (_, proposal) ->
-                    proposal.updated(CarriedPermissions.withoutRevoked(proposal.seen(), realm))));
-  }
-
-  private void repair(Uri realm, String objects, BiConsumer<SecurityDirectory, Proposal> removal) {
-    Consumer<StoreException> stillThere =
-        failure ->
-            LOG.atError()
-                .addKeyValue("error", failure.getMessage())
-                .addKeyValue("realm", realm)
-                .addKeyValue("objects", objects)
-                .log("cannot delete objects that other nodes have deleted");
-    try {
-      Insistence.run(
-          () ->
-              call(
-                  (draft, proposal) -> {
-                    proposal.markAsRepair();
-                    if (draft.realm(realm) != null) {
-                      removal.accept(draft, proposal);
-                    }
-                    return true;
-                  }),
-          stillThere);
-    } catch (StoreException failure) {
-      stillThere.accept(failure);
-    }
   }
 
   /** Returns whether a group is there that people have made: no configuration has declared it. */
