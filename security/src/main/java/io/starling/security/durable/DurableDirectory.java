@@ -117,6 +117,8 @@ public final class DurableDirectory implements Changes {
     DurableDirectory made = new DurableDirectory(store, directory);
     made.follower.start();
     new RevocationWatch(store, made.repairs::revoke).start();
+    store.listen(
+        commit -> OverruledDenials.in(commit, store.view()).forEach(made.repairs::restore));
     return made;
   }
 

@@ -46,9 +46,10 @@ final class LostChanges {
     if (known == null) {
       return null;
     }
+    Set<Key> restored = OverruledDenials.in(commit, view).keySet();
     List<Entry> gone =
         commit.changes().stream()
-            .filter(change -> change.after() == null)
+            .filter(change -> change.after() == null && !restored.contains(change.key()))
             .map(Commit.Change::before)
             .filter(Objects::nonNull)
             .filter(entry -> EntryForms.isObject(entry.key()) && EntryForms.isWhole(entry))

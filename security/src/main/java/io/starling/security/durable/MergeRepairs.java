@@ -1,6 +1,7 @@
 package io.starling.security.durable;
 
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.model.Grant;
 import io.starling.store.Insistence;
 import io.starling.store.Key;
 import io.starling.store.StoreException;
@@ -44,6 +45,21 @@ final class MergeRepairs {
         "revoked permissions",
         (_, proposal) ->
             proposal.updated(CarriedPermissions.withoutRevoked(proposal.seen(), realm)));
+  }
+
+  /** Writes an {@linkplain OverruledDenials overruled denial} again. */
+  void restore(Key key, Grant denial) {
+    Uri realm = Uri.of(key.realm());
+    start(
+        realm,
+        key.toString(),
+        (draft, _) -> {
+          try {
+            draft.addGrants(realm, List.of(denial));
+          } catch (IllegalArgumentException _) {
+            // Its user or group was deleted, and a namesake must not inherit the denial.
+          }
+        });
   }
 
   private void start(Uri realm, String objects, BiConsumer<SecurityDirectory, Proposal> repair) {

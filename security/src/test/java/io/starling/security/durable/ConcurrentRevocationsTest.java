@@ -7,9 +7,12 @@ import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Grant.Effect;
+import io.starling.security.model.RealmContent;
+import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
 import io.starling.store.Clock;
+import io.starling.store.Commit;
 import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.store.StoreSettings;
@@ -22,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +57,11 @@ class ConcurrentRevocationsTest extends TwoNodesFixture {
     "ALLOW, abc, bc abcd, ab, abd",
     "ALLOW, abc bc abc, ab, ac, a",
     "DENY, a, ab, ac, abc",
+    "DENY, a, ab a, ab, ab",
+    "DENY, ab, b, b ab, ab",
+    "DENY, a, ab a, ab a, a",
+    "DENY, ab, b, b, b",
+    "DENY, a, '', '', ''",
     "DENY, ab, b, abc, abc"
   })
   void noRevocationOrDenialIsUndone(
@@ -62,6 +71,49 @@ class ConcurrentRevocationsTest extends TwoNodesFixture {
 
     awaitOnBoth(merged);
     assertThat(here.durable.overruled()).isEmpty();
+  }
+
+  @Test
+  void aRestoredDenialCanBeRemoved() {
+    effect = Effect.DENY;
+    diverge("", "a ", "a");
+    awaitOnBoth("a");
+
+    edit(here, "");
+
+    awaitOnBoth("");
+  }
+
+  @Test
+  void aDenialThatIsRestoredAfterCatchingUpIsNotReportedAsLost() {
+    effect = Effect.DENY;
+    diverge("a", "ab a", "ab");
+
+    assertThat(overruledWhileCatchingUp()).containsExactly(grantOf("ab"));
+
+    await().until(() -> permissionsIn(there.directory).equals("ab"));
+    assertThat(LostChanges.in(there.store.view())).isEmpty();
+  }
+
+  @Test
+  void aRecreatedRealmInheritsNoDenial() {
+    effect = Effect.DENY;
+    diverge("a", "a", "a");
+    here.store.commit(new Transaction().dropRealm(SHOP.text())).join();
+    here.durable.run(draft -> draft.merge(shopWith("a")));
+    edit(here, "");
+
+    assertThat(overruledWhileCatchingUp()).isEmpty();
+  }
+
+  @Test
+  void aNodeThatDeclaresARemovedDenialDoesNotRestoreIt() {
+    effect = Effect.DENY;
+    here.durable.declare(List.of(shopWith("a")));
+    there.durable.declare(List.of(shopWith("a")));
+    edit(here, "");
+
+    assertThat(overruledWhileCatchingUp()).isEmpty();
   }
 
   @Test
@@ -120,6 +172,28 @@ class ConcurrentRevocationsTest extends TwoNodesFixture {
     edit(here, "");
 
     assertThat(here.store.view().entries(SHOP.text()).count()).isEqualTo(before);
+  }
+
+  private RealmContent shopWith(String letters) {
+    return new RealmContent(
+        RealmDefinition.of(SHOP),
+        List.of(),
+        List.of(group("staff")),
+        List.of(),
+        List.of(grantOf(letters)));
+  }
+
+  private List<Grant> overruledWhileCatchingUp() {
+    var delta = here.store.missing(there.store.view().clock(), null, 1 << 20);
+    CompletableFuture<Commit> merged = new CompletableFuture<>();
+    there.store.listen(
+        commit -> {
+          if (commit.known() != null) {
+            merged.complete(commit);
+          }
+        });
+    there.store.merge(delta, delta.clock()).join();
+    return List.copyOf(OverruledDenials.in(merged.join(), there.store.view()).values());
   }
 
   private static Store emptyStore() throws IOException {
