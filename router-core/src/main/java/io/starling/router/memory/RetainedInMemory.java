@@ -89,7 +89,7 @@ public final class RetainedInMemory implements RetainedEvents {
    */
   public RetainedInMemory(EventLimits limits, Stamps stamps, int incarnation) {
     this.limits = limits;
-    this.marks = new Tombstones(limits.retained());
+    this.marks = new Tombstones(limits.retained(), stamps);
     this.stamps = stamps;
     this.incarnation = incarnation;
   }
@@ -125,6 +125,9 @@ public final class RetainedInMemory implements RetainedEvents {
       absence.begin(cluster, position, now);
       if (!absence.isOver(now)) {
         marks.recent(now).forEach(this::holdAsPrecaution);
+        if (marks.lacksRecent(now)) {
+          recordOverflow(now);
+        }
       }
     }
   }
@@ -234,12 +237,18 @@ public final class RetainedInMemory implements RetainedEvents {
 
   /** Reserves what is in use now, and forgets the oldest marks if there is no room for them. */
   private void settleMemory(long now) {
-    boolean hasEvictedHeld = evictMarks(Long.MAX_VALUE);
+    boolean hasEvictedHeld = evictMarks(Long.MAX_VALUE, now);
     long used = bytes + marks.bytes();
     if (used != memory.bytes() && !memory.tryResize(used)) {
-      hasEvictedHeld |= evictMarks(memory.bytes() - bytes);
+      hasEvictedHeld |= evictMarks(memory.bytes() - bytes, now);
     }
-    if (hasEvictedHeld && !absence.isOver(now) && !hasOverflowed()) {
+    if (hasEvictedHeld) {
+      recordOverflow(now);
+    }
+  }
+
+  private void recordOverflow(long now) {
+    if (!absence.isOver(now) && !hasOverflowed()) {
       put(Tombstones.OVERFLOW, now);
     }
   }
@@ -258,13 +267,14 @@ public final class RetainedInMemory implements RetainedEvents {
   }
 
   /** Returns whether a held tombstone had to give way. */
-  private boolean evictMarks(long bytesMax) {
+  private boolean evictMarks(long bytesMax, long now) {
     boolean hasEvictedHeld = false;
-    for (var mark = marks.excess(bytesMax); mark != null; mark = marks.excess(bytesMax)) {
+    for (var mark = marks.excess(bytesMax, now); mark != null; mark = marks.excess(bytesMax, now)) {
       if (mark.isHeld()) {
         setHeld(mark, false);
         hasEvictedHeld = true;
       } else {
+        marks.noteEviction(mark, now);
         forget(mark);
       }
     }

@@ -1,5 +1,6 @@
 package io.starling.router.memory;
 
+import io.starling.router.loop.Stamps;
 import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.port.EventLimits;
 import io.starling.wamp.uri.Uri;
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class Tombstones {
 
   /**
-   * Records that a held tombstone was evicted. As a held tombstone itself, it reaches the disk and
-   * the other nodes, and is released with the rest. Its early stamp protects it from eviction.
+   * Records the eviction of a tombstone that a missing member may need. As a held tombstone itself,
+   * it reaches the disk and the other nodes, and is released with the rest. Its early stamp
+   * protects it from eviction.
    */
   static final Change OVERFLOW = new Change(Uri.of("starling.tombstones.evicted"), 1, null, 0);
 
@@ -42,13 +44,20 @@ final class Tombstones {
   /** Also held, although this node knows of no missing member that has their values. */
   private final NavigableSet<RetainedEntry> precautionary = new TreeSet<>(BY_STAMP);
 
+  private final Stamps stamps;
   private final long ordinaryMax;
+  private final long recentMax;
   private final long heldMax;
   private long bytes;
 
-  Tombstones(int eventsMax) {
+  /** The expiry of the last tombstone that was evicted while it was {@link #recent}. */
+  private @Nullable Long evictedExpiry;
+
+  Tombstones(int eventsMax, Stamps stamps) {
+    this.stamps = stamps;
     ordinaryMax = Math.max(COUNT_MIN, eventsMax);
     heldMax = 2L * Math.max(EventLimits.DEFAULT.retained(), eventsMax);
+    recentMax = heldMax / 2;
   }
 
   /** Adds a tombstone for the number 1, and removes it for -1. */
@@ -80,9 +89,11 @@ final class Tombstones {
    *
    * @param bytesMax the memory that is left for tombstones
    */
-  @Nullable RetainedEntry excess(long bytesMax) {
+  @Nullable RetainedEntry excess(long bytesMax, long now) {
     boolean lacksMemory = bytes > bytesMax;
-    if (ordinary.size() > (lacksMemory ? COUNT_MIN : ordinaryMax)) {
+    boolean areAllRecent = !ordinary.isEmpty() && isRecent(ordinary.first().expiry(), now);
+    long countMax = areAllRecent && stamps.areShared() ? recentMax : ordinaryMax;
+    if (ordinary.size() > (lacksMemory ? COUNT_MIN : countMax)) {
       return ordinary.first();
     }
     if (held.size() + precautionary.size() <= (lacksMemory ? COUNT_MIN : heldMax)) {
@@ -102,7 +113,22 @@ final class Tombstones {
     return ordinary.reversed().stream()
         .dropWhile(
             it -> it.expiry() - freshExpiry > UNNOTICED_NANOS) // Their events have yet to expire.
-        .takeWhile(it -> freshExpiry - it.expiry() < UNNOTICED_NANOS)
+        .takeWhile(it -> isRecent(it.expiry(), now))
         .toList();
+  }
+
+  void noteEviction(RetainedEntry tombstone, long now) {
+    if (isRecent(tombstone.expiry(), now)) {
+      evictedExpiry = tombstone.expiry();
+    }
+  }
+
+  /** Returns whether {@link #recent} is incomplete because of an eviction. */
+  boolean lacksRecent(long now) {
+    return evictedExpiry != null && isRecent(evictedExpiry, now);
+  }
+
+  private static boolean isRecent(long expiry, long now) {
+    return Math.abs(now + RetainedEntry.MARK_NANOS - expiry) <= UNNOTICED_NANOS;
   }
 }

@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tombstones that a node holds for a missing member, and their limits. */
 class HeldTombstonesTest {
 
   private final Cluster cluster = new Cluster(new ArrayList<>(List.of("b")));
-  private final RetainedInMemory store =
+  private RetainedInMemory store =
       new RetainedInMemory(EventLimits.DEFAULT, new Stamps(cluster), 0);
   private long now;
 
@@ -57,6 +59,35 @@ class HeldTombstonesTest {
 
     assertThat(isKnown("late0")).isTrue();
     assertThat(isKnown("early0")).isFalse();
+  }
+
+  @Test
+  void aSmallLimitEvictsNoTombstoneInItsFirstMinute() {
+    var limits = new EventLimits(1_000, 1 << 20, Duration.ZERO, 1, 1, 1, 1);
+    store = new RetainedInMemory(limits, new Stamps(cluster), 0);
+    remove("early", 1_001);
+    passDays(1);
+    assertThat(isKnown("early0")).isFalse();
+
+    remove("late", 1_001);
+    loseMember();
+    passDays(8);
+
+    assertThat(isKnown("late0")).isTrue();
+    assertThat(store.lacksTombstones(now)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, true", "61, false"})
+  void anEvictionIsReportedIfTheLinkEndsWithinAMinute(int seconds, boolean isReported) {
+    limitMemory(4 << 20);
+    remove("brief", 20_000);
+    assertThat(store.lacksTombstones(now)).isFalse();
+
+    now += Duration.ofSeconds(seconds).toNanos();
+    loseMember();
+
+    assertThat(store.lacksTombstones(now)).isEqualTo(isReported);
   }
 
   @Test

@@ -324,10 +324,12 @@ class RetainedInMemoryTest {
       node.put(event(topic, node.stamp(i), Receivers.ALL), i);
       node.clear(MatchPolicy.EXACT, topic, node.stamp(i), i);
     }
+    long later = Duration.ofMinutes(2).toNanos();
+    node.expire(later);
 
-    assertThat(node.changes(Uri.of("com.t1999"), 3_000)).isEmpty();
-    assertThat(node.changes(Uri.of("com.t2000"), 3_000)).hasSize(1);
-    assertThat(node.changes(Uri.of("com.t2999"), 3_000)).hasSize(1);
+    assertThat(node.changes(Uri.of("com.t1999"), later)).isEmpty();
+    assertThat(node.changes(Uri.of("com.t2000"), later)).hasSize(1);
+    assertThat(node.changes(Uri.of("com.t2999"), later)).hasSize(1);
   }
 
   private static void fill(RetainedInMemory realm, int topics) {

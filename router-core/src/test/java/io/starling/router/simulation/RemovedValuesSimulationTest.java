@@ -196,12 +196,11 @@ class RemovedValuesSimulationTest {
     }
 
     private String evictTombstones(int node) {
-      pass(Duration.ofSeconds(10));
       RetainedEvents store = store(node);
       for (int i = 0; i <= TOMBSTONES_MAX; i++) {
         store.put(Change.removal(newTopic(), store.stamp(0), 0), cluster.now());
       }
-      return "evict, and " + pass(Duration.ofMinutes(2));
+      return "evict";
     }
 
     /** Linked nodes compare their values every ten seconds. */

@@ -136,7 +136,7 @@ class RetainedEventsTest {
   @Test
   void aRemovalOutlastsManyLaterOnesAndARestartWhileANodeIsOffline(
       @TempDir Path first, @TempDir Path second) throws Exception {
-    String limit = "limits.retained-events=1000";
+    String limit = "limits.memory-budget=16MiB";
     try (TestNode one = TestNode.start(first, REALMS, TestNode.clustered("a", limit))) {
       try (TestNode other = TestNode.start(second, REALMS, TestNode.joining("b", one))) {
         retain(other, "com.shop.open", "removed");
@@ -175,6 +175,14 @@ class RetainedEventsTest {
           .forEach(CompletableFuture::join);
       client.call("starling.retained.clear", prefix, Map.of("match", "prefix")).join();
     }
+    // Only a lack of memory evicts so few tombstones in their first minute.
+    String large = "x".repeat(128 << 10);
+    for (int i = 0; i < 128; i++) {
+      client
+          .publish(PublishRequest.to(prefix + i).withArgs(large).withRetain().withAcknowledge())
+          .join();
+    }
+    client.call("starling.retained.clear", prefix, Map.of("match", "prefix")).join();
   }
 
   @Test
