@@ -21,7 +21,6 @@ import io.starling.router.routing.Matches;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Receivers;
-import io.starling.wamp.uri.MatchPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -252,13 +251,7 @@ final class Deliveries {
   }
 
   private Passage passage(Publication publication, Party to, Fate fate) {
-    return new Passage(
-        rules.settings().uri(),
-        publication.topic(),
-        publication.event(0, MatchPolicy.EXACT),
-        publication.from(),
-        to,
-        fate);
+    return publication.passage(rules.settings().uri(), to, fate);
   }
 
   private record Delivery(

@@ -4,6 +4,7 @@ import io.starling.router.loop.Peer;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.Fate;
 import io.starling.router.port.NodeMessage;
+import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Retained;
 import io.starling.router.port.Told;
@@ -152,6 +153,11 @@ record Publication(
       return publisher.party();
     }
     return ReservedUris.contain(topic) ? Party.ROUTER : Party.UNKNOWN;
+  }
+
+  /** Describes what has become of its event, for traces and the list of losses. */
+  Passage passage(Uri realm, Party to, Fate fate) {
+    return new Passage(realm, topic(), event(0, MatchPolicy.EXACT), from(), to, fate);
   }
 
   /** Returns why it is not for a subscriber. */

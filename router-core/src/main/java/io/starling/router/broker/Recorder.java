@@ -8,8 +8,10 @@ import io.starling.router.loop.Loop;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Counters;
+import io.starling.router.port.Fate;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
+import io.starling.router.port.Passage.Party;
 import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
 import io.starling.wamp.uri.Uri;
@@ -56,6 +58,7 @@ final class Recorder {
   void countIfMissed(Publication publication) {
     if (publication.receivers().eligible() != null && isDurable(publication.topic())) {
       loop.count(Counter.HISTORY_EVENTS_SKIPPED);
+      loop.lost(publication.passage(histories.realm(), Party.ROUTER, Fate.NOT_STORED));
     }
     if (histories.storage().hasStrandedReaders() && publication.isForLater()) {
       List<History> storing = isThere() ? of(publication.topic()) : List.of();

@@ -75,7 +75,9 @@ public final class Losses extends Timer {
     }
 
     private boolean isLogged() {
-      return loser().session() != 0 && (type == MessageType.EVENT || fate == Fate.RATE_LIMITED);
+      return loser().session() != 0
+          && fate != Fate.NOT_STORED
+          && (type == MessageType.EVENT || fate == Fate.RATE_LIMITED);
     }
 
     private Loss after(@Nullable Loss before) {

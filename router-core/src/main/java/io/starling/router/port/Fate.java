@@ -31,6 +31,10 @@ public enum Fate {
   NOT_LISTED(
       "the publisher's receiver lists exclude this session",
       "check the publisher's `eligible...` and `exclude...` options"),
+  /** A durable history has skipped it. Its eligible sessions still get it live. */
+  NOT_STORED(
+      "the durable event was only delivered live, because `eligible` names sessions",
+      "to store it, publish with `eligible_authid` or `eligible_authrole` instead"),
   /** It tells of something that the receiver may not use. */
   HIDDEN(
       "the meta event is about a URI that this session has no permission for",

@@ -64,6 +64,20 @@ class LostMessagesScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void aDurableHistorySkipsAnEventForCertainSessions() {
+    scenario().put(FollowScenarioTest.DURABLE);
+    TestHistories.of(scenario());
+    play(
+        """
+        B joins durable
+        B -> [16, 1, {'eligible': [1]}, 'com.log']
+        B -> [16, 2, {'eligible': [1]}, 'org.plain']
+        """);
+
+    assertThat(losses("durable")).singleElement().asString().contains("not_stored", "com.log");
+  }
+
+  @Test
   void thePublicationIsARepetition() {
     assertTraced(
         "repeated",
@@ -506,29 +520,33 @@ class LostMessagesScenarioTest extends ScenarioTest {
   /** Plays a script, and returns what a trace on all nodes has of it. */
   private List<Map<?, ?>> traced(String acts) {
     Map<String, Object> trace = Map.of("name", "t", "lines", 100L, "payload", true);
-    ask("starling.nodes.trace", trace);
+    ask("realm1", "starling.nodes.trace", trace);
     play(acts);
-    return ask("starling.nodes.trace", trace).stream()
+    return ask("realm1", "starling.nodes.trace", trace).stream()
         .map(part -> (List<?>) part.getFirst())
         .<Map<?, ?>>flatMap(lines -> lines.stream().map(line -> (Map<?, ?>) line))
         .toList();
   }
 
   private List<Map<?, ?>> losses() {
-    return ask("starling.nodes.losses", Map.of()).stream()
+    return losses("realm1");
+  }
+
+  private List<Map<?, ?>> losses(String realm) {
+    return ask(realm, "starling.nodes.losses", Map.of()).stream()
         .<Map<?, ?>>flatMap(part -> part.stream().map(loss -> (Map<?, ?>) loss))
         .toList();
   }
 
   /** Returns the parts of all nodes in an answer. */
-  private List<List<?>> ask(String procedure, Map<String, Object> kwargs) {
+  private List<List<?>> ask(String realm, String procedure, Map<String, Object> kwargs) {
     List<CallOutcome> outcomes = new ArrayList<>();
     scenario()
         .router()
         .router()
         .client()
         .call(
-            Uri.of("realm1"),
+            Uri.of(realm),
             Uri.of(procedure),
             Payload.of(List.of(), kwargs),
             Duration.ofSeconds(5),
