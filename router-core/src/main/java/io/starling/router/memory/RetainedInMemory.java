@@ -10,16 +10,10 @@ import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
-import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -40,16 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RetainedInMemory implements RetainedEvents {
 
-  /** What a part of the answer to another node has at most, but for its last event. */
-  private static final int PART_BYTES = 256 << 10;
-
-  private static final int PART_TOPICS = 5_000;
-
   /** Bounds the time for which writers wait when held marks are released. */
   private static final int RELEASED_AT_ONCE = 5_000;
-
-  /** A pattern whose range has more topics than this uses the index. */
-  private static final int RANGE_MAX = 64;
 
   /** Nodes admit stored writes concurrently, so together these can exceed the realm's limits. */
   private static final int OVERDRAFT = 2;
@@ -62,18 +48,12 @@ public final class RetainedInMemory implements RetainedEvents {
   private final int incarnation;
   private final Object writing = new Object();
 
-  private final ConcurrentSkipListMap<Uri, List<RetainedEntry>> topics =
-      new ConcurrentSkipListMap<>();
-
-  /** Null until a pattern needs it, so that other realms pay nothing for it. */
-  private volatile @Nullable TopicIndex index;
-
+  private final RetainedTopics topics = new RetainedTopics(writing);
   private final TreeSet<RetainedEntry> expiring = new TreeSet<>(RetainedEntry.BY_EXPIRY);
   private final Tombstones marks;
   private final MemberAbsence absence = new MemberAbsence();
   private final Digest digest = new Digest();
   private volatile Consumer<Uri> listener = topic -> {};
-  private final List<RetainedView> views = new CopyOnWriteArrayList<>();
   private volatile long position;
   private volatile int size;
   private volatile long bytes;
@@ -151,7 +131,7 @@ public final class RetainedInMemory implements RetainedEvents {
     stamps.seen(change.stamp());
     synchronized (writing) {
       forgetOver(now);
-      List<RetainedEntry> present = topics.getOrDefault(change.topic(), List.of());
+      List<RetainedEntry> present = topics.get(change.topic());
       RetainedEntry entry = RetainedEntry.of(change, present, position + 1, now);
       List<RetainedEntry> next = RetainedEntry.with(entry, present, stamps.areShared());
       if (!next.contains(entry)) {
@@ -202,7 +182,7 @@ public final class RetainedInMemory implements RetainedEvents {
   public boolean admits(Change change, long now) {
     synchronized (writing) {
       forgetOver(now);
-      List<RetainedEntry> present = topics.getOrDefault(change.topic(), List.of());
+      List<RetainedEntry> present = topics.get(change.topic());
       RetainedEntry entry = RetainedEntry.of(change, present, 0, now);
       return hasRoom(present, RetainedEntry.with(entry, present, false), 1);
     }
@@ -262,8 +242,7 @@ public final class RetainedInMemory implements RetainedEvents {
   }
 
   private boolean hasOverflowed() {
-    return topics.getOrDefault(Tombstones.OVERFLOW.topic(), List.of()).stream()
-        .anyMatch(RetainedEntry::isHeld);
+    return topics.get(Tombstones.OVERFLOW.topic()).stream().anyMatch(RetainedEntry::isHeld);
   }
 
   /** Returns whether a held tombstone had to give way. */
@@ -287,7 +266,7 @@ public final class RetainedInMemory implements RetainedEvents {
   }
 
   private void setHeld(RetainedEntry mark, boolean isHeld) {
-    List<RetainedEntry> present = topics.getOrDefault(mark.topic(), List.of());
+    List<RetainedEntry> present = topics.get(mark.topic());
     replace(
         mark.topic(),
         present,
@@ -296,7 +275,7 @@ public final class RetainedInMemory implements RetainedEvents {
   }
 
   private void forget(RetainedEntry forgotten) {
-    List<RetainedEntry> present = topics.getOrDefault(forgotten.topic(), List.of());
+    List<RetainedEntry> present = topics.get(forgotten.topic());
     change(
         forgotten.topic(),
         present,
@@ -312,9 +291,6 @@ public final class RetainedInMemory implements RetainedEvents {
   }
 
   private void replace(Uri topic, List<RetainedEntry> present, List<RetainedEntry> next) {
-    for (RetainedView view : views) {
-      view.changing(topic, present);
-    }
     for (RetainedEntry entry : present) {
       if (!next.contains(entry)) {
         account(entry, -1);
@@ -329,15 +305,7 @@ public final class RetainedInMemory implements RetainedEvents {
         }
       }
     }
-    TopicIndex built = index;
-    if (next.isEmpty()) {
-      topics.remove(topic);
-      if (built != null) {
-        built.remove(topic);
-      }
-    } else if (topics.put(topic, next) == null && built != null) {
-      built.add(topic);
-    }
+    topics.replace(topic, present, next);
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // Written under the lock only.
@@ -366,7 +334,7 @@ public final class RetainedInMemory implements RetainedEvents {
     stamps.seen(stamp);
     synchronized (writing) {
       int cleared = 0;
-      for (List<RetainedEntry> present : matching(match, uri)) {
+      for (List<RetainedEntry> present : topics.matching(match, uri)) {
         cleared += clear(present, stamp, now) ? 1 : 0;
       }
       settleMemory(now);
@@ -396,7 +364,7 @@ public final class RetainedInMemory implements RetainedEvents {
 
   /** Puts a {@link Change#RESET} tombstone on each matching topic that has a revision. */
   public void resetRevisions(MatchPolicy match, Uri uri, long stamp, long now) {
-    for (List<RetainedEntry> present : matching(match, uri)) {
+    for (List<RetainedEntry> present : topics.matching(match, uri)) {
       if (present.getFirst().revision() > 0) {
         put(Change.removal(present.getFirst().topic(), stamp, Change.RESET), now);
       }
@@ -413,87 +381,17 @@ public final class RetainedInMemory implements RetainedEvents {
   @Override
   public List<KeptEvent> find(
       MatchPolicy match, Uri uri, long upTo, Predicate<KeptEvent> fits, long now) {
-    List<RetainedEntry> found = new ArrayList<>();
-    for (List<RetainedEntry> entries : matching(match, uri)) {
-      for (RetainedEntry entry : entries) {
-        KeptEvent event = entry.event();
-        if (event != null && entry.position() <= upTo && !entry.isOver(now) && fits.test(event)) {
-          found.add(entry);
-          break;
-        }
-      }
-    }
-    found.sort(Comparator.comparingLong(RetainedEntry::stamp));
-    // Unpacking all events at once would take almost as much memory as the realm holds.
-    return new AbstractList<>() {
-      @Override
-      public KeptEvent get(int index) {
-        return Objects.requireNonNull(found.get(index).event());
-      }
-
-      @Override
-      public int size() {
-        return found.size();
-      }
-    };
-  }
-
-  private List<List<RetainedEntry>> matching(MatchPolicy match, Uri uri) {
-    if (match == MatchPolicy.EXACT) {
-      List<RetainedEntry> entries = topics.get(uri);
-      return entries == null ? List.of() : List.of(entries);
-    }
-    Uri beginning = TopicMatch.beginning(match, uri);
-    List<List<RetainedEntry>> matching = new ArrayList<>();
-    NavigableMap<Uri, List<RetainedEntry>> range = topics.tailMap(beginning, true);
-    long visited = 0;
-    for (var topic : range.entrySet()) {
-      if (!topic.getKey().text().startsWith(beginning.text())) {
-        break;
-      }
-      if (++visited == RANGE_MAX && match != MatchPolicy.PREFIX) {
-        Set<Uri> candidates = index().candidates(match, uri);
-        if (candidates != null) {
-          return candidates.stream()
-              .filter(candidate -> TopicMatch.matches(match, uri, candidate))
-              .map(topics::get)
-              .filter(Objects::nonNull)
-              .toList();
-        }
-      }
-      if (TopicMatch.matches(match, uri, topic.getKey())) {
-        matching.add(topic.getValue());
-      }
-    }
-    return matching;
-  }
-
-  private TopicIndex index() {
-    TopicIndex built = index;
-    if (built != null) {
-      return built;
-    }
-    synchronized (writing) {
-      built = index;
-      if (built == null) {
-        built = new TopicIndex();
-        topics.keySet().forEach(built::add);
-        index = built;
-      }
-      return built;
-    }
+    return topics.find(match, uri, upTo, fits, now);
   }
 
   /** Opens a view. Its listener is called on any thread, while all writers wait. */
   public RetainedView view(RetainedView.Listener onChange) {
-    RetainedView view = new RetainedView(writing, topics, onChange);
-    views.add(view);
-    return view;
+    return topics.view(onChange);
   }
 
   /** Returns whether a view follows a topic. */
   public boolean isWatched(Uri topic) {
-    return views.stream().anyMatch(view -> view.listener.follows(topic));
+    return topics.isWatched(topic);
   }
 
   /** Removes the expired events. */
@@ -514,26 +412,12 @@ public final class RetainedInMemory implements RetainedEvents {
 
   @Override
   public Part missing(long[] other, @Nullable Uri after, long now) {
-    List<Change> changes = new ArrayList<>();
-    int seen = 0;
-    long bytesSeen = 0;
-    for (var topic : (after == null ? topics : topics.tailMap(after, false)).entrySet()) {
-      for (RetainedEntry entry : topic.getValue()) {
-        if (entry.isKnownAt(now) && digest.isSuspect(entry, other)) {
-          changes.add(entry.toChange(now));
-          bytesSeen += entry.bytes();
-        }
-      }
-      if (++seen == PART_TOPICS || bytesSeen >= PART_BYTES) {
-        return new Part(changes, topic.getKey());
-      }
-    }
-    return new Part(changes, null);
+    return topics.part(after, entry -> digest.isSuspect(entry, other), now);
   }
 
   @Override
   public List<Change> changes(Uri topic, long now) {
-    return topics.getOrDefault(topic, List.of()).stream()
+    return topics.get(topic).stream()
         .filter(entry -> entry.isKnownAt(now))
         .map(entry -> entry.toChange(now))
         .toList();
