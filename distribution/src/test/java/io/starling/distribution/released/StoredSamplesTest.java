@@ -58,7 +58,8 @@ class StoredSamplesTest {
         "format3/sealed",
         "events1/clustered",
         "mqtt2/sealed",
-        "mqtt3/clustered"
+        "mqtt3/clustered",
+        "tasks2/clustered"
       })
   @Execution(CONCURRENT)
   void allOfItIsThere(String name) throws IOException {
@@ -78,7 +79,9 @@ class StoredSamplesTest {
         "mqtt2/alone",
         "mqtt2/clustered",
         "mqtt3/alone",
-        "mqtt3/sealed"
+        "mqtt3/sealed",
+        "tasks2/alone",
+        "tasks2/sealed"
       })
   @Execution(CONCURRENT)
   @LongTier
@@ -87,13 +90,14 @@ class StoredSamplesTest {
   }
 
   /** Only three of the nodes hold each message. */
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"mqtt3/five", "tasks2/five"})
   @Execution(CONCURRENT)
-  void mqttQueuesOfFiveNodesAreDelivered() throws IOException {
+  void mqttQueuesOfFiveNodesAreDelivered(String cluster) throws IOException {
     List<TestNode> nodes = new ArrayList<>();
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       for (String name : List.of("a", "b", "c", "d", "e")) {
-        Path sample = SAMPLES.resolve("mqtt3/five").resolve(name);
+        Path sample = SAMPLES.resolve(cluster).resolve(name);
         Path home = Files.createDirectory(directory.resolve(name));
         copy(sample.resolve("data"), home.resolve("data"));
         moveOtherNodes(home, silent.getLocalPort());
@@ -130,7 +134,7 @@ class StoredSamplesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mqtt2/alone", "mqtt3/alone"})
+  @ValueSource(strings = {"mqtt2/alone", "mqtt3/alone", "tasks2/alone"})
   @Execution(CONCURRENT)
   void aBackupRestoresAllOfIt(String name) throws IOException {
     Path sample = SAMPLES.resolve(name);

@@ -17,20 +17,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the tasks that a release has stored. They expire in a year, so the clock is virtual. */
 @FullTier
 @InVirtualTime
 class StoredTasksTest {
-  private static final Path SAMPLE = Path.of("src/test/resources/stored/tasks1/tasks");
-
-  @Test
-  void finishedTasksKeepTheirOutcomeAndTheOthersContinue(@TempDir Path directory) throws Exception {
-    Map<?, ?> told = StoredSamplesTest.told(SAMPLE);
+  @ParameterizedTest
+  @ValueSource(strings = {"tasks1", "tasks2"})
+  void finishedTasksKeepTheirOutcomeAndTheOthersContinue(String release, @TempDir Path directory)
+      throws Exception {
+    Path sample = Path.of("src/test/resources/stored", release, "tasks");
+    Map<?, ?> told = StoredSamplesTest.told(sample);
     Map<?, ?> ids = (Map<?, ?>) told.get("ids");
-    StoredSamplesTest.copy(SAMPLE.resolve("data"), directory.resolve("data"));
+    StoredSamplesTest.copy(sample.resolve("data"), directory.resolve("data"));
     Thread.sleep(
         Duration.between(Instant.now(), Instant.ofEpochSecond((Long) told.get("written") + 60)));
 
