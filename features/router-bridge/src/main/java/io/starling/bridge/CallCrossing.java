@@ -9,6 +9,7 @@ import io.starling.client.PendingCall;
 import io.starling.client.RegisterRequest;
 import io.starling.client.Registration;
 import io.starling.client.WampException;
+import io.starling.kit.report.Contact;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryRefusal;
 import io.starling.router.port.Reservation;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has procedures of one end called at the other, where it is a callee of last resort.
@@ -34,6 +36,7 @@ final class CallCrossing implements Crossing {
 
   private final Way way;
   private final MemoryAccount account;
+  private final Contact remote = Contact.onDemand(System::nanoTime);
 
   /** Makes one that has not begun. */
   CallCrossing(Way way, MemoryAccount account) {
@@ -95,6 +98,7 @@ final class CallCrossing implements Crossing {
             .whenComplete(
                 (result, failure) -> {
                   memory.close();
+                  recordAnswer(failure);
                   if (failure == null) {
                     outcome.complete(result);
                   } else {
@@ -102,6 +106,25 @@ final class CallCrossing implements Crossing {
                   }
                 });
     return outcome;
+  }
+
+  /**
+   * Only a missing permission at the remote side counts as a failure. Other errors concern one
+   * call, and a local refusal protects this site from the remote callers.
+   */
+  private void recordAnswer(@Nullable Throwable failure) {
+    if (failure instanceof WampException error
+        && error.uri().equals(WampUris.NOT_AUTHORIZED.text())
+        && way.to().local() == null) {
+      remote.requestFailed(error.uri()); // The error's text can quote the call's arguments.
+    } else if (failure == null || failure instanceof WampException) {
+      remote.succeeded();
+    }
+  }
+
+  @Override
+  public @Nullable String refusal() {
+    return remote.problem();
   }
 
   /** Charges the arguments of a call, which the bridge holds until the call ends. */

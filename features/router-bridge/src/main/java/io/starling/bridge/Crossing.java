@@ -22,7 +22,7 @@ interface Crossing {
     return null;
   }
 
-  /** Returns why the receiving router refuses the entry's live events; null if it does not. */
+  /** Returns why the receiving router refuses the entry's live events or calls, or null. */
   default @Nullable String refusal() {
     return null;
   }

@@ -8,14 +8,24 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** A bridge with one topic. */
+/** A bridge with one topic or procedure. */
 final class BridgeJob extends FakePartnerJob {
 
+  private final boolean calls;
   private final String options;
 
   BridgeJob(Cell cell, String options) throws IOException {
+    this(cell, false, options);
+  }
+
+  private BridgeJob(Cell cell, boolean calls, String options) throws IOException {
     super(cell);
+    this.calls = calls;
     this.options = options;
+  }
+
+  static BridgeJob calling(Cell cell) throws IOException {
+    return new BridgeJob(cell, true, "direction: in");
   }
 
   @Override
@@ -24,16 +34,25 @@ final class BridgeJob extends FakePartnerJob {
         """
         name: %s
         urls: ["%s"]
-        realms: [{uri: shop, topics: [{uri: %s, %s}]}]
+        realms: [{uri: shop, %s: [{uri: %s, %s}]}]
         """
-            .formatted(cell.name(), route.url("rs"), cell.topic(), options);
+            .formatted(
+                cell.name(),
+                route.url("rs"),
+                calls ? "procedures" : "topics",
+                cell.topic(),
+                options);
     String tls = "tls: {ca: '" + cell.certificates().authority() + "'}";
     node.call("bridge.load", cell.usesTls() ? bridge + tls : bridge).orFail();
   }
 
   @Override
   public void send(Member node, WampClient client) {
-    client.publish(cell.topic(), 1).join();
+    if (calls) {
+      var _ = client.call(cell.topic());
+    } else {
+      client.publish(cell.topic(), 1).join();
+    }
   }
 
   @Override
@@ -45,11 +64,15 @@ final class BridgeJob extends FakePartnerJob {
       socket.send(RawSocket.ABORT, Map.of(), refusal(failure));
       return;
     }
-    socket.send(RawSocket.WELCOME, 1L, Map.of("roles", Map.of("broker", Map.of())));
+    socket.send(
+        RawSocket.WELCOME, 1L, Map.of("roles", Map.of("broker", Map.of(), "dealer", Map.of())));
     for (List<?> request; !(request = socket.receive()).getFirst().equals(RawSocket.GOODBYE); ) {
       long type = (Long) request.getFirst();
       if (route.current() == Failure.PERMISSION_REFUSED) {
         socket.send(RawSocket.ERROR, type, request.get(1), Map.of(), refusal(cell.failure()));
+      } else if (calls) {
+        socket.send(RawSocket.RESULT, request.get(1), Map.of());
+        worked();
       } else {
         long answer = type == RawSocket.PUBLISH ? RawSocket.PUBLISHED : RawSocket.SUBSCRIBED;
         socket.send(answer, request.get(1), 1L);

@@ -77,6 +77,7 @@ class PartnerFailuresTest {
         new Row("bridge in", "bridge", cell -> new BridgeJob(cell, "direction: in")),
         new Row("bridge out", "bridge", cell -> new BridgeJob(cell, "direction: out")),
         new Row("bridge durable", "bridge", cell -> new BridgeJob(cell, "durable: true")),
+        new Row("bridge calls", "bridge", BridgeJob::calling),
         new Row("connector", "connector", ConnectorJob::new),
         new Row("webhook", "connector", WebhookJob::new),
         new Row("openid", "openid", OpenIdJob::new),

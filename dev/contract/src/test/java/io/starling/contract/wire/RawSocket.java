@@ -27,6 +27,7 @@ public record RawSocket(Wire wire, SerializerFormat format) {
   public static final long SUBSCRIBE = 32;
   public static final long SUBSCRIBED = 33;
   public static final long EVENT = 36;
+  public static final long RESULT = 50;
   public static final long REGISTER = 64;
   public static final long REGISTERED = 65;
   public static final long INVOCATION = 68;
