@@ -15,6 +15,8 @@ public final class CallCounts {
   enum Meaning {
     /** It works, and has refused this call. */
     REFUSED,
+    /** It wants fewer calls. */
+    THROTTLED,
     /** It has failed, or has refused the connector's login. */
     FAILED,
     /** The request could not be sent. */
@@ -56,10 +58,13 @@ public final class CallCounts {
   void failed(String cause, Meaning meaning) {
     failed();
     lastError = cause;
-    long inARow = failuresInARow.updateAndGet(count -> meaning == Meaning.REFUSED ? 0 : count + 1);
     if (meaning == Meaning.REFUSED) {
+      failuresInARow.set(0);
       service.succeeded();
-    } else if (meaning == Meaning.UNREACHABLE || inARow >= ERRORS_IN_A_ROW) {
+    } else if (meaning == Meaning.THROTTLED) {
+      service.throttled(cause);
+    } else if (failuresInARow.incrementAndGet() >= ERRORS_IN_A_ROW
+        || meaning == Meaning.UNREACHABLE) {
       service.failed(cause);
     } else {
       service.requestFailed(cause);

@@ -50,6 +50,7 @@ public final class RunningConnector implements AutoCloseable {
       LossCause.live("unreachable", "the service was unreachable", "see starling connector status");
 
   private static final Set<Long> LOGIN_REFUSALS = Set.of(401L, 403L);
+  private static final long TOO_MANY_REQUESTS = 429;
 
   private static final int CAUSES_MAX = 5;
 
@@ -189,6 +190,9 @@ public final class RunningConnector implements AutoCloseable {
   }
 
   private CallCounts.Meaning meaning(Failure failure) {
+    if (failure.kwargs().get("status") instanceof Long code && code == TOO_MANY_REQUESTS) {
+      return CallCounts.Meaning.THROTTLED;
+    }
     boolean isAboutTheCall =
         failure.kwargs().get("status") instanceof Long status
             ? isFromWorkingService(status)

@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 final class WebhookBinding implements Binding {
 
   private static final int GONE = 410;
-  private static final int TOO_MANY_REQUESTS = 429;
 
   /** The statuses with which a receiver refuses one event, and not the webhook as a whole. */
   private static final Set<Integer> REFUSALS = Set.of(400, 413, 422);
@@ -200,9 +199,9 @@ final class WebhookBinding implements Binding {
     return location == null ? body : "Location: " + location + " " + body;
   }
 
-  /** Returns whether an error status only refuses one event, unsubscribes or throttles. */
+  /** Returns whether an error status only refuses one event, or unsubscribes. */
   static boolean isFromWorkingReceiver(int status) {
-    return REFUSALS.contains(status) || status == GONE || status == TOO_MANY_REQUESTS;
+    return REFUSALS.contains(status) || status == GONE;
   }
 
   /** Decides whether a refused event becomes a dead letter, so that later events can continue. */

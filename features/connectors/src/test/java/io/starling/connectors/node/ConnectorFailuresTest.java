@@ -286,6 +286,16 @@ class ConnectorFailuresTest {
     assertThat(webhookStatusAfterFive(status)).contains("state=idle");
   }
 
+  @Test
+  void throttlingDoesNotCountAsARepair() {
+    assertThat(webhookStatusAfterFive(500)).contains("state=blocked");
+    site.service.on("answered500", _ -> Response.of(429, ""));
+
+    site.administer("webhook.test", "shop", "answered500");
+
+    assertThat(site.status("webhook-answered500")).contains("state=blocked", "status 429");
+  }
+
   private static String webhookStatusAfterFive(int status) {
     String name = "answered" + status;
     site.service.on(name, _ -> Response.of(status, ""));

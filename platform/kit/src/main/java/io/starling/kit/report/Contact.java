@@ -20,10 +20,14 @@ public final class Contact {
    */
   private static final Duration GRACE = Duration.ofSeconds(15);
 
+  /** Many rate limits are quotas per minute, so shorter throttling is normal. */
+  private static final Duration THROTTLING_MAX = Duration.ofMinutes(1);
+
   private enum Outcome {
     NONE,
     SUCCEEDED,
     CONNECTED,
+    THROTTLED,
     FAILED
   }
 
@@ -63,7 +67,7 @@ public final class Contact {
 
   /** Records that the partner has accepted a request. The absence of an error is not enough. */
   public void succeeded() {
-    if (silence != null || latest.outcome == Outcome.FAILED) { // Senders call this for each item.
+    if (silence != null || latest.outcome != Outcome.SUCCEEDED) { // Senders call it for each item.
       set(Outcome.SUCCEEDED, null);
     }
   }
@@ -97,6 +101,21 @@ public final class Contact {
     latest = new Exchange(Outcome.FAILED, now, cause, reportFrom);
   }
 
+  /**
+   * Records that a rate limit has refused a request. That is a failure only if the partner was
+   * already failing, or has accepted nothing since such a refusal over a minute ago.
+   */
+  public synchronized void throttled(String cause) {
+    Exchange last = latest;
+    if (last.outcome == Outcome.FAILED) {
+      requestFailed(cause);
+    } else if (last.outcome != Outcome.THROTTLED) {
+      set(Outcome.THROTTLED, null);
+    } else if (clock.getAsLong() - last.at > THROTTLING_MAX.toNanos()) {
+      failed(cause);
+    }
+  }
+
   private synchronized void set(Outcome outcome, @Nullable String failure) {
     long now = clock.getAsLong();
     latest = new Exchange(outcome, now, failure, now);
@@ -114,7 +133,7 @@ public final class Contact {
     return switch (last.outcome) {
       case FAILED -> failure;
       case CONNECTED -> null;
-      case NONE, SUCCEEDED -> age.compareTo(silence.limit) < 0 ? null : silence.problem;
+      case NONE, SUCCEEDED, THROTTLED -> age.compareTo(silence.limit) < 0 ? null : silence.problem;
     };
   }
 

@@ -76,6 +76,20 @@ class EvidenceTest {
   }
 
   @Test
+  void throttlingCountsOnlyIfItIsSeenToLastOverAMinute() {
+    service.throttled("status 429");
+    assertThat(alarm(after(ofMinutes(2), service))).isNull();
+    service.succeeded();
+
+    for (int i = 0; i < 3; i++) {
+      service.throttled("status 429");
+      assertThat(alarm(after(ofSeconds(30), service))).isNull();
+    }
+    service.throttled("status 429");
+    assertThat(alarm(after(Duration.ZERO, service))).isEqualTo("status 429");
+  }
+
+  @Test
   void aFlowingPartDoesNotHideAStalledOne() {
     Evidence job = new Evidence().rate(9).part("a", after(Duration.ZERO, broker));
     assertThat(job.problem()).isEqualTo(Status.CONNECTING);
