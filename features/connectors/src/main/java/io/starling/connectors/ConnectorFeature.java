@@ -48,7 +48,7 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
     this.table =
         new ConnectorTable(
             node.realms().losses(), node.credentials().loginSecret(), node.messaging());
-    this.reports = new ConnectorReports(table);
+    this.reports = new ConnectorReports(table, node.features());
     this.statusReport = node.reports().add("connector.status", _ -> reports.local());
     this.edits = new ConnectorEdits(settings, node.realms(), node.features());
     this.store = new DocumentStore<>(new ConnectorKind(), node.realms().documents(), this);
@@ -146,7 +146,7 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
 
   @Override
   public List<Status> statuses() {
-    return table.all().map(RunningConnector::status).toList();
+    return table.all().map(reports::status).toList();
   }
 
   @Override

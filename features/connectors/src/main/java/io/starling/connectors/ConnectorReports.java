@@ -5,6 +5,8 @@ import io.starling.connectors.call.RunningConnector;
 import io.starling.kit.Feature.Measure;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.kit.OtherFeatures;
+import io.starling.kit.report.Evidence;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
@@ -53,9 +55,22 @@ final class ConnectorReports {
       """;
 
   private final ConnectorTable table;
+  private final OtherFeatures features;
 
-  ConnectorReports(ConnectorTable table) {
+  ConnectorReports(ConnectorTable table, OtherFeatures features) {
     this.table = table;
+    this.features = features;
+  }
+
+  /** While a webhook's consumer is paused, its connector has no work that could be blocked. */
+  Status status(RunningConnector connector) {
+    Status status = connector.status();
+    Subject subject = status.subject();
+    return status.state() == Status.State.BLOCKED
+            && connector.document().webhook() != null
+            && features.isPaused(subject.realm(), "consumer", subject.name())
+        ? new Evidence().statusOf(subject)
+        : status;
   }
 
   List<Measure> measures() {
@@ -73,7 +88,7 @@ final class ConnectorReports {
   Map<String, String> unreachable() {
     Map<String, String> alarms = new TreeMap<>();
     for (RunningConnector connector : table.all().toList()) {
-      Status status = connector.status();
+      Status status = status(connector);
       if (status.state() == Status.State.BLOCKED) {
         alarms.put(alarmKey(status.subject()), alarm(status, connector.document().webhook()));
       }
@@ -107,8 +122,8 @@ final class ConnectorReports {
     return rows;
   }
 
-  private static Map<String, Object> row(RunningConnector connector) {
-    Status status = connector.status();
+  private Map<String, Object> row(RunningConnector connector) {
+    Status status = status(connector);
     CallCounts counts = connector.counts();
     return Map.of(
         "state", status.state().label(),

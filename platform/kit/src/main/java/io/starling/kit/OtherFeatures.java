@@ -23,6 +23,9 @@ public interface OtherFeatures {
   /** Reports a new or edited reader, so that its losses are counted if it has no history. */
   void historyReadersChanged(Uri realm);
 
+  /** Returns whether a document exists and is paused. A kind is a name such as {@code consumer}. */
+  boolean isPaused(Uri realm, String kind, String id);
+
   /** Names a realm's documents, in all features, that call any of some procedures. */
   List<String> callersOf(Uri realm, Set<Uri> procedures);
 

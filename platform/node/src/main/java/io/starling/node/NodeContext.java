@@ -19,6 +19,7 @@ import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.ClusterIdentity;
 import io.starling.kit.data.StoredData;
+import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.ClusterReport;
@@ -153,6 +154,17 @@ record NodeContext(
   @Override
   public List<HistoryReader> historyReaders(Uri realm) {
     return features.historyReaders(realm);
+  }
+
+  @Override
+  public boolean isPaused(Uri realm, String kind, String id) {
+    return features.documents().stream()
+        .filter(store -> store.kind().name().equals(kind))
+        .anyMatch(
+            store -> {
+              Document<?> document = store.find(realm, id);
+              return document != null && document.isPaused();
+            });
   }
 
   @Override

@@ -287,6 +287,17 @@ class ConnectorFailuresTest {
   }
 
   @Test
+  void aFailingWebhookIsNotBlockedWhileItIsPaused() {
+    assertThat(webhookStatusAfterFive(502)).contains("state=blocked");
+
+    site.administer("consumer.pause", "shop", "webhook-answered502");
+    assertThat(site.status("webhook-answered502")).contains("state=idle", "status 502");
+
+    site.administer("consumer.resume", "shop", "webhook-answered502");
+    assertThat(site.status("webhook-answered502")).contains("state=blocked");
+  }
+
+  @Test
   void throttlingDoesNotCountAsARepair() {
     assertThat(webhookStatusAfterFive(500)).contains("state=blocked");
     site.service.on("answered500", _ -> Response.of(429, ""));

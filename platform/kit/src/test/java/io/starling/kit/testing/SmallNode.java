@@ -626,6 +626,11 @@ public final class SmallNode
   public void historyReadersChanged(Uri realm) {}
 
   @Override
+  public boolean isPaused(Uri realm, String kind, String id) {
+    return false;
+  }
+
+  @Override
   public List<String> callersOf(Uri realm, Set<Uri> procedures) {
     return List.of();
   }
