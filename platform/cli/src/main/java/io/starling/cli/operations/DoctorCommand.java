@@ -6,6 +6,7 @@ import io.starling.cli.ExitCode;
 import io.starling.cli.Terminal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,8 +17,9 @@ import picocli.CommandLine.Mixin;
     description =
         "Lists inconsistencies in realms, and fails if there are any. An example is a user"
             + " in a deleted group. Concurrent changes on two nodes can cause them."
-            + " To fix them, edit the objects. Without --json, it also"
-            + " shows the active alarms, which do not affect the exit code.")
+            + " To fix them, edit the objects. It also"
+            + " shows the active alarms, which do not affect the exit code."
+            + " With --json, they are warnings on standard error.")
 public final class DoctorCommand implements Callable<Integer> {
 
   private final Terminal terminal;
@@ -32,14 +34,13 @@ public final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try (AdminOptions.Session session = admin.session()) {
-      Object findings = session.call("doctor", List.of(), Map.of());
-      if (admin.isJson() || !(findings instanceof List<?> found)) {
-        admin.print(findings);
-        return ExitCode.DONE;
-      }
-      found.forEach(finding -> terminal.print(String.valueOf(finding)));
-      if (found.isEmpty()) {
+      List<?> found = (List<?>) Objects.requireNonNull(session.call("doctor", List.of(), Map.of()));
+      if (admin.isJson()) {
+        admin.print(found);
+      } else if (found.isEmpty()) {
         terminal.print("no inconsistencies found");
+      } else {
+        found.forEach(finding -> terminal.print(String.valueOf(finding)));
       }
       printAlarms(session);
       return found.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
@@ -50,12 +51,18 @@ public final class DoctorCommand implements Callable<Integer> {
   private void printAlarms(AdminOptions.Session session) {
     try {
       List<?> alarms = AlarmTable.fetch(session);
-      if (!alarms.isEmpty()) {
+      if (admin.isJson()) { // Scripts expect only the list of findings on standard output.
+        alarms.forEach(alarm -> warn((Map<?, ?>) alarm));
+      } else if (!alarms.isEmpty()) {
         terminal.print("");
         AlarmTable.print(admin, alarms);
       }
     } catch (CommandFailure failure) {
       terminal.complain(failure.getMessage() + "; alarms are not shown");
     }
+  }
+
+  private void warn(Map<?, ?> alarm) {
+    terminal.complain("starling: warning: " + alarm.get("name") + ": " + alarm.get("text"));
   }
 }
