@@ -212,6 +212,7 @@ public final class AdminOptions {
       case ConnectionException lost when !json ->
           new CommandFailure(
               "starling: " + ConnectionTrouble.explain(lost, connection.isDefault()));
+      case CommandFailure explained -> explained;
       case null -> Replies.failure(failed);
       case Throwable cause -> Replies.failure(cause);
     };
@@ -283,7 +284,7 @@ public final class AdminOptions {
                 step -> step.args().forEach(text -> listener.accept(String.valueOf(text))));
       }
       try {
-        CallResult result = progress.await(client.call(request), task == null ? procedure : task);
+        CallResult result = progress.await(send(request), task == null ? procedure : task);
         if (result.kwargs().containsKey("durability")) {
           progress.clear();
           terminal.complain(
@@ -304,6 +305,14 @@ public final class AdminOptions {
         }
         throw failure(e, explanation);
       }
+    }
+
+    private CompletableFuture<CallResult> send(CallRequest request) {
+      CompletableFuture<CallResult> reply = client.call(request);
+      Duration timeout = timeout();
+      return timeout == null
+          ? reply
+          : new AnswerWatch(timeout, () -> client.call("starling.alarm.list")).watch(reply);
     }
 
     private CallRequest request(String procedure, List<?> args, Map<String, ?> kwargs) {
@@ -397,7 +406,7 @@ public final class AdminOptions {
           CallRequest request =
               request(
                   procedure, args, given(Pages.PAGED, true, "limit", Listing.PART, "after", next));
-          CallResult page = progress.await(client.call(request), procedure);
+          CallResult page = progress.await(send(request), procedure);
           pages.accept((List<?>) Objects.requireNonNull(page.args().getFirst()));
           next = page.kwargs().get(Pages.NEXT);
         } while (next != null);
