@@ -44,6 +44,18 @@ class DamagedFilesTest extends AlarmScenarios {
   }
 
   @Test
+  void theEventsBeforeTheDamageStillCountAsStoredBytes() throws Exception {
+    Host host = startWithData(1);
+    long before = storedBytes();
+    items.writeAt(host);
+    damage(host);
+
+    startAll();
+
+    assertThat(storedBytes()).isGreaterThanOrEqualTo(before).isLessThan(2 * before);
+  }
+
+  @Test
   void aTornWriteIsNoLoss() throws Exception {
     Host host = startWithData(1);
     host.kill();
@@ -129,6 +141,10 @@ class DamagedFilesTest extends AlarmScenarios {
     try (Stream<Path> files = Files.walk(folder)) {
       return files.filter(file -> file.getFileName().toString().matches("log-\\w+")).toList();
     }
+  }
+
+  private long storedBytes() {
+    return (Long) fleet.cluster.get("history.get", Deployment.REALM, ORDERS).get("stored_bytes");
   }
 
   private List<String> damagedSubjects() {

@@ -232,6 +232,11 @@ final class DurableHistory implements NumberedHistory {
     return files.open().map(DurableHistory::extentOf).toList();
   }
 
+  @Override
+  public long bytesOf(long sequence) {
+    return files.open().filter(log -> log.sequence() == sequence).mapToLong(LocalLog::bytes).sum();
+  }
+
   private static LogExtent extentOf(LocalLog log) {
     return new LogExtent(log.sequence(), log.first(), log.latest());
   }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,16 +31,22 @@ public record HistoryContents(
     @Trailing @Nullable List<Extent> extents) {
 
   /** A sequence is a string, because it can exceed the range of WAMP's integers. */
-  public record Extent(String sequence, long first, long last) {
-    static Extent of(LogExtent log) {
-      return new Extent(Long.toString(log.sequence()), log.first(), log.last());
+  public record Extent(String sequence, long first, long last, @Trailing @Nullable Long bytes) {
+    static @Nullable List<Extent> allOf(NumberedHistory history) {
+      List<LogExtent> logs = history.openExtents();
+      return logs == null
+          ? null
+          : logs.stream().map(log -> of(log, history.bytesOf(log.sequence()))).toList();
+    }
+
+    private static Extent of(LogExtent log, long bytes) {
+      return new Extent(Long.toString(log.sequence()), log.first(), log.last(), bytes);
     }
   }
 
   public static HistoryContents of(String name, EventHistory events, long now) {
-    List<LogExtent> logs =
-        events instanceof NumberedHistory numbered ? numbered.openExtents() : null;
-    List<Extent> extents = logs == null ? null : logs.stream().map(Extent::of).toList();
+    List<Extent> extents =
+        events instanceof NumberedHistory numbered ? Extent.allOf(numbered) : null;
     return new HistoryContents(name, events.size(), events.bytes(), events.times(now), extents);
   }
 
@@ -71,6 +78,18 @@ public record HistoryContents(
     return total;
   }
 
+  /** Counts the largest log of each sequence. An older node reports only its own log's size. */
+  private long readableBytes() {
+    if (extents == null) {
+      return bytes;
+    }
+    Map<String, Long> largest = new HashMap<>();
+    for (Extent log : extents) {
+      largest.merge(log.sequence(), Objects.requireNonNullElse(log.bytes(), 0L), Math::max);
+    }
+    return Math.max(bytes, largest.values().stream().mapToLong(Long::longValue).sum());
+  }
+
   private static LongStream longs(List<Long> times) {
     return times.stream().mapToLong(Long::longValue);
   }
@@ -79,7 +98,7 @@ public record HistoryContents(
   public Map<String, Object> view() {
     Map<String, Object> view = new LinkedHashMap<>();
     view.put("stored_events", readableEvents());
-    view.put("stored_bytes", bytes);
+    view.put("stored_bytes", readableBytes());
     if (!times.isEmpty()) {
       view.put("oldest_at", times.getFirst() / 1_000);
       view.put("latest_at", times.getLast() / 1_000);

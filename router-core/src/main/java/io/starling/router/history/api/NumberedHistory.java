@@ -61,6 +61,11 @@ public interface NumberedHistory extends EventHistory {
     return null;
   }
 
+  /** Returns the size on disk of the open log of a sequence, without waiting; 0 if unknown. */
+  default long bytesOf(long sequence) {
+    return 0;
+  }
+
   /** Returns which events the logs of another node have, from the place of its {@link #part} on. */
   List<LogExtent> extents(byte[] part);
 
