@@ -108,7 +108,7 @@ class ClusterRemediesTest extends AlarmScenarios {
   /** Starts an empty node as the only host of a new fleet. */
   private Host startWithSubscriber(int number) throws Exception {
     fleet = new Fleet(folder, 0, new Random());
-    Host host = fleet.start(Host.member(folder, number, 0).with("bootstrap: true"));
+    Host host = fleet.start(Host.member(folder, number, 0, 1).with("bootstrap: true"));
     createRealm();
     join(host).subscribe(ORDERS, _ -> {}).join();
     return host;
