@@ -370,7 +370,9 @@ public final class RealmDocuments {
           section,
           name -> before != null && before.user(name) != null && !users.containsKey(name),
           name -> isPresent(name, prototype) && !groups.containsKey(name));
-      RoleNames names = new RoleNames(names(users.keySet()), among);
+      RoleNames names =
+          new RoleNames(
+              names(users.keySet()), among, role -> defines(role, users.keySet(), prototype));
       List<Grant> grants =
           section.child("grants").children().stream()
               .flatMap(
@@ -392,6 +394,15 @@ public final class RealmDocuments {
           sources,
           grants,
           unresolved.met());
+    }
+
+    private boolean defines(Role role, Set<String> users, @Nullable Dependency prototype) {
+      return switch (role) {
+        case Role.OfUser(String name) -> users.contains(name);
+        case Role.OfGroup(String name) ->
+            groups.containsKey(name) || (prototype != null && prototype.groups().contains(name));
+        case Role.All _, Role.Anonymous _ -> false;
+      };
     }
 
     /** Returns whether the realm has a group already, or inherits it from one that is there. */

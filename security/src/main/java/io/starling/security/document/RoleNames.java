@@ -3,12 +3,23 @@ package io.starling.security.document;
 import io.starling.security.model.Role;
 import io.starling.settings.binding.Location;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Which users and groups the names in a document can mean. */
-record RoleNames(Names users, Names groups) {
+/**
+ * Which users and groups the names in a document can mean.
+ *
+ * @param isDefined finds the roles that the document defines or inherits. They take precedence, so
+ *     that a user who signs up under a group's name does not make the document ambiguous
+ */
+record RoleNames(Names users, Names groups, Predicate<Role> isDefined) {
 
   private static final String USER = "user/";
   private static final String GROUP = "group/";
+
+  RoleNames(Names users, Names groups) {
+    this(users, groups, _ -> false);
+  }
 
   /** Reads the roles of a grant. */
   List<Role> roles(Location grant, List<String> names) {
@@ -32,6 +43,13 @@ record RoleNames(Names users, Names groups) {
     String user = isExact && !users.has(name) ? null : users.find(name);
     String group = isExact && !groups.has(name) ? null : groups.find(name);
     if (user != null && group != null) {
+      List<Role> defined =
+          Stream.<Role>of(new Role.OfUser(user), new Role.OfGroup(group))
+              .filter(isDefined)
+              .toList();
+      if (defined.size() == 1) {
+        return defined.getFirst();
+      }
       throw new IllegalArgumentException(
           "'" + name + "' is both a user and a group; write user/" + name + " or group/" + name);
     }

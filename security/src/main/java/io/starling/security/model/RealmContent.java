@@ -43,6 +43,11 @@ public record RealmContent(
     return new RealmContent(definition, users, groups, sources, grants, names);
   }
 
+  /** Returns this content with other users. */
+  public RealmContent withUsers(List<User> others) {
+    return new RealmContent(definition, others, groups, sources, grants, unresolved);
+  }
+
   /** Returns a realm that nothing belongs to. */
   public static RealmContent empty(RealmDefinition definition) {
     return new RealmContent(definition, List.of(), List.of(), List.of(), List.of());
