@@ -223,6 +223,22 @@ public final class AdminCall {
     };
   }
 
+  /** Returns a list of strings, or one string; empty without the keyword. */
+  List<String> textsKeyword(String name) {
+    return texts(name, call.kwargs().get(name));
+  }
+
+  /** Reads a list of strings, or one string; empty for null. */
+  static List<String> texts(String name, @Nullable Object value) {
+    return switch (value) {
+      case null -> List.of();
+      case String text -> List.of(text);
+      case List<?> list when list.stream().allMatch(String.class::isInstance) ->
+          list.stream().map(String.class::cast).toList();
+      default -> throw AdminException.invalid(name + ": expected a list of strings");
+    };
+  }
+
   /** Returns a keyword argument that is false by default. */
   public boolean flagKeyword(String name) {
     return flagKeyword(name, false);

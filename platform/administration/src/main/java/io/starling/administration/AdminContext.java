@@ -14,11 +14,13 @@ import io.starling.security.document.ObjectDocuments;
 import io.starling.security.document.PasswordMaker;
 import io.starling.security.model.Permission;
 import io.starling.security.model.RealmContent;
+import io.starling.security.model.Role;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,10 +54,10 @@ public record AdminContext(
   }
 
   /** Returns what distinguishes a realm from a document of it. */
-  RealmDifference difference(SecurityDirectory from, RealmContent wanted, boolean prune) {
+  RealmDifference difference(SecurityDirectory from, RealmContent wanted, Predicate<Role> prunes) {
     Uri uri = wanted.definition().uri();
     return new RealmDifference(
-        from.realm(uri), wanted, prune, user -> changes.keeps(uri, user.username()));
+        from.realm(uri), wanted, prunes, user -> changes.keeps(uri, user.username()));
   }
 
   /** Reads documents of objects of a realm, for a call whose answer has the remarks on them. */

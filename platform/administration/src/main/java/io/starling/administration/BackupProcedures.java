@@ -220,7 +220,7 @@ final class BackupProcedures {
               for (RealmContent content :
                   RealmDocuments.readStored(documents, others, context.maker()).realms()) {
                 removeNamesakes(call, directory, content, backedUp);
-                RealmDifference difference = context.difference(directory, content, true);
+                RealmDifference difference = context.difference(directory, content, _ -> true);
                 difference.apply(directory);
                 call.remark(difference.findings(directory));
                 String realm = content.definition().uri().text();
@@ -302,13 +302,7 @@ final class BackupProcedures {
 
   /** Returns the realms that are named; none for all. */
   private static List<String> realms(Map<String, @Nullable Object> asked) {
-    return switch (asked.get("realms")) {
-      case null -> List.of();
-      case String realm -> List.of(realm);
-      case List<?> realms when realms.stream().allMatch(String.class::isInstance) ->
-          realms.stream().map(String.class::cast).toList();
-      default -> throw AdminException.invalid("realms: expected a list of strings");
-    };
+    return AdminCall.texts("realms", asked.get("realms"));
   }
 
   private static AdminException failed(IOException e) {

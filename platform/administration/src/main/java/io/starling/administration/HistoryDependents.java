@@ -183,9 +183,17 @@ final class HistoryDependents {
     return effects;
   }
 
+  /** Names the unread events that are lost if only these durable histories stay. */
+  List<String> lossesOfKeeping(List<HistorySettings> left) {
+    return losses(effectsOfKeeping(left));
+  }
+
+  private static List<String> losses(List<Effect> effects) {
+    return effects.stream().filter(effect -> !effect.lost.isNone()).map(Effect::loss).toList();
+  }
+
   private static void requireNoLoss(List<Effect> effects, String change, String remedy) {
-    List<String> losses =
-        effects.stream().filter(effect -> !effect.lost.isNone()).map(Effect::loss).toList();
+    List<String> losses = losses(effects);
     if (!losses.isEmpty()) {
       int named = Math.min(losses.size(), NAMED_READERS_MAX);
       int others = losses.size() - named;

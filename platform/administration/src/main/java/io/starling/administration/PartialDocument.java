@@ -10,6 +10,7 @@ import io.starling.security.model.User;
 import io.starling.wamp.message.Untyped;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -168,7 +169,7 @@ final class PartialDocument {
                 + ". To reset one, set it to null");
   }
 
-  private static String some(Set<String> names) {
+  static String some(Collection<String> names) {
     String first = String.join(", ", names.stream().limit(NAMES_MAX).toList());
     int more = names.size() - NAMES_MAX;
     return more <= 0 ? first : first + " and " + more + " more";
@@ -180,11 +181,11 @@ final class PartialDocument {
    * histories and routing settings, which older exports lack. Groups of the realm stay that users
    * or groups of the document are in.
    */
-  Map<String, @Nullable Object> alone() {
+  Map<String, @Nullable Object> alone(Pruning pruning) {
     RealmDefinition staying =
         present
             .definition()
-            .withTrustLevels(levels -> levels.without(pruned(levels.authids().keySet())));
+            .withTrustLevels(levels -> levels.without(pruned(levels.authids().keySet(), pruning)));
     Map<String, @Nullable Object> all = new LinkedHashMap<>(RoutingKeys.write(staying.routing()));
     all.putAll(said());
     if (document.get("users") instanceof List<?> users) {
@@ -195,8 +196,9 @@ final class PartialDocument {
   }
 
   /** Returns a warning about pruned users whose trust level the document sets; null for none. */
-  @Nullable DocumentProblem keptTrustLevels() {
-    Set<String> names = pruned(Untyped.dict(document.get("trust_levels_by_authid")).keySet());
+  @Nullable DocumentProblem keptTrustLevels(Pruning pruning) {
+    Set<String> names =
+        pruned(Untyped.dict(document.get("trust_levels_by_authid")).keySet(), pruning);
     return names.isEmpty()
         ? null
         : new DocumentProblem(
@@ -207,12 +209,10 @@ final class PartialDocument {
                 + " document");
   }
 
-  /** Returns those of the names that belong to users whom the document does not list. */
-  private Set<String> pruned(Set<String> names) {
+  /** Returns those of the names that belong to users who are deleted. */
+  private Set<String> pruned(Set<String> names, Pruning pruning) {
     Set<String> pruned = new TreeSet<>(names);
-    pruned.removeIf(name -> present.user(name) == null);
-    items(document.get("users"))
-        .forEach(user -> pruned.remove(String.valueOf(Untyped.dict(user).get("username"))));
+    pruned.removeIf(name -> present.user(name) == null || !pruning.deletesUser(name));
     return pruned;
   }
 
@@ -245,7 +245,7 @@ final class PartialDocument {
   }
 
   /** Returns a list, or the one text that stands for it. */
-  private static List<?> items(@Nullable Object value) {
+  static List<?> items(@Nullable Object value) {
     return value instanceof List<?> list ? list : value == null ? List.of() : List.of(value);
   }
 

@@ -9,22 +9,28 @@ import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
 import io.starling.security.model.Histories;
 import io.starling.security.model.RealmContent;
+import io.starling.security.model.RealmDefinition;
+import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
 import io.starling.settings.UrlSecrets;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +49,15 @@ final class RealmDifference {
   static final String ITEM_SHAPE =
       "Difference {action: string, kind: string, name: string, changes?: string, realm?: string}";
 
+  private static final int NAMED_MAX = 20;
+
+  /** An object that stays although the document lacks it. */
+  private record Kept(String kind, String name, Role role) {}
+
   private final @Nullable Realm present;
   private final RealmContent wanted;
-  private final boolean prune;
+  private final Predicate<Role> prunes;
+  private final List<Kept> kept = new ArrayList<>();
   private final List<Map<String, String>> items = new ArrayList<>();
   private final List<User> usersToRemove;
   private final List<Group> groupsToRemove;
@@ -56,14 +68,18 @@ final class RealmDifference {
    * Compares.
    *
    * @param present null when there is no such realm
-   * @param prune whether what the document does not have is to be removed
+   * @param prunes selects the roles that lose whatever the document lacks: grants, sources, or the
+   *     user or group itself
    * @param isKept whether a user may be in a document
    */
   RealmDifference(
-      @Nullable Realm present, RealmContent wanted, boolean prune, Predicate<User> isKept) {
+      @Nullable Realm present,
+      RealmContent wanted,
+      Predicate<Role> prunes,
+      Predicate<User> isKept) {
     this.present = present;
-    this.wanted = withPasswords(wanted);
-    this.prune = prune;
+    this.wanted = wanted.withUsers(wanted.users().stream().map(this::withPassword).toList());
+    this.prunes = prunes;
     String uri = wanted.definition().uri().text();
     if (present == null) {
       item("add", "realm", uri);
@@ -115,30 +131,29 @@ final class RealmDifference {
             "grant",
             present == null ? List.of() : present.rules().grants(),
             wanted.grants(),
-            RealmDifference::nameOf);
+            RealmDifference::nameOf,
+            Grant::role);
     sourcesToRemove =
         gone(
             "source",
             present == null ? List.of() : present.sources(),
             wanted.sources(),
-            RealmDifference::nameOf);
+            RealmDifference::nameOf,
+            Source::who);
     usersToRemove =
         gone(
             "user",
             present == null ? List.of() : present.users().stream().filter(isKept).toList(),
             wanted.users(),
-            User::username);
-    groupsToRemove = gone("group", presentGroups, wanted.groups(), Group::name);
-  }
-
-  private RealmContent withPasswords(RealmContent content) {
-    return new RealmContent(
-        content.definition(),
-        content.users().stream().map(this::withPassword).toList(),
-        content.groups(),
-        content.sources(),
-        content.grants(),
-        content.unresolved());
+            User::username,
+            user -> new Role.OfUser(user.username()));
+    groupsToRemove =
+        gone(
+            "group",
+            presentGroups,
+            wanted.groups(),
+            Group::name,
+            group -> new Role.OfGroup(group.name()));
   }
 
   private User withPassword(User user) {
@@ -188,13 +203,25 @@ final class RealmDifference {
     }
   }
 
-  private <T> List<T> gone(String kind, Collection<T> now, List<T> then, Function<T, String> name) {
-    if (!prune) {
-      return List.of();
-    }
+  private <T> List<T> gone(
+      String kind,
+      Collection<T> now,
+      List<T> then,
+      Function<T, String> name,
+      Function<T, Role> role) {
     Set<String> names = then.stream().map(name).collect(Collectors.toCollection(HashSet::new));
-    List<T> gone = now.stream().filter(one -> !names.contains(name.apply(one))).toList();
-    gone.forEach(one -> item("remove", kind, name.apply(one)));
+    List<T> gone = new ArrayList<>();
+    for (T one : now) {
+      if (names.contains(name.apply(one))) {
+        continue;
+      }
+      if (prunes.test(role.apply(one))) {
+        gone.add(one);
+        item("remove", kind, name.apply(one));
+      } else {
+        kept.add(new Kept(kind, name.apply(one), role.apply(one)));
+      }
+    }
     return gone;
   }
 
@@ -229,6 +256,58 @@ final class RealmDifference {
    */
   List<Map<String, String>> items() {
     return items;
+  }
+
+  RealmDefinition definition() {
+    return wanted.definition();
+  }
+
+  /** Call this before {@link #apply}, which ends the memberships. */
+  Set<String> removedGroupsOfKeptUsers() {
+    Set<String> groups = new TreeSet<>();
+    if (present != null && !groupsToRemove.isEmpty()) {
+      present.users().stream()
+          .filter(user -> !prunes.test(new Role.OfUser(user.username())))
+          .forEach(user -> groups.addAll(user.groups()));
+      groups.retainAll(groupsToRemove.stream().map(Group::name).collect(Collectors.toSet()));
+    }
+    return groups;
+  }
+
+  /**
+   * Counts what stays although the document lacks it, and names the grants and sources. Those of
+   * unlisted users and groups come last, so that customers cannot hide a grant that left the file.
+   */
+  List<String> keptWarnings() {
+    if (kept.isEmpty()) {
+      return List.of();
+    }
+    Map<String, Integer> counts = new TreeMap<>();
+    Set<Role> unlisted = new HashSet<>();
+    List<Kept> rules = new ArrayList<>();
+    for (Kept one : kept) {
+      counts.merge(one.kind, 1, Integer::sum);
+      switch (one.kind) {
+        case "user", "group" -> unlisted.add(one.role);
+        default -> rules.add(one);
+      }
+    }
+    StringJoiner counted = new StringJoiner(", ");
+    counts.forEach((kind, count) -> counted.add(count + " " + kind + (count == 1 ? "" : "s")));
+    String keeps = definition().uri() + ": keeps ";
+    return Stream.concat(
+            Stream.of(
+                keeps
+                    + counted
+                    + " that the document does not list"
+                    + (rules.isEmpty()
+                        ? ""
+                        : "; --prune --keep-users deletes grants and sources, but no users")),
+            rules.stream()
+                .sorted(Comparator.comparing(rule -> unlisted.contains(rule.role)))
+                .limit(NAMED_MAX)
+                .map(rule -> keeps + "the " + rule.kind + " " + rule.name))
+        .toList();
   }
 
   /** Names what is in the document, and does not go together in the realm that it has become. */

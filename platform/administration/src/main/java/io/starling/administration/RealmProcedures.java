@@ -44,6 +44,7 @@ final class RealmProcedures {
   private final Uri masterRealm;
   private final Function<Uri, List<HistoryReader>> readers;
   private final RealmSections sections;
+  private final LossGuard guard;
 
   RealmProcedures(
       AdminContext context,
@@ -52,6 +53,7 @@ final class RealmProcedures {
       RealmSections sections) {
     this.sections = sections;
     this.readers = readers;
+    this.guard = new LossGuard(context.directory(), readers);
     this.context = context;
     this.masterRealm = masterRealm;
   }
@@ -121,14 +123,14 @@ final class RealmProcedures {
         ofMaster("realm.apply", this::apply, object("realm"))
             .accepts("RealmDocument")
             .returns("Difference[]")
-            .keywords(flag("prune"), flag("force"), number("uploaded"), number("limit"))
+            .keywords(applyKeywords())
             .tells("realm.applied")
             .at("POST /services/apply"),
         ofMaster("realm.diff", this::diff, object("realm"))
             .accepts("RealmDocument")
             .returns("Difference[]")
-            .keywords(
-                flag("prune"), flag("force"), number("uploaded"), number("limit"), array("beside"))
+            .keywords(applyKeywords())
+            .keywords(array("beside"))
             .harmless()
             .at("POST /services/diff"),
         ofMaster("realm.upload", this::upload, object("part"))
@@ -140,6 +142,17 @@ final class RealmProcedures {
                 call -> context.uploads().rest(call.call().session(), Pages.limit(call)))
             .returns(RealmDifference.ITEM_SHAPE + "[]")
             .keywords(number("limit")));
+  }
+
+  private static Argument[] applyKeywords() {
+    return new Argument[] {
+      flag(Pruning.PRUNE),
+      flag("force"),
+      number("uploaded"),
+      number("limit"),
+      flag(Pruning.KEEP_USERS),
+      array(Pruning.KEEP_GROUPS)
+    };
   }
 
   private Realm named(AdminCall call) {
@@ -321,33 +334,35 @@ final class RealmProcedures {
     PasswordMaker passwords = known(context.maker().forComparison());
     for (Map<String, @Nullable Object> other : call.dictsKeyword("beside")) {
       AdminCall aside = new AdminCall(call.call(), call.realm(), List.of()); // Nobody hears of it.
-      RealmContent wanted = wanted(draft, aside, sections.without(other), passwords);
+      Pruning pruning = new Pruning(call, other);
+      RealmContent wanted = wanted(draft, aside, sections.without(other), pruning, passwords);
       new RealmDifference(
-              draft.realm(wanted.definition().uri()),
-              wanted,
-              call.flagKeyword("prune"),
-              user -> false)
+              draft.realm(wanted.definition().uri()), wanted, pruning::covers, user -> false)
           .apply(draft);
     }
     Map<String, @Nullable Object> whole = uploaded(call);
-    List<Map<String, String>> items =
-        new ArrayList<>(apply(draft, call, sections.without(whole), passwords));
-    context.changes().check(existing(draft, Uri.of(String.valueOf(whole.get("uri")))).definition());
+    RealmDifference difference = compare(draft, call, whole, passwords);
+    guard.lossesOf(List.of(difference)).warnInPreview(call);
+    List<Map<String, String>> items = new ArrayList<>(apply(draft, call, difference));
+    context.changes().check(existing(draft, difference.definition().uri()).definition());
     sections.compare(call, whole).forEach(section -> items.addAll(section.items()));
     return told(call, items);
   }
 
   private Object apply(AdminCall call) {
     Map<String, @Nullable Object> whole = uploaded(call);
-    Map<String, @Nullable Object> document = sections.without(whole);
     PasswordMaker passwords = new MadePasswords(known(context.maker()));
-    // Passwords take long to make, and nobody else can change anything meanwhile.
-    Uri uri = wanted(context.directory(), call, document, passwords).definition().uri();
-    AdminCall aside = new AdminCall(call.call(), call.realm(), List.of());
-    checkHistories(uri, draft -> apply(draft, aside, document, passwords));
+    // This first comparison also hashes the passwords, which would block other changes later.
+    LossGuard.Losses losses =
+        guard.lossesOf(List.of(compare(context.directory(), call, whole, passwords)));
+    losses.requireForce(call);
     List<RealmSection.Difference> ofSections = sections.compare(call, whole);
     List<Map<String, String>> items =
-        new ArrayList<>(context.changes().call(draft -> apply(draft, call, document, passwords)));
+        new ArrayList<>(
+            context
+                .changes()
+                .call(draft -> apply(draft, call, compare(draft, call, whole, passwords))));
+    losses.reportDiscarded(call);
     for (RealmSection.Difference section : ofSections) {
       section.apply().run();
       items.addAll(section.items());
@@ -361,38 +376,53 @@ final class RealmProcedures {
         .take(call.call().session(), call.dict(0), call.numberKeyword("uploaded", 0));
   }
 
-  private List<Map<String, String>> apply(
-      SecurityDirectory draft,
-      AdminCall call,
-      Map<String, @Nullable Object> document,
-      PasswordMaker passwords) {
-    RealmDifference difference =
-        context.difference(
-            draft, wanted(draft, call, document, passwords), call.flagKeyword("prune"));
+  private static List<Map<String, String>> apply(
+      SecurityDirectory draft, AdminCall call, RealmDifference difference) {
     difference.apply(draft);
     call.remark(difference.findings(draft));
+    if (!call.flagKeyword(Pruning.PRUNE)) {
+      call.remark(difference.keptWarnings());
+    }
     return difference.items();
+  }
+
+  private RealmDifference compare(
+      SecurityDirectory directory,
+      AdminCall call,
+      Map<String, @Nullable Object> whole,
+      PasswordMaker passwords) {
+    Pruning pruning = new Pruning(call, whole);
+    return context.difference(
+        directory,
+        wanted(directory, call, sections.without(whole), pruning, passwords),
+        pruning::covers);
   }
 
   private RealmContent wanted(
       SecurityDirectory directory,
       AdminCall call,
       Map<String, @Nullable Object> document,
+      Pruning pruning,
       PasswordMaker passwords) {
-    boolean prune = call.flagKeyword("prune");
     Realm present = directory.realm(Uri.of(String.valueOf(document.get("uri"))));
-    return content(
-        call,
-        directory,
-        present == null ? document : whole(call, new PartialDocument(present, document), prune),
-        uri -> prune && uri.text().equals(document.get("uri")) ? null : directory.realm(uri),
-        passwords);
+    if (present == null) {
+      return content(call, directory, document, directory::realm, passwords);
+    }
+    RealmContent content =
+        content(
+            call,
+            directory,
+            whole(call, new PartialDocument(present, document), pruning),
+            uri -> pruning.isOn() && uri.equals(present.uri()) ? null : directory.realm(uri),
+            passwords);
+    return pruning.withKeptMemberships(content, present);
   }
 
   private static Map<String, ? extends @Nullable Object> whole(
-      AdminCall call, PartialDocument document, boolean prune) {
-    Map<String, ? extends @Nullable Object> whole = prune ? document.alone() : document.overAll();
-    Stream.of(document.kept(), document.keptRouting(), prune ? document.keptTrustLevels() : null)
+      AdminCall call, PartialDocument document, Pruning pruning) {
+    Map<String, ? extends @Nullable Object> whole =
+        pruning.isOn() ? document.alone(pruning) : document.overAll();
+    Stream.of(document.kept(), document.keptRouting(), document.keptTrustLevels(pruning))
         .filter(Objects::nonNull)
         .forEach(call::remark);
     return whole;

@@ -67,7 +67,8 @@ class AdminProceduresTest extends AdminProceduresFixture {
 
     assertThat(call(MASTER, "admin", "starling.realm.apply", Map.of("purge", true), shop))
         .isEqualTo(
-            "wamp.error.invalid_argument: unknown keyword purge; known here: force, limit, prune,"
+            "wamp.error.invalid_argument: unknown keyword purge; known here: force, keep_groups,"
+                + " keep_users, limit, prune,"
                 + " uploaded");
     assertThat(call(MASTER, "admin", "bondy.realm.list", Map.of("purge", true)))
         .isInstanceOf(List.class);

@@ -13,7 +13,6 @@ import io.starling.wamp.message.WampUris;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,8 +59,23 @@ public class ApplyCommand implements Callable<Integer> {
   private boolean prune;
 
   @Option(
+      names = "--keep-users",
+      description =
+          "With --prune, keeps the users that are not in the file, with their own grants and"
+              + " sources.")
+  private boolean keepUsers;
+
+  @Option(
+      names = "--keep-groups",
+      paramLabel = "PREFIX",
+      description =
+          "With --prune, keeps the groups that are not in the file and whose names start with"
+              + " this prefix, with their grants and memberships. Repeatable.")
+  private @Nullable List<String> keepGroups;
+
+  @Option(
       names = "--force",
-      description = "Changes or deletes documents even if that discards waiting events.")
+      description = "Applies the file even if that discards waiting data, or groups of kept users.")
   private boolean force;
 
   @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
@@ -226,10 +240,16 @@ public class ApplyCommand implements Callable<Integer> {
         return;
       }
       String uri = String.valueOf(part.get("uri"));
-      Map<String, Object> kwargs = new LinkedHashMap<>(Map.of("prune", prune));
-      if (force) {
-        kwargs.put("force", true);
-      }
+      Map<String, Object> kwargs =
+          AdminOptions.given(
+              "prune",
+              prune,
+              "force",
+              force ? true : null,
+              "keep_users",
+              keepUsers ? true : null,
+              "keep_groups",
+              keepGroups);
       if (rows == null) {
         kwargs.put("limit", 1); // All may be more than a message holds.
       }

@@ -1,0 +1,75 @@
+package io.starling.administration;
+
+import io.starling.security.directory.Realm;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Finds what {@code apply} and {@code backup restore} may discard only if they are forced. */
+final class LossGuard {
+
+  /** What a change discards, such as "3 unread events of consumer billing in shop". */
+  record Losses(List<String> descriptions) {
+
+    /** Refuses a change that discards something, unless it is forced. */
+    void requireForce(AdminCall call) {
+      if (!descriptions.isEmpty() && !call.flagKeyword("force")) {
+        throw AdminException.invalid("nothing was changed: " + forecast());
+      }
+    }
+
+    /** A preview is not refused, so that it still lists the changes. */
+    void warnInPreview(AdminCall call) {
+      if (!descriptions.isEmpty()) {
+        call.warn(forecast());
+      }
+    }
+
+    void reportDiscarded(AdminCall call) {
+      descriptions.forEach(loss -> call.warn("discarded " + loss));
+    }
+
+    private String forecast() {
+      return "this change needs --force, because it would discard "
+          + PartialDocument.some(descriptions);
+    }
+  }
+
+  private final SecurityDirectory directory;
+  private final Function<Uri, List<HistoryReader>> readers;
+
+  LossGuard(SecurityDirectory directory, Function<Uri, List<HistoryReader>> readers) {
+    this.directory = directory;
+    this.readers = readers;
+  }
+
+  /** Waits for disks and other nodes, so it must not run inside a change. */
+  Losses lossesOf(List<RealmDifference> differences) {
+    List<String> all = new ArrayList<>();
+    for (RealmDifference difference : differences) {
+      Realm realm = directory.realm(difference.definition().uri());
+      if (realm != null) {
+        lossesIn(realm, difference).forEach(loss -> all.add(loss + " in realm " + realm.uri()));
+      }
+    }
+    return new Losses(all);
+  }
+
+  private List<String> lossesIn(Realm realm, RealmDifference difference) {
+    List<String> losses =
+        new ArrayList<>(
+            new HistoryDependents(realm, readers.apply(realm.uri()))
+                .lossesOfKeeping(difference.definition().histories().durable()));
+    Set<String> groups = difference.removedGroupsOfKeptUsers();
+    if (!groups.isEmpty()) {
+      losses.add(
+          "groups that kept users belong to ("
+              + PartialDocument.some(groups)
+              + "; see --keep-groups)");
+    }
+    return losses;
+  }
+}
