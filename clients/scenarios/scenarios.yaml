@@ -703,6 +703,8 @@
     - connect: {}
     - client.start_task: {procedure: app.$play.task, key: only, delay: 600, until: {result: {}}}
     - newest_task: {waiting: {reason: delayed}, minutes_until_due: 10}
+    - client.start_task: {procedure: app.$play.task, key: late, delay: -600, expect: {result: {}}}
+    - newest_task: {waiting: {reason: no_worker}, minutes_until_due: 0}
 
 - name: task_waits_for_a_slot
   rules: [O2]

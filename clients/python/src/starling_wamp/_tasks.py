@@ -45,7 +45,7 @@ class TaskRequest:
     key: str | None = None
     """Starts with the same user, procedure and key return the same task. The default is random."""
     delay: float | None = None
-    """Seconds before the first attempt."""
+    """Seconds before the first attempt. A negative delay means now."""
     start_timeout: float | None = None
     """Seconds after which the start raises TimeoutError. The task may then exist. By default it keeps trying."""
 
@@ -171,7 +171,7 @@ async def start(runtime: Runtime, request: TaskRequest, arguments: Result) -> st
     # A retry must send the same arguments, even if the application has changed its objects.
     call = runtime.serializer.decode(encode(runtime.serializer, [request.uri, arguments.args, arguments.kwargs]))
     key = secrets.token_hex(16) if request.key is None else request.key
-    delay = None if request.delay is None else math.ceil(request.delay * 1000)
+    delay = None if request.delay is None else max(0, math.ceil(request.delay * 1000))
     async with asyncio.timeout(request.start_timeout):
         started: dict[str, str] = await _persist(runtime, _TEMPORARY, 'start', *call, key=key, delay=delay)
     return started['id']

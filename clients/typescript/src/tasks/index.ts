@@ -15,7 +15,7 @@ export interface StartTaskOptions<Time extends Duration = number> extends TaskOp
   kwargs?: Dictionary | undefined
   /** Starts with the same user, procedure and key return the same task. The default is random. */
   key?: string | undefined
-  /** Milliseconds before the first attempt. */
+  /** Milliseconds before the first attempt. A negative delay means now. */
   delay?: Time | undefined
 }
 
@@ -46,7 +46,10 @@ export async function startTask<Result = Value, Progress = Value>(
   const { serializer } = Client.peerOf(client).leases.settings
   // A retry must send the same arguments, even if the application has changed its objects.
   const call = serializer.decode(encode(serializer, [procedure, args, kwargs])) as unknown[]
-  const keywords = { key, delay: delay === undefined ? delay : Math.ceil(timeOfAtLeast(0, 'delay', delay)) }
+  const keywords = {
+    key,
+    delay: delay === undefined ? delay : Math.max(0, Math.ceil(timeOfAtLeast(-Infinity, 'delay', delay))),
+  }
   const start = async () =>
     new Task(client, (await ask(client, 'start', call, { kwargs: keywords, signal })).id)
   let failures = 0

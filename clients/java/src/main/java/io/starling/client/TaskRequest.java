@@ -38,7 +38,7 @@ public record TaskRequest(
     return new TaskRequest(procedure, args, kwargs, Optional.of(value), delay);
   }
 
-  /** Returns this with a delay before the first attempt. */
+  /** Returns this with a delay before the first attempt. A negative delay means now. */
   public TaskRequest withDelay(Duration value) {
     return new TaskRequest(procedure, args, kwargs, key, value);
   }

@@ -53,7 +53,7 @@ public final class Tasks {
    */
   public CompletableFuture<Task<CallResult, CallResult>> start(TaskRequest request) {
     String key = request.key().orElseGet(() -> UUID.randomUUID().toString());
-    Map<String, ?> keywords = Map.of("key", key, "delay", request.delay().toMillis());
+    Map<String, ?> keywords = Map.of("key", key, "delay", Math.max(0, request.delay().toMillis()));
     List<?> args = List.of(request.procedure(), request.args(), request.kwargs());
     return core.retries()
         .whileTemporary(
