@@ -148,6 +148,11 @@ public final class HttpExchange {
         .origin("http", Map.of());
   }
 
+  /** Returns whether the client can still get a response; from any thread. */
+  public boolean isConnected() {
+    return connection.responses().isOpen();
+  }
+
   /** Returns whether the connection is encrypted. */
   public boolean isSecure() {
     return connectionInfo.secure();
@@ -223,15 +228,29 @@ public final class HttpExchange {
    *     needs no memory for a client that is slow
    */
   public CompletableFuture<Boolean> write(ByteBuf octets) {
-    CompletableFuture<Boolean> sent = new CompletableFuture<>();
-    write(octets, fate -> sent.complete(fate == HttpLink.Fate.SENT));
-    connection.responses().closeIfStalled(sent);
-    return sent;
+    return writeWatched(octets, false);
   }
 
   /** Writes octets of a body that was begun, which are taken over. */
   void write(ByteBuf octets, HttpLink.Delivery delivery) {
     connection.responses().write(request, octets, delivery, false);
+  }
+
+  private CompletableFuture<Boolean> writeWatched(ByteBuf octets, boolean isCharged) {
+    CompletableFuture<Boolean> sent = new CompletableFuture<>();
+    connection
+        .responses()
+        .write(request, octets, fate -> sent.complete(fate == HttpLink.Fate.SENT), isCharged);
+    connection.responses().closeIfStalled(sent);
+    return sent;
+  }
+
+  /**
+   * Writes like {@link #write(ByteBuf)}, and counts unread bytes towards {@code
+   * limits.outbound-size}.
+   */
+  public CompletableFuture<Boolean> writeCharged(ByteBuf octets) {
+    return writeWatched(octets, true);
   }
 
   /** Writes octets that count towards {@code limits.outbound-size} until they have left. */

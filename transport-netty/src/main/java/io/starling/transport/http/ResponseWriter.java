@@ -52,6 +52,10 @@ final class ResponseWriter {
     this.unread = new UnreadResponses(loop, channel);
   }
 
+  boolean isOpen() {
+    return channel.isActive();
+  }
+
   /** Responds to the current request; from any thread. */
   void respond(FullHttpResponse response) {
     respond(response, null);

@@ -15,6 +15,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,7 @@ record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part
    *
    * @throws IOException when the file cannot be read, and nothing was sent
    */
-  void send(OpenFile opened, HttpExchange exchange) throws IOException {
+  void send(OpenFile opened, HttpExchange exchange, ReadTurn turn) throws IOException {
     boolean compresses = headers.contains(HttpHeaderNames.CONTENT_ENCODING);
     UnaryOperator<byte[]> encoder =
         compresses ? new GzipEncoder(part.length())::next : UnaryOperator.identity();
@@ -102,7 +103,8 @@ record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part
     }
     exchange.begin(new DefaultHttpResponse(HttpVersion.HTTP_1_1, status, headers));
     try {
-      if (exchange.method().equals(HttpMethod.HEAD) || sendPieces(opened, encoder, exchange)) {
+      if (exchange.method().equals(HttpMethod.HEAD)
+          || sendPieces(opened, encoder, exchange, turn)) {
         exchange.end();
       }
     } catch (IOException unreadable) {
@@ -110,15 +112,23 @@ record FileAnswer(HttpResponseStatus status, HttpHeaders headers, FileRange part
     }
   }
 
-  private boolean sendPieces(OpenFile opened, UnaryOperator<byte[]> encoder, HttpExchange exchange)
+  private boolean sendPieces(
+      OpenFile opened, UnaryOperator<byte[]> encoder, HttpExchange exchange, ReadTurn turn)
       throws IOException {
     long end = part.from() + part.length();
-    boolean isThere = true;
-    for (long at = part.from(); at < end && isThere; at += PIECE) {
-      byte[] piece = encoder.apply(read(opened, new FileRange(at, Math.min(PIECE, end - at))));
-      isThere = exchange.write(Unpooled.wrappedBuffer(piece)).join();
+    for (long at = part.from(); at < end; at += PIECE) {
+      if (!turn.take()) {
+        return false;
+      }
+      FileRange piece = new FileRange(at, Math.min(PIECE, end - at));
+      CompletableFuture<Boolean> sent =
+          exchange.writeCharged(Unpooled.wrappedBuffer(encoder.apply(read(opened, piece))));
+      turn.pass(); // A slow client must not keep it.
+      if (!sent.join()) {
+        return false;
+      }
     }
-    return isThere;
+    return true;
   }
 
   private static byte[] read(OpenFile opened, FileRange piece) throws IOException {

@@ -52,20 +52,20 @@ public final class FileDirectory {
 
   /** Serves a GET or HEAD request for the path of the directory, or for a path below it. */
   public void handle(HttpExchange exchange) {
-    Thread.startVirtualThread(() -> answer(exchange));
+    ReadTurn.start(exchange, turn -> answer(exchange, turn));
   }
 
-  private void answer(HttpExchange exchange) {
+  private void answer(HttpExchange exchange, ReadTurn turn) {
     boolean isServed =
-        serve(exchange.rawPath().substring(path.length()), exchange)
-            || (defaultFile != null && serve("/" + defaultFile, exchange));
+        serve(exchange.rawPath().substring(path.length()), exchange, turn)
+            || (defaultFile != null && serve("/" + defaultFile, exchange, turn));
     if (!isServed) {
       exchange.respond(missing().answer().response());
     }
   }
 
   /** Responds with a file or a redirect, or returns false if the file is missing or hidden. */
-  private boolean serve(String rawPath, HttpExchange exchange) {
+  private boolean serve(String rawPath, HttpExchange exchange, ReadTurn turn) {
     try {
       Path file = find(rawPath);
       if (Files.isDirectory(file)) {
@@ -76,7 +76,7 @@ public final class FileDirectory {
         file = real(file.resolve(INDEX));
       }
       try (OpenFile opened = OpenFile.of(directory, file)) {
-        FileAnswer.of(file, opened, exchange).send(opened, exchange);
+        FileAnswer.of(file, opened, exchange).send(opened, exchange, turn);
       }
       return true;
     } catch (ApiError | IOException | InvalidPathException unreadable) {

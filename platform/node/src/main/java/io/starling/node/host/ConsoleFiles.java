@@ -12,6 +12,7 @@ import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.files.Compression;
 import io.starling.kit.files.GzipEncoder;
 import io.starling.kit.files.MediaTypes;
+import io.starling.kit.files.ReadTurn;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import java.io.IOException;
@@ -62,7 +63,7 @@ public final class ConsoleFiles {
       return;
     }
     String name = exchange.rawPath().substring(PATH.length() + 1);
-    Thread.startVirtualThread(() -> answer(exchange, name.isEmpty() ? INDEX : name));
+    ReadTurn.start(exchange, _ -> answer(exchange, name.isEmpty() ? INDEX : name));
   }
 
   private static void answer(HttpExchange exchange, String name) {
