@@ -14,6 +14,7 @@ import io.starling.contract.Exceptions;
 import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.Inbox;
 import io.starling.contract.driver.WithDrivers;
+import io.starling.contract.node.EntranceScan;
 import io.starling.contract.node.Tenant;
 import io.starling.contract.node.Testbed;
 import io.starling.contract.wire.MqttSocket;

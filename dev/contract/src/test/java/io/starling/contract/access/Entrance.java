@@ -1,5 +1,6 @@
 package io.starling.contract.access;
 
+import io.starling.contract.node.EntranceScan;
 import io.starling.contract.node.Tenant;
 import java.io.IOException;
 import java.util.Set;

@@ -30,7 +30,7 @@ public final class Http {
     }
   }
 
-  static HttpMessage as(String user, HttpMessage request) {
+  public static HttpMessage as(String user, HttpMessage request) {
     Map<String, String> headers = new HashMap<>(request.headers());
     headers.put("authorization", Tenant.authorization(user));
     return new HttpMessage(request.firstLine(), headers, request.body());

@@ -3,12 +3,16 @@ package io.starling.contract.heap;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.contract.Exceptions;
 import io.starling.contract.driver.Driver;
 import io.starling.contract.driver.Drivers;
+import io.starling.contract.node.EntranceScan;
 import io.starling.contract.node.NodeProcess;
 import io.starling.contract.node.Tenant;
 import io.starling.contract.node.Testbed;
+import io.starling.contract.wire.HttpMessage;
 import io.starling.contract.wire.Partner;
+import io.starling.contract.wire.Wire;
 import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
 import io.starling.testing.Sweep;
@@ -16,8 +20,10 @@ import io.starling.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,7 +50,7 @@ class LiveHeapIT {
           "|",
           "(challenged HELLO|routed REGISTER|authoriz(ing|ed) PUBLISH) .*(authExtra|attributes)",
           "authenticator .* (extra|authid after leaving)",
-          "(built-in|task|procedures|options) .*",
+          "(built-in|task|procedures|options|http) .*",
           "abandoned (HELLO|PUBLISH) .*(authExtra|attributes)",
           "mqtt (authenticating .*\\.user|routed Publish payload|accepted .* userName)",
           "provider keys (keys|x5u)",
@@ -76,21 +82,23 @@ class LiveHeapIT {
   /** Each load indexes all of a realm's contracts again, so a larger heap gets larger ones. */
   private static final int CONTRACTS = 300;
 
+  /** With two, a node has so few threads that it hides work that piles up. */
+  private static final int PROCESSORS = 8;
+
   private static Testbed testbed;
   private static Partner partner;
   private static Drivers drivers;
 
   @BeforeAll
-  static void start(@TempDir Path directory) {
+  static void start(@TempDir Path directory, @TempDir Path files) throws IOException {
     drivers = new Drivers();
     String brokers =
         drivers.all().stream()
             .filter(driver -> driver.feature().matches("kafka|rabbitmq"))
             .map(Driver::configuration)
             .collect(joining());
-    testbed =
-        new Testbed(
-            directory, brokers + "limits: {hello-timeout: 10m}\n", Integer.getInteger("nodes", 1));
+    String settings = brokers + HttpLoads.prepare(files) + "limits: {hello-timeout: 10m}\n";
+    testbed = new Testbed(directory, settings, Integer.getInteger("nodes", 1), PROCESSORS);
     partner = new Partner(_ -> {});
   }
 
@@ -107,6 +115,7 @@ class LiveHeapIT {
                 DocumentLoads.all(partner),
                 WampLoads.all(),
                 MqttLoads.all(),
+                HttpLoads.all(),
                 ProviderLoads.all(),
                 Scene.loads())
             .flatMap(List::stream)
@@ -114,6 +123,32 @@ class LiveHeapIT {
             .toList();
     assertThat(found).isNotEmpty();
     return found;
+  }
+
+  @Test
+  void everyHttpRouteHasALoad() throws IOException {
+    Predicate<String> isRoute = subject -> subject.contains(":");
+    Exceptions.assertCovered(
+        "HTTP routes without a heap load",
+        EntranceScan.all().stream().filter(isRoute).toList(),
+        loads(".*").stream().flatMap(load -> load.subjects().stream()).filter(isRoute).toList());
+  }
+
+  /** The files together are 2.6 times the heap, and compressing is slower than reading. */
+  @Test
+  @LongTier
+  void concurrentDownloadsWaitWithoutTheirFiles() throws Exception {
+    testbed.run(
+        tenant -> {
+          List<Wire> downloads = new ArrayList<>();
+          for (int i = 0; i < 4000; i++) {
+            downloads.add(HttpLoads.downloadScript(tenant, i));
+          }
+          for (Wire download : downloads) {
+            assertThat(HttpMessage.read(download).headers())
+                .containsEntry("content-encoding", "gzip");
+          }
+        });
   }
 
   @TestFactory

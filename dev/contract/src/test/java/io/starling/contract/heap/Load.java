@@ -11,7 +11,7 @@ import java.util.Set;
  * Input that can make a node keep memory. Each repetition adds up to about 100 kB.
  *
  * @param warmUp the repetitions before the measurement, which load classes and fill bounded caches
- * @param subjects the built-in procedures and custom options that it uses
+ * @param subjects the built-in procedures, custom options and HTTP routes that it uses
  */
 record Load(String name, int warmUp, Set<String> subjects, Opener opener) {
 

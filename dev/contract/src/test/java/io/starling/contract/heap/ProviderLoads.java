@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -77,6 +78,7 @@ final class ProviderLoads {
                 new Load(
                     "provider " + member,
                     member.equals("keys keys") ? KEY_SETS : 2,
+                    Set.of("OpenIdFeature:3"),
                     (tenant, large) -> new ProviderLoads(tenant, member, large)::logIn))
         .toList();
   }

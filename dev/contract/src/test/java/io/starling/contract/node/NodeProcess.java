@@ -29,11 +29,11 @@ public final class NodeProcess implements AutoCloseable {
           .toAbsolutePath()
           .normalize();
 
-  /** The collector and the processors are fixed, so that costs are the same on every machine. */
+  /** The collector is fixed, so that costs are the same on every machine. */
   private static final String JVM_OPTIONS =
       "-Xmx"
           + System.getProperty("heap", "192m")
-          + " -XX:MarkSweepDeadRatio=0 -XX:+UseG1GC -XX:ActiveProcessorCount=2"
+          + " -XX:MarkSweepDeadRatio=0 -XX:+UseG1GC"
           + " -XX:TieredStopAtLevel="
           + Integer.getInteger("starling.jit-level", 1);
 
@@ -43,12 +43,13 @@ public final class NodeProcess implements AutoCloseable {
   private Process process;
   private Map<?, ?> listeners;
 
-  NodeProcess(Path directory, String configuration) throws IOException {
+  NodeProcess(Path directory, String configuration, int processors) throws IOException {
     this.directory = directory;
     Files.writeString(directory.resolve("starling.yaml"), configuration);
     Files.writeString(
         directory.resolve("jvm-options"),
-        "%s -cp \"%s\" %s".formatted(JVM_OPTIONS, classPath(), Meter.class.getName()));
+        "%s -XX:ActiveProcessorCount=%d -cp \"%s\" %s"
+            .formatted(JVM_OPTIONS, processors, classPath(), Meter.class.getName()));
     start();
   }
 

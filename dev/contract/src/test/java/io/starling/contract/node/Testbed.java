@@ -75,6 +75,7 @@ public final class Testbed implements AutoCloseable {
   private final Path directory;
   private final String featureSettings;
   private final int size;
+  private final int processors;
 
   /** The other members of the node's cluster, each with an observer's session. */
   private final Map<NodeProcess, WampClient> peers = new LinkedHashMap<>();
@@ -85,11 +86,16 @@ public final class Testbed implements AutoCloseable {
 
   /** Starts nothing yet. {@code featureSettings} is appended to the node's configuration. */
   public Testbed(Path directory, String featureSettings) {
-    this(directory, featureSettings, 1);
+    this(directory, featureSettings, 1, 2);
   }
 
-  /** Creates a testbed whose node is one of a cluster's {@code size} members. */
-  public Testbed(Path directory, String featureSettings, int size) {
+  /**
+   * Creates a testbed whose node is one of a cluster's {@code size} members.
+   *
+   * @param processors the number that each node assumes, whatever the machine has
+   */
+  public Testbed(Path directory, String featureSettings, int size, int processors) {
+    this.processors = processors;
     this.size = size;
     this.directory = directory;
     this.featureSettings = featureSettings;
@@ -140,7 +146,7 @@ public final class Testbed implements AutoCloseable {
           configuration.replace("listeners:", "listeners:\n  cluster: {bind: \"127.0.0.1:0\"}")
               + CLUSTER.formatted(seed);
     }
-    return new NodeProcess(home, configuration + featureSettings);
+    return new NodeProcess(home, configuration + featureSettings, processors);
   }
 
   private void start() throws IOException {

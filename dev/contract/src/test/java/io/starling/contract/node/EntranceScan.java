@@ -1,6 +1,5 @@
-package io.starling.contract.access;
+package io.starling.contract.node;
 
-import io.starling.contract.node.NodeProcess;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
  * Finds the HTTP routes and client protocols in the packaged node's code. A running node would show
  * only the configured ones.
  */
-final class EntranceScan {
+public final class EntranceScan {
 
   private static final Set<String> PROTOCOL_TYPES =
       Set.of("StreamProtocol", "ClientLink", "HttpLink");
@@ -29,7 +28,7 @@ final class EntranceScan {
    * Returns each class that implements a protocol, and as {@code CLASS:N} each class that adds
    * routes in N places.
    */
-  static List<String> all() throws IOException {
+  public static List<String> all() throws IOException {
     List<String> found = new ArrayList<>();
     for (Path jar : files(NodeProcess.HOME.resolve("lib"), "starling-.*\\.jar")) {
       try (FileSystem classes = FileSystems.newFileSystem(jar)) {
