@@ -10,12 +10,14 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.starling.client.CallRequest;
+import io.starling.client.ConnectionException;
 import io.starling.client.Keyword;
 import io.starling.client.Procedure;
 import io.starling.client.Service;
 import io.starling.client.Topic;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
+import io.starling.wamp.message.InvocationPolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +67,11 @@ class ServedInterfaceTest {
     void sold(Line line);
   }
 
+  interface Instance {
+    @Procedure("shop.instance")
+    CompletableFuture<String> name();
+  }
+
   interface Ambiguous extends Shop {
     @Procedure("shop.price")
     long free();
@@ -111,7 +118,9 @@ class ServedInterfaceTest {
 
   @BeforeEach
   void serve() {
-    service = callee.serve(Shop.class, prices).join();
+    // Custom attributes must not displace the description.
+    service =
+        callee.serve(Shop.class, prices, it -> it.withAttributes(Map.of("x_team", "shop"))).join();
   }
 
   @AfterEach
@@ -128,6 +137,51 @@ class ServedInterfaceTest {
         .hasMessageContaining("shop.error.unknown: 7 Optional[a]");
     shop.sold(new Line("tea", 1));
     assertThat(prices.sold.join()).isEqualTo(new Line("tea", 1));
+  }
+
+  @Test
+  void severalInstancesShareTheCalls() {
+    try (WampClient first = router.connect("realm1");
+        WampClient second = router.connect("realm1")) {
+      serveShared(first, CompletableFuture.completedFuture("first"));
+      serveShared(second, CompletableFuture.completedFuture("second"));
+      Instance any = caller.proxy(Instance.class);
+
+      assertThat(List.of(any.name().join(), any.name().join())).containsOnly("first", "second");
+    }
+  }
+
+  private static void serveShared(WampClient client, CompletableFuture<String> name) {
+    client
+        .serve(Instance.class, () -> name, it -> it.withInvoke(InvocationPolicy.ROUNDROBIN))
+        .join();
+  }
+
+  @Test
+  void proxyCanSetATimeout() {
+    try (WampClient stuck = router.connect("realm1")) {
+      serveShared(stuck, new CompletableFuture<>());
+      Instance impatient = caller.proxy(Instance.class, call -> call.withTimeout("10ms"));
+
+      assertThatThrownBy(impatient.name()::join).hasMessageContaining("wamp.error.timeout");
+    }
+  }
+
+  @Test
+  void failuresShowWhoCalledTheProxy() {
+    String here = "failuresShowWhoCalledTheProxy";
+    WampClient client = router.connect("realm1");
+    Shop shop = client.proxy(Shop.class);
+
+    assertThatThrownBy(shop.find(7, Optional.empty())::join)
+        .cause()
+        .isInstanceOfSatisfying(
+            WampException.class, it -> assertThat(it.uri()).isEqualTo("shop.error.unknown"))
+        .hasStackTraceContaining(here);
+    client.close();
+    assertThatThrownBy(() -> shop.price(new Line("tea", 1)))
+        .isInstanceOfSatisfying(ConnectionException.class, it -> assertThat(it.isUnsent()).isTrue())
+        .hasStackTraceContaining(here);
   }
 
   @Test

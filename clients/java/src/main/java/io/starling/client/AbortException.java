@@ -11,4 +11,9 @@ public final class AbortException extends WampException {
   AbortException(String reason, String text) {
     super(Caused.of(reason, text));
   }
+
+  /** Makes a copy that has a stack trace. */
+  AbortException(AbortException original) {
+    super(original);
+  }
 }

@@ -9,11 +9,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One annotated method of a proxy. */
@@ -90,7 +93,7 @@ final class ApiMethod {
     return resultType == void.class || resultType == Void.class;
   }
 
-  @Nullable Object invoke(WampClient client, Object[] values) {
+  @Nullable Object invoke(WampClient client, Object[] values, UnaryOperator<CallRequest> options) {
     List<Object> args = new ArrayList<>();
     Map<String, Object> kwargs = new LinkedHashMap<>();
     for (int i = 0; i < values.length; i++) {
@@ -101,31 +104,51 @@ final class ApiMethod {
         kwargs.put(keyword, values[i]);
       }
     }
-    CompletableFuture<@Nullable Object> outcome =
-        isTopic ? publish(client, args, kwargs) : call(client, args, kwargs);
+    if (isTopic) {
+      PublishRequest event = PublishRequest.to(uri).withArgs(args).withKwargs(kwargs);
+      // A copy, because a publication is sent even if its caller stops waiting.
+      return outcomeOf(client.publish(event.withAcknowledge()).copy(), publication -> null);
+    }
+    CallRequest call = CallRequest.to(uri).withArgs(args).withKwargs(kwargs);
+    return outcomeOf(client.call(options.apply(call)), this::map);
+  }
+
+  private <T> @Nullable Object outcomeOf(
+      CompletableFuture<T> request, Function<T, @Nullable Object> mapping) {
+    CompletableFuture<@Nullable Object> mapped = request.thenApply(mapping);
+    CompletableFuture<@Nullable Object> outcome = isAsynchronous ? traced(mapped) : mapped;
+    CompletableFuture<?> ignored =
+        outcome.whenComplete(
+            (value, failure) -> {
+              if (outcome.isCancelled()) {
+                request.cancel(false);
+              }
+            });
     return isAsynchronous ? outcome : await(outcome);
   }
 
-  private CompletableFuture<@Nullable Object> publish(
-      WampClient client, List<?> args, Map<String, ?> kwargs) {
-    return client
-        .publish(PublishRequest.to(uri).withArgs(args).withKwargs(kwargs).withAcknowledge())
-        .thenApply(publication -> null);
+  /** Records the stack in advance, because the caller has moved on when the future fails. */
+  private static CompletableFuture<@Nullable Object> traced(
+      CompletableFuture<@Nullable Object> outcome) {
+    Throwable caller = new Throwable();
+    return outcome.exceptionally(
+        failure -> {
+          throw withStackOf(caller, Retries.causeOf(failure));
+        });
   }
 
-  private CompletableFuture<@Nullable Object> call(
-      WampClient client, List<?> args, Map<String, ?> kwargs) {
-    CompletableFuture<CallResult> call =
-        client.call(CallRequest.to(uri).withArgs(args).withKwargs(kwargs));
-    CompletableFuture<@Nullable Object> mapped = call.thenApply(this::map);
-    CompletableFuture<?> ignored =
-        mapped.whenComplete(
-            (value, failure) -> {
-              if (mapped.isCancelled()) {
-                call.cancel(false);
-              }
-            });
-    return mapped;
+  /** Copies the client's own exceptions, which take no stack trace and can be shared. */
+  private static RuntimeException withStackOf(Throwable caller, Throwable failure) {
+    RuntimeException own =
+        switch (failure) {
+          case AbortException abort -> new AbortException(abort);
+          case WampException error -> new WampException(error);
+          case ConnectionException lost -> new ConnectionException(lost);
+          case RuntimeException other -> other;
+          default -> new CompletionException(failure);
+        };
+    own.setStackTrace(caller.getStackTrace());
+    return own;
   }
 
   private @Nullable Object map(CallResult result) {
@@ -140,9 +163,7 @@ final class ApiMethod {
     try {
       return outcome.get();
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException failure
-          ? failure
-          : new CompletionException(e.getCause());
+      throw withStackOf(e, Objects.requireNonNullElse(e.getCause(), e));
     } catch (InterruptedException e) {
       outcome.cancel(false);
       Thread.currentThread().interrupt();

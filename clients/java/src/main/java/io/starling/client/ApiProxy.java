@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Implements an interface whose methods call procedures and publish events. */
@@ -15,19 +16,22 @@ final class ApiProxy implements java.lang.reflect.InvocationHandler {
 
   private final WampClient client;
   private final Class<?> api;
+  private final UnaryOperator<CallRequest> options;
   private final Map<Method, ApiMethod> methods = new HashMap<>();
 
-  private ApiProxy(WampClient client, Class<?> api) {
+  private ApiProxy(WampClient client, Class<?> api, UnaryOperator<CallRequest> options) {
     this.client = client;
     this.api = api;
+    this.options = options;
     remoteMethods(api).forEach(method -> methods.put(method, new ApiMethod(method)));
   }
 
   /** See {@link WampClient#proxy}. */
-  static <T> T of(WampClient client, Class<T> api) {
+  static <T> T of(WampClient client, Class<T> api, UnaryOperator<CallRequest> options) {
     Class<?>[] interfaces = {api};
     return api.cast(
-        Proxy.newProxyInstance(api.getClassLoader(), interfaces, new ApiProxy(client, api)));
+        Proxy.newProxyInstance(
+            api.getClassLoader(), interfaces, new ApiProxy(client, api, options)));
   }
 
   /** Returns the methods that stand for a procedure or a topic. */
@@ -56,7 +60,7 @@ final class ApiProxy implements java.lang.reflect.InvocationHandler {
     Object[] args = given == null ? new Object[0] : given;
     ApiMethod remote = methods.get(method);
     if (remote != null) {
-      return remote.invoke(client, args);
+      return remote.invoke(client, args, options);
     }
     if (method.isDefault()) {
       return invokeDefault(proxy, method, args);

@@ -388,6 +388,7 @@ public record ClientConfig(
     private Optional<ObjectMapper> mapper = Optional.empty();
     private boolean recovering;
     private boolean errorMessages;
+    private boolean retriesFirstConnection;
 
     private Builder(List<URI> urls, String realm) {
       this.urls = urls;
@@ -575,6 +576,16 @@ public record ClientConfig(
       return this;
     }
 
+    /**
+     * Makes {@link WampClient#connect(ClientConfig)} keep trying, so that a service can start
+     * before its router. A permanently refused login and an unknown realm still fail. The attempts
+     * follow the {@link #reconnect} policy, or {@link ReconnectPolicy#forever()} if there is none.
+     */
+    public Builder retryFirstConnection() {
+      retriesFirstConnection = true;
+      return this;
+    }
+
     /** Tells of the life of sessions. */
     public Builder listener(SessionListener sessions) {
       listener = sessions;
@@ -611,7 +622,7 @@ public record ClientConfig(
           trust,
           compression,
           resumable,
-          reconnect,
+          retriesFirstConnection ? reconnect.retryingFirstConnection() : reconnect,
           listener,
           executor,
           loops,

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The life of a client: its link, the books that outlive a link, and coming back after one was
@@ -66,6 +67,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
   private final Registrations registrations = new Registrations();
   private final UnfinishedWork unfinished = new UnfinishedWork();
   private final SessionNews news;
+  private final ConnectionMonitor monitor;
   private final Deliveries deliveries;
   private final Verbs verbs;
   private final Restoration restoration;
@@ -107,6 +109,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     this.mailbox = new Mailbox(loop, config.limits().requestsWaiting(), this);
     this.offline = new OfflineQueue(loop, dispatcher, config.limits().requestsWaiting());
     this.news = new SessionNews(config.listener(), dispatcher.lane());
+    this.monitor = new ConnectionMonitor(config, LoggerFactory.getLogger(WampClient.class));
     this.deliveries = new Deliveries(this, subscriptions, registrations, news, config.limits());
     this.verbs = new Verbs(this, subscriptions, registrations);
     IntFunction<Optional<Duration>> delays = attempt -> config.reconnect().delay(attempt, random);
@@ -150,6 +153,11 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
   /** Returns the present session, empty while there is none. */
   Optional<SessionInfo> session() {
     return Optional.ofNullable(session);
+  }
+
+  /** Returns the state that the application sees. From any thread. */
+  ConnectionState connectionState() {
+    return monitor.state();
   }
 
   /** Completes when the client is closed for good. */
@@ -461,6 +469,7 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
       isRestored = true;
       handover.restored();
       offline.drain(this::run);
+      monitor.connected();
       news.joined(info);
       dispatcher.complete(firstJoin, null);
     }
@@ -474,7 +483,9 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     // Later, when the link counts as detached, so that held requests wait for its return.
     loop.execute(handover::cancel);
     loop.execute(this::leaveIfDrained);
-    news.detached(SessionEnds.exception(new SessionEnd.TransportLost(cause)));
+    RuntimeException loss = SessionEnds.exception(new SessionEnd.TransportLost(cause));
+    monitor.interrupted(loss);
+    news.detached(loss);
     return true;
   }
 
@@ -490,6 +501,9 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
 
   @Override
   public void resumed(Link resumed) {
+    if (isRestored) {
+      monitor.connected();
+    }
     if (session != null) {
       news.resumed(session);
     }
@@ -518,15 +532,31 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     link = null;
     session = null;
     Optional<Duration> delay =
-        everJoined && isRetried ? config.reconnect().delay(++attempts, random) : Optional.empty();
+        isRetried ? policyAfter(end).delay(++attempts, random) : Optional.empty();
     if (delay.isEmpty()) {
       finish(end);
       return;
     }
     state = State.WAITING;
-    news.lost(SessionEnds.exception(end), delay.get());
+    RuntimeException cause = causeOf(end);
+    monitor.interrupted(cause);
+    news.lost(cause, delay.get());
     retryTimer = loop.after(delay.get(), this::connect);
     mailbox.wake();
+  }
+
+  /** An unknown realm can return if the client has been in it. Otherwise its name is wrong. */
+  private ReconnectPolicy policyAfter(SessionEnd end) {
+    if (everJoined) {
+      return config.reconnect();
+    }
+    return SessionEnds.isUnknownRealm(end)
+        ? ReconnectPolicy.never()
+        : config.reconnect().beforeFirstSession();
+  }
+
+  private RuntimeException causeOf(SessionEnd end) {
+    return everJoined ? SessionEnds.exception(end) : SessionEnds.firstLoginException(end);
   }
 
   private void forgetSession() {
@@ -546,8 +576,12 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     }
     subscriptions.closed();
     registrations.closed();
-    RuntimeException cause =
-        everJoined ? SessionEnds.exception(end) : SessionEnds.firstLoginException(end);
+    RuntimeException cause = causeOf(end);
+    if (closing || isDraining) {
+      monitor.closed();
+    } else {
+      monitor.failed(cause);
+    }
     news.closed(cause);
     mailbox.close();
     retries.close();

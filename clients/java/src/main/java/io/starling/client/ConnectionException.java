@@ -25,6 +25,12 @@ public final class ConnectionException extends RuntimeException {
     this.isUnsent = isUnsent;
   }
 
+  /** Makes a copy that has a stack trace. */
+  ConnectionException(ConnectionException original) {
+    super(original.getMessage(), original.getCause());
+    this.isUnsent = original.isUnsent;
+  }
+
   static ConnectionException unsent(String message) {
     return new ConnectionException(message, null, true);
   }

@@ -15,8 +15,10 @@ import java.util.random.RandomGenerator;
  * @param maxDelay the longest delay, at least the initial one
  * @param maxAttempts how many attempts in a row are made, 0 for none; a session that was
  *     established starts the count anew
+ * @param retriesFirstConnection whether a client that has not had a session yet also tries again
  */
-public record ReconnectPolicy(Duration initialDelay, Duration maxDelay, int maxAttempts) {
+public record ReconnectPolicy(
+    Duration initialDelay, Duration maxDelay, int maxAttempts, boolean retriesFirstConnection) {
 
   /** Checks the bounds. */
   public ReconnectPolicy {
@@ -35,6 +37,11 @@ public record ReconnectPolicy(Duration initialDelay, Duration maxDelay, int maxA
     }
   }
 
+  /** Creates a policy that applies only after the first session. */
+  public ReconnectPolicy(Duration initialDelay, Duration maxDelay, int maxAttempts) {
+    this(initialDelay, maxDelay, maxAttempts, false);
+  }
+
   /** Never tries again: the client is closed when its session ends. */
   public static ReconnectPolicy never() {
     return new ReconnectPolicy(Duration.ofMillis(1), Duration.ofMillis(1), 0);
@@ -43,6 +50,18 @@ public record ReconnectPolicy(Duration initialDelay, Duration maxDelay, int maxA
   /** Tries for ever, first after half a second, at last every 30 seconds. */
   public static ReconnectPolicy forever() {
     return new ReconnectPolicy(Duration.ofMillis(500), Duration.ofSeconds(30), Integer.MAX_VALUE);
+  }
+
+  ReconnectPolicy retryingFirstConnection() {
+    return new ReconnectPolicy(initialDelay, maxDelay, maxAttempts, true);
+  }
+
+  /** Returns the policy that applies until the client has had a session. */
+  ReconnectPolicy beforeFirstSession() {
+    if (!retriesFirstConnection) {
+      return never();
+    }
+    return maxAttempts == 0 ? forever() : this;
   }
 
   /**

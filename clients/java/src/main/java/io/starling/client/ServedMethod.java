@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One annotated method of a {@link Service}: it maps the arguments, and describes them. */
@@ -24,9 +25,10 @@ final class ServedMethod {
   private final Object implementation;
   private final Map<String, Parameter> parameters = new LinkedHashMap<>();
   private final List<String> positional;
-  private final Map<String, Object> description;
+  private final RegisterRequest request;
 
-  ServedMethod(Method method, Object implementation, Mapper mapper) {
+  ServedMethod(
+      Method method, Object implementation, Mapper mapper, UnaryOperator<RegisterRequest> options) {
     this.method = method;
     this.api = new ApiMethod(method);
     this.implementation = implementation;
@@ -42,7 +44,14 @@ final class ServedMethod {
             .filter(parameter -> !parameter.isAnnotationPresent(Keyword.class))
             .map(Parameter::getName)
             .toList();
-    this.description = api.isTopic() ? Map.of() : describe(mapper);
+    RegisterRequest plain = RegisterRequest.of(api.uri());
+    this.request = api.isTopic() ? plain : withDescription(options.apply(plain), mapper);
+  }
+
+  private RegisterRequest withDescription(RegisterRequest custom, Mapper mapper) {
+    Map<String, Object> attributes = new LinkedHashMap<>(custom.options().attributes());
+    attributes.putIfAbsent("x_description", describe(mapper));
+    return custom.withAttributes(attributes);
   }
 
   private static String nameOf(Parameter parameter) {
@@ -78,7 +87,7 @@ final class ServedMethod {
   }
 
   RegisterRequest request() {
-    return RegisterRequest.of(uri()).withAttributes(Map.of("x_description", description));
+    return request;
   }
 
   @Nullable Object answer(Invocation invocation) throws Exception {

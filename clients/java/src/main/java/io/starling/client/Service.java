@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The registrations and subscriptions of an interface that {@link WampClient#serve} serves. */
 public final class Service {
@@ -20,11 +21,15 @@ public final class Service {
   }
 
   static CompletableFuture<Service> start(
-      WampClient client, Mapper mapper, Class<?> api, Object implementation) {
+      WampClient client,
+      Mapper mapper,
+      Class<?> api,
+      Object implementation,
+      UnaryOperator<RegisterRequest> options) {
     List<ServedMethod> methods = new ArrayList<>();
     Set<String> procedures = new HashSet<>();
     for (Method method : ApiProxy.remoteMethods(api)) {
-      ServedMethod served = new ServedMethod(method, implementation, mapper);
+      ServedMethod served = new ServedMethod(method, implementation, mapper, options);
       if (!served.isTopic() && !procedures.add(served.uri())) {
         throw new IllegalArgumentException(
             api.getSimpleName() + " has two methods for the procedure " + served.uri());

@@ -56,6 +56,11 @@ final class SessionEnds {
         : exception(end);
   }
 
+  static boolean isUnknownRealm(SessionEnd end) {
+    return end instanceof SessionEnd.Aborted aborted
+        && aborted.reason().equals(WampUris.NO_SUCH_REALM);
+  }
+
   /** Returns whether a further attempt makes sense. */
   static boolean isWorthRetrying(SessionEnd end, boolean isRecovering) {
     return switch (end) {

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,11 +78,12 @@ public final class WampClient implements AutoCloseable {
   }
 
   /**
-   * Connects and joins the realm, once: the reconnect policy holds for sessions that were
-   * established. Of several routers each is tried once, in their order.
+   * Connects and joins the realm. The client tries each router once, in their order, unless it is
+   * configured to {@linkplain ClientConfig.Builder#retryFirstConnection keep trying}.
    *
    * @return the client; or {@link AbortException} when the router refused, {@link
-   *     ConnectionException} when it could not be reached. Cancelling it gives the attempt up
+   *     ConnectionException} when it could not be reached. Cancelling it, or a timeout from {@code
+   *     orTimeout}, ends the attempts
    * @throws IllegalArgumentException when the configuration makes no sense
    */
   public static CompletableFuture<WampClient> connect(ClientConfig config) {
@@ -115,7 +117,7 @@ public final class WampClient implements AutoCloseable {
     CompletableFuture<?> ignored =
         joined.whenComplete(
             (value, failure) -> {
-              if (joined.isCancelled()) {
+              if (joined.isCancelled() || failure instanceof TimeoutException) {
                 leave(core);
               }
             });
@@ -188,7 +190,15 @@ public final class WampClient implements AutoCloseable {
     return Thread.ofVirtual().name("starling-client-", 0)::start;
   }
 
-  /** Returns the present session, empty while there is none. */
+  /** Returns whether the client is connected, and otherwise why not. */
+  public ConnectionState state() {
+    return core.connectionState();
+  }
+
+  /**
+   * Returns the present session, empty while there is none. A resumable session outlasts its
+   * connection, so use {@link #state()} for a health check.
+   */
   public Optional<SessionInfo> session() {
     return core.session();
   }
@@ -308,7 +318,15 @@ public final class WampClient implements AutoCloseable {
    * @throws IllegalArgumentException if an abstract method is not annotated correctly
    */
   public <T> T proxy(Class<T> api) {
-    return ApiProxy.of(this, api);
+    return proxy(api, UnaryOperator.identity());
+  }
+
+  /**
+   * Like {@link #proxy(Class)}, with options for each call, such as {@code call ->
+   * call.withTimeout(limit)}.
+   */
+  public <T> T proxy(Class<T> api, UnaryOperator<CallRequest> options) {
+    return ApiProxy.of(this, api, options);
   }
 
   /**
@@ -321,7 +339,17 @@ public final class WampClient implements AutoCloseable {
    *     methods have the same procedure
    */
   public <T> CompletableFuture<Service> serve(Class<T> api, T implementation) {
-    return Service.start(this, core.mapper(), api, implementation);
+    return serve(api, implementation, UnaryOperator.identity());
+  }
+
+  /**
+   * Like {@link #serve(Class, Object)}, with options for each registration. To run several
+   * instances, pass {@code request -> request.withInvoke(InvocationPolicy.ROUNDROBIN)}. Every
+   * instance receives the events of the {@link Topic} methods.
+   */
+  public <T> CompletableFuture<Service> serve(
+      Class<T> api, T implementation, UnaryOperator<RegisterRequest> options) {
+    return Service.start(this, core.mapper(), api, implementation, options);
   }
 
   /**

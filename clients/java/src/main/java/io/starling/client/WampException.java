@@ -70,6 +70,15 @@ public class WampException extends RuntimeException {
     this.passthru = caused.passthru();
   }
 
+  /** Makes a copy that has a stack trace. */
+  WampException(WampException original) {
+    super(original.getMessage());
+    this.uri = original.uri;
+    this.args = original.args;
+    this.kwargs = original.kwargs;
+    this.passthru = original.passthru;
+  }
+
   /** The router's {@code dispatched: no} says nothing about an attempt in an earlier session. */
   WampException afterLostAttempt() {
     Map<String, Object> corrected = new HashMap<>(kwargs);
