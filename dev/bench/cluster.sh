@@ -29,20 +29,18 @@ pid_two=$starling_pid
 rs_two=$rs
 
 nats_one='' nats_two=''
-if command -v nats-server > /dev/null; then
+if has_nats; then
   ports=("$(free_port)" "$(free_port)" "$(free_port)" "$(free_port)")
-  nats-server -a 127.0.0.1 -p "${ports[0]}" --cluster_name bench --cluster "nats://127.0.0.1:${ports[1]}" > "$work/nats1.log" 2>&1 &
+  "$nats_server" -a 127.0.0.1 -p "${ports[0]}" --cluster_name bench --cluster "nats://127.0.0.1:${ports[1]}" > "$work/nats1.log" 2>&1 &
   pids+=($!)
   nats_one=$!
   await listens "${ports[1]}"
-  nats-server -a 127.0.0.1 -p "${ports[2]}" --cluster_name bench --cluster "nats://127.0.0.1:${ports[3]}" \
+  "$nats_server" -a 127.0.0.1 -p "${ports[2]}" --cluster_name bench --cluster "nats://127.0.0.1:${ports[3]}" \
     --routes "nats://127.0.0.1:${ports[1]}" > "$work/nats2.log" 2>&1 &
   pids+=($!)
   nats_two=$!
   await listens "${ports[2]}"
   await grep -q "Route connection created" "$work/nats1.log"
-else
-  echo "nats-server is not installed: left out" >&2
 fi
 
 run() { # run LABEL PIDS ARGUMENTS

@@ -4,7 +4,7 @@
 #   dev/bench/compare.sh RESULTS.jsonl
 #
 # REPETITIONS   runs of each case and peer after the warm-up (5)
-# DURATION      seconds of each run (3), and WARMUP before it (2)
+# DURATION      seconds of each run (3), and WARMUP before it (2), which lasts until the JIT compiler is quiet
 # FLOOR         "no" leaves both relays out, "wamp" the one that only copies bytes
 # CASES         names of cases, all by default: see the list below
 # TRANSPORTS    such as "rs:msgpack": only these, of those that a case has
@@ -49,7 +49,7 @@ fi
 run() { # run LABEL PID ARGUMENTS
   local label=$1 pid=$2
   shift 2
-  load "$1" --duration "$duration" --warmup "$warmup" "${@:2}" --label "$label" --pid "$pid" --out "$results" > /dev/null || echo "failed: $label $*" >&2
+  load "$1" --duration "$duration" --warmup "$warmup" "${@:2}" --label "$label" --pid "$pid" --without-jit --out "$results" > /dev/null || echo "failed: $label $*" >&2
 }
 
 # name | scenario and options | transports of Starling
@@ -63,6 +63,7 @@ cases=(
   "records-w64|rpc --window 64 --payload 256 --records|rs:msgpack rs:json"
   "records-64x64|rpc --callers 64 --callees 64 --procs 64 --window 1 --payload 256 --records|rs:msgpack rs:json"
   "records-4k|rpc --window 64 --payload 4096 --records|rs:msgpack rs:json"
+  "passthru-4k|rpc --window 64 --payload 4096 --records --passthru|rs:msgpack rs:json"
   "records-1m|rpc --window 4 --payload 1000000 --records|rs:msgpack rs:json"
   "rpc-transcoded|rpc --window 64 --payload 256 --ser2 msgpack|rs:json"
   "pubsub-1-1|pubsub --publishers 1 --subscribers 1 --window 64 --payload 256|rs:msgpack rs:json"

@@ -27,7 +27,7 @@ cases=(
 declare -A pid_of url_of
 
 run() { # run VERSION SCENARIO OPTIONS...
-  load "${@:2}" --ser msgpack --payload 256 --url "${url_of[$1]}" --pid "${pid_of[$1]}"
+  load "${@:2}" --ser msgpack --payload 256 --without-jit --url "${url_of[$1]}" --pid "${pid_of[$1]}"
 }
 
 prepare() { # prepare VERSION TREE: starts a node, and lets its compiler finish on all cores

@@ -23,6 +23,7 @@ from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, measure, pump
 from e2e.cluster.load.cluster import Host, expect
 from harness.admin import MASTER_REALM
 from harness.cluster import Cluster
+from harness.cpu import JAVA_OPTION
 from harness.cpu import cpu_seconds
 from harness.wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, RESULT, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
 
@@ -42,6 +43,7 @@ def cluster(size: int) -> Iterator[list[Host]]:
         hosts = [Host(f'node-{number}') for number in range(size)]
         for host in hosts:
             host.node.settings['realms'] = REALMS
+            host.node.java_options += f' {JAVA_OPTION}'
             if size > 1:
                 members.add(host.name, host.node).start()
             else:
@@ -216,7 +218,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('seconds', type=float, nargs='?', default=3, help='length of a round')
     parser.add_argument('rounds', type=int, nargs='?', default=3, help='number of measured rounds')
-    parser.add_argument('--warm-up', type=int, default=10, help='number of rounds before them')
+    parser.add_argument('--warm-up', type=int, default=30, help='maximum number of rounds before them, until the JIT compiler is quiet')
     parser.add_argument('--events', type=int, default=1_000_000, help='size of the history with many topics')
     parser.add_argument('--topic-reads', type=int, default=TOPIC_READS, help='number of topics read in a round')
     parser.add_argument('--consumers', type=int, default=10_000, help='number of consumers to create')

@@ -215,6 +215,7 @@ def main() -> None:
             for exchanges, samples in (starling, ours), (nats, control):
                 with in_background(*cases[title]) as is_over:
                     probe(exchanges, options.rate, is_over, samples[title])
+        print(f'The control is nats-server {durable_nats.version()}.\n')
         report(ours, control)
 
 

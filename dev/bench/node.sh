@@ -1,10 +1,11 @@
 # Sourced by the scripts that measure a packaged node: starts one on free ports of loopback and drives it with the load generator.
-# STARLING_HOME names another packaged tree. All that was started is stopped when the script ends.
+# STARLING_HOME names another packaged tree, and NATS_SERVER another binary. All that was started is stopped when the script ends.
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 generator=$here/dev/bench/load.sh
 [ -n "${WAMPLOAD_JAR:-}" ] || "$generator" help > /dev/null # Fails before a node starts if the generator is not built.
 node=${STARLING_HOME:-$here/distribution/target/starling}
 java=$node/runtime/bin/java
+nats_server=${NATS_SERVER:-nats-server}
 work=$(mktemp -d)
 pids=()
 # shellcheck source=dev/harness/node.sh
@@ -28,7 +29,9 @@ await() { # waits until a command succeeds, 20 s at most
 }
 
 start_node() { # start_node OPTIONS...: sets starling_pid, rs, ws and admin
-  launch_node "$node" "$work/node${#pids[@]}" --set limits.pending-calls=10000 "$@"
+  # Compiler threads that stay alive can be measured apart.
+  STARLING_JAVA_OPTS="-XX:-UseDynamicNumberOfCompilerThreads ${STARLING_JAVA_OPTS:-${STARLING_E2E_NODE_OPTS:-}}" \
+    launch_node "$node" "$work/node${#pids[@]}" --set limits.pending-calls=10000 "$@"
   pids+=("$node_pid")
   starling_pid=$node_pid
   rs=rs://$(address_of raw-tcp)
@@ -36,13 +39,18 @@ start_node() { # start_node OPTIONS...: sets starling_pid, rs, ws and admin
   admin=http://$(address_of admin-http)
 }
 
+has_nats() { # prints its version, or that it is missing
+  command -v "$nats_server" > /dev/null || { echo "$nats_server is not installed: left out" >&2; return 1; }
+  "$nats_server" --version >&2
+}
+
 start_nats() { # sets nats_pid and nats, both empty when it is not installed
   nats_pid=
   nats=
-  command -v nats-server > /dev/null || { echo "nats-server is not installed: left out" >&2; return 0; }
+  has_nats || return 0
   local port
   port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
-  nats-server -a 127.0.0.1 -p "$port" > "$work/nats.log" 2>&1 &
+  "$nats_server" -a 127.0.0.1 -p "$port" > "$work/nats.log" 2>&1 &
   nats_pid=$!
   pids+=("$nats_pid")
   nats=nats://127.0.0.1:$port

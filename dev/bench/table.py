@@ -25,20 +25,22 @@ def median(runs, key):
 
 
 def main(path):
-    print("| case | peer | CPU us per message | x NATS | x WAMP relay | messages/s | p50 / p99 / p99.9 us | lost, errors | runs |")
-    print("|---|---|---|---|---|---|---|---|---|")
+    print("| case | peer | CPU us per message | JIT besides | x NATS | x WAMP relay | messages/s | p50 / p99 / p99.9 us | lost, errors | runs |")
+    print("|---|---|---|---|---|---|---|---|---|---|")
     for case, variants in read(path).items():
         nats = median(variants.get("nats", []), "cpu_us_per_msg")
         floor = median(variants.get("wampfloor", []), "cpu_us_per_msg")
         for variant, runs in variants.items():
             cpu = median(runs, "cpu_us_per_msg")
+            jit = median(runs, "jit_us_per_msg") or 0
             p50 = statistics.median(run["lat_us"]["p50"] for run in runs)
             p99 = statistics.median(run["lat_us"]["p99"] for run in runs)
             p999 = statistics.median(run["lat_us"]["p999"] for run in runs)
             bad = sum(run.get("lost", 0) + run.get("errors", 0) + run.get("failures", 0) for run in runs)
             ratios = " | ".join(f"{cpu / other:.2f}" if other and cpu else "-" for other in (nats, floor))
             print(
-                f"| {case} | {variant} | {cpu:.2f} | {ratios} | {median(runs, 'msgs_s'):,.0f} | {p50:.0f} / {p99:.0f} / {p999:.0f} | {bad} | {len(runs)} |"
+                f"| {case} | {variant} | {cpu:.2f} | {jit:.2f} | {ratios} | "
+                f"{median(runs, 'msgs_s'):,.0f} | {p50:.0f} / {p99:.0f} / {p999:.0f} | {bad} | {len(runs)} |"
             )
 
 

@@ -1,6 +1,6 @@
 """The CPU time of a JVM, for benchmarks."""
 
-import os
+import contextlib
 import pathlib
 import time
 from collections.abc import Iterable
@@ -14,19 +14,16 @@ def cpu_seconds(pids: Iterable[int]) -> float:
     return sum(time.clock_gettime(~pid << 3 | 2) for pid in pids)  # Linux's clock_getcpuclockid, which Python lacks
 
 
-def _seconds(stat: pathlib.Path) -> float:
-    fields = stat.read_text(encoding='utf-8').rsplit(')', 1)[1].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf('SC_CLK_TCK')
+def compiler_seconds(pids: Iterable[int]) -> float:
+    """Returns the part of their CPU time that JIT compilers have used."""
+    nanoseconds = 0
+    for thread in (thread for pid in pids for thread in pathlib.Path(f'/proc/{pid}/task').iterdir()):
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # The thread has just ended.
+            if b'CompilerThre' in (thread / 'comm').read_bytes():
+                nanoseconds += int((thread / 'schedstat').read_bytes().split()[0])
+    return nanoseconds / 1e9
 
 
 def seconds_without_compiler(pid: int) -> float:
     """Returns the user and system time of all threads, including the garbage collector's, but not the JIT compiler's."""
-    process = pathlib.Path(f'/proc/{pid}')
-    compiling = 0.0
-    for thread in (process / 'task').iterdir():
-        try:
-            if 'CompilerThre' in (thread / 'comm').read_text(encoding='utf-8'):
-                compiling += _seconds(thread / 'stat')
-        except (FileNotFoundError, ProcessLookupError):
-            continue  # Another thread has just ended.
-    return _seconds(process / 'stat') - compiling
+    return cpu_seconds([pid]) - compiler_seconds([pid])

@@ -77,6 +77,7 @@ final class CborCodec extends Codec {
   int putHeader(byte[] target, Container container, int size) {
     return switch (container) {
       case STRING -> put(target, 0, TEXT, size);
+      case BINARY -> put(target, 0, BINARY, size);
       case LIST -> put(target, 0, ARRAY, size);
       case MAP -> put(target, 0, MAP, size);
     };

@@ -25,6 +25,7 @@ abstract class Codec {
 
   enum Container {
     STRING,
+    BINARY,
     LIST,
     MAP
   }
@@ -89,10 +90,16 @@ abstract class Codec {
 
   abstract void writeBoolean(ByteArrayOutputStream out, boolean value);
 
+  void writeBinary(ByteArrayOutputStream out, byte[] value) {
+    byte[] head = new byte[NUMBER_BYTES_MAX];
+    out.write(head, 0, putHeader(head, Container.BINARY, value.length));
+    out.writeBytes(value);
+  }
+
   /** Writes a separator or a closing character, if the format has them. */
   void punctuate(ByteArrayOutputStream out, char character) {}
 
-  /** Encodes integers, booleans, lists, maps, and ASCII strings that need no escapes. */
+  /** Encodes integers, booleans, bytes, lists, maps, and ASCII strings that need no escapes. */
   final byte[] encode(Object... fields) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     write(out, List.of(fields));
@@ -118,6 +125,7 @@ abstract class Codec {
         out.writeBytes(Bytes.of(text));
         punctuate(out, '"');
       }
+      case byte[] binary -> writeBinary(out, binary);
       case List<?> list -> {
         out.write(head, 0, putHeader(head, Container.LIST, list.size()));
         writeElements(out, list.iterator(), ']');

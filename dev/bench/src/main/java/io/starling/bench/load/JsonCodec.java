@@ -2,6 +2,7 @@ package io.starling.bench.load;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,11 +127,16 @@ final class JsonCodec extends Codec {
   int putHeader(byte[] target, Container container, int size) {
     target[0] =
         switch (container) {
-          case STRING -> '"';
+          case STRING, BINARY -> '"';
           case LIST -> '[';
           case MAP -> '{';
         };
     return 1;
+  }
+
+  @Override
+  void writeBinary(ByteArrayOutputStream out, byte[] value) {
+    super.writeBinary(out, Bytes.of("\\u0000" + Base64.getEncoder().encodeToString(value) + '"'));
   }
 
   @Override

@@ -96,6 +96,7 @@ final class MessagePackCodec extends Codec {
   int putHeader(byte[] target, Container container, int size) {
     return switch (container) {
       case STRING -> size < 32 ? putTag(target, 0, FIXSTR | size) : putWide(target, 0, STR8, size);
+      case BINARY -> putWide(target, 0, BIN8, size);
       case LIST ->
           size < 16
               ? putTag(target, 0, FIXARRAY | size)

@@ -35,7 +35,9 @@ abstract class Scenario implements Callable<Integer> {
 
   @Option(
       names = "--without-jit",
-      description = "Omits a JVM's compiler threads. Needs -XX:-UseDynamicNumberOfCompilerThreads.")
+      description =
+          "Reports a JVM's compiler threads apart, and warms up until they are quiet."
+              + " Needs -XX:-UseDynamicNumberOfCompilerThreads.")
   boolean withoutJit;
 
   @Option(names = "--sources", description = "Number of loopback addresses to connect from.")

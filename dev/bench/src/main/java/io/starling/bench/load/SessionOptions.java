@@ -38,6 +38,9 @@ final class SessionOptions {
       description = "Subscribes with x_after, or with a consumer of the NATS stream BENCH.")
   boolean positions;
 
+  @Option(names = "--passthru", description = "Sends WAMP calls and results as passthru payloads.")
+  boolean passthru;
+
   private List<Login> logins = List.of();
   private int sessions;
 

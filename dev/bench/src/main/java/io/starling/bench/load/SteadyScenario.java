@@ -10,6 +10,11 @@ abstract class SteadyScenario extends Scenario {
 
   private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
+  /** A compiler is quiet below this share of the server's other CPU time. */
+  private static final double QUIET_JIT_SHARE = 0.05;
+
+  private static final int JIT_WAIT_SECONDS_MAX = 30;
+
   @Option(names = "--warmup", description = "Seconds of load before the measurement.")
   double warmupSeconds = 2;
 
@@ -34,7 +39,7 @@ abstract class SteadyScenario extends Scenario {
 
   /** Measures the running load, stops it, and reports operations that never end as lost. */
   final void measure(Driver driver, Result result, int messagesPerOperation) throws Exception {
-    sleep(warmupSeconds);
+    warmUp();
     Usage before =
         driver.get(
             () -> {
@@ -53,6 +58,20 @@ abstract class SteadyScenario extends Scenario {
     result.put("lost", driver.eventually(() -> inFlight() == 0) ? 0 : driver.get(this::inFlight));
   }
 
+  private void warmUp() throws InterruptedException {
+    Usage before = usage();
+    sleep(warmupSeconds);
+    for (int second = 0; second < JIT_WAIT_SECONDS_MAX; second++) {
+      Usage now = usage();
+      Usage used = now.since(before);
+      if (used.jitCpuSeconds() <= QUIET_JIT_SHARE * used.serverCpuSeconds()) {
+        return;
+      }
+      before = now;
+      sleep(1);
+    }
+  }
+
   private void report(Result result, Usage used, int messagesPerOperation) {
     long operations = latencies.getTotalCount();
     long messages = operations * messagesPerOperation;
@@ -61,6 +80,9 @@ abstract class SteadyScenario extends Scenario {
     if (!serverPids.isEmpty()) {
       result.put("cpu_us_per_op", used.serverMicrosPer(operations));
       result.put("cpu_us_per_msg", used.serverMicrosPer(messages));
+    }
+    if (withoutJit) {
+      result.put("jit_us_per_msg", used.jitCpuSeconds() * 1e6 / messages);
     }
     Result micros = new Result();
     micros.put("p50", latencies.getValueAtPercentile(50) / 1e3);

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Objects;
 
 /** Elapsed time and CPU time. Linux counts a process's CPU time in ticks of 10 ms. */
-record Usage(double seconds, double serverCpuSeconds, double generatorCpuSeconds) {
+record Usage(
+    double seconds, double serverCpuSeconds, double jitCpuSeconds, double generatorCpuSeconds) {
 
   static Usage now(List<Long> serverPids, boolean withoutJit) {
     double server = serverPids.stream().mapToDouble(Usage::cpuSeconds).sum();
-    if (withoutJit) {
-      server -= serverPids.stream().mapToDouble(Usage::compilerSeconds).sum();
-    }
+    double jit = withoutJit ? serverPids.stream().mapToDouble(Usage::compilerSeconds).sum() : 0;
     double generator = cpuSeconds(ProcessHandle.current().pid());
-    return new Usage(System.nanoTime() / 1e9, server, generator);
+    return new Usage(System.nanoTime() / 1e9, server - jit, jit, generator);
   }
 
   Usage since(Usage start) {
     return new Usage(
         seconds - start.seconds,
         serverCpuSeconds - start.serverCpuSeconds,
+        jitCpuSeconds - start.jitCpuSeconds,
         generatorCpuSeconds - start.generatorCpuSeconds);
   }
 

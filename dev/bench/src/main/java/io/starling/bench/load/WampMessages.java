@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 final class WampMessages {
 
   static final Map<String, Object> NONE = Map.of();
-  private static final Map<String, Object> ROLES =
-      Map.of("caller", NONE, "callee", NONE, "publisher", NONE, "subscriber", NONE);
+  private static final Map<String, Object> PASSTHRU = Map.of("ppt_scheme", "x_bench");
+  private static final Map<String, Object> PASSTHRU_ROLE =
+      Map.of("features", Map.of("payload_passthru_mode", true));
   private static final Map<String, Object> POSITIONS =
       Map.of("x_after", "latest", "x_details", true, "x_gaps", true, "x_history_gaps", true);
 
@@ -33,13 +34,16 @@ final class WampMessages {
     goodbye = codec.encode(MessageType.GOODBYE, NONE, "wamp.close.normal");
 
     List<Object> arguments = List.of(workload.argument(codec));
-    this.yield = codec.template(MessageType.YIELD, NONE, arguments);
+    Map<String, Object> callOptions = options.passthru ? PASSTHRU : NONE;
+    List<?> callArguments =
+        options.passthru ? List.of(codec.encode(arguments.getFirst())) : arguments;
+    this.yield = codec.template(MessageType.YIELD, callOptions, callArguments);
     register =
         workload.procedures().map(uri -> codec.template(MessageType.REGISTER, NONE, uri)).toList();
     call =
         workload
             .procedures()
-            .map(uri -> codec.template(MessageType.CALL, NONE, uri, arguments))
+            .map(uri -> codec.template(MessageType.CALL, callOptions, uri, callArguments))
             .toList();
     subscribe = workload.topics().map(this::subscribeTo).toList();
     Map<String, Object> publishOptions =
@@ -58,7 +62,10 @@ final class WampMessages {
   }
 
   byte[] hello(@Nullable Login login) {
-    Map<String, Object> details = new HashMap<>(Map.of("roles", ROLES));
+    Map<String, Object> rpc = options.passthru ? PASSTHRU_ROLE : NONE;
+    Map<String, Object> details = new HashMap<>();
+    details.put(
+        "roles", Map.of("caller", rpc, "callee", rpc, "publisher", NONE, "subscriber", NONE));
     if (login == null) {
       details.put("authmethods", List.of("anonymous"));
     } else {

@@ -93,6 +93,7 @@ class LoadGeneratorTest {
           rs  | rpc --ser json --ser2 cbor --payload 100000
           ws  | rpc --ser cbor --ser2 msgpack --payload 100000
           rs  | rpc --ser msgpack --ser2 json --records --payload 4096
+          rs  | rpc --ser json --ser2 msgpack --records --passthru
           rs  | latency --rate 100
           ws  | pubsub --subscribers 3 --mix json,msgpack,cbor --window 20 --payload 256
           rs  | pubsub --ser msgpack --publishers 4 --topics 2 --subscribers 2
