@@ -1,4 +1,7 @@
-"""Shows how long five nodes that are short of CPU time take to heal a network partition. Fails if one takes more than 10 s.
+"""Shows how long five nodes that are short of CPU time take to heal a network partition.
+
+The reference is a node's start with the same share, calculated from its CPU time in this run. The command fails if healing takes more than
+half as long.
 
 Each node runs in its own network namespace, and a control group limits its CPU time. Both need root. The partition separates two nodes
 from the other three, and each side adds a user and a registration. The partition has healed when every node has a working link to all
@@ -27,7 +30,7 @@ SIDES = ['a', 'b'], ['c', 'd', 'e']
 PARTITION_SECONDS = 10, 150
 """The second partition lasts until the pauses between connection attempts have reached their maximum."""
 
-GOAL_SECONDS = 10
+GOAL_RATIO = 0.5
 DEADLINE_SECONDS = 900
 
 
@@ -119,10 +122,11 @@ def main() -> None:
     if os.getuid() != 0:
         parser.error('network namespaces and control groups need root')
     with cluster() as (network, hosts):
+        start = cpu_seconds(hosts) / len(hosts) / options.share
         columns = {load: column(network, hosts, options.share, load, options.seconds) for load in ('idle', 'saturated')}
-    print_table([{'nodes': load} | {row: f'{seconds:.1f}' for row, seconds in cells.items()} for load, cells in columns.items()])
-    if any(seconds > GOAL_SECONDS for cells in columns.values() for seconds in cells.values()):
-        sys.exit(f'a partition took more than {GOAL_SECONDS} s to heal')
+    print_table([{'nodes': load} | {row: f'{seconds:.1f} ({seconds / start:.2f} of a start)' for row, seconds in cells.items()} for load, cells in columns.items()])
+    if any(seconds > GOAL_RATIO * start for cells in columns.values() for seconds in cells.values()):
+        sys.exit(f'a partition took more than {GOAL_RATIO} of a start ({start:.1f} s) to heal')
 
 
 if __name__ == '__main__':
