@@ -124,7 +124,8 @@ public record RuleKeys(
           String encoding) {}
 
   public record Arguments(
-      @Key(unset = "the record's value", doc = "The arguments.") @Nullable Expression args,
+      @Key(unset = "the record's value", doc = "The arguments. With `kwargs`, the default is none.")
+          @Nullable Expression args,
       @Key(unset = "none", doc = "The keyword arguments.") @Nullable Expression kwargs) {}
 
   public record Publish(
