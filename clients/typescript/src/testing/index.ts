@@ -23,6 +23,8 @@ export interface TestNodeOptions<Time extends Duration = number> {
   dataDir?: string | undefined
   /** The port of the console. By default, each start takes a free port. */
   consolePort?: number | undefined
+  /** Receives each line of the node's log. */
+  onLog?: ((line: string) => void) | undefined
   /** Milliseconds for starting the node. 120,000 by default. */
   startTimeout?: Time | undefined
 }
@@ -68,7 +70,7 @@ export async function startNode(options: TestNodeOptions<Duration> = {}): Promis
   for (const [listener, port] of Object.entries(ports)) {
     args.push('--set', `listeners.${listener}.bind=127.0.0.1:${port}`)
   }
-  const launch = () => NodeProcess.start(command, args, directory, startTimeout)
+  const launch = () => NodeProcess.start(command, args, directory, startTimeout, options.onLog)
 
   let [node, port] = await launch().catch(async (error) => {
     await removeDirectory()

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
 import { setTimeout as delay } from 'node:timers/promises'
 
 const POLL_INTERVAL = 50
@@ -16,7 +17,7 @@ export class NodeProcess {
   readonly #exited: Promise<void>
   #outcome: string | undefined
 
-  private constructor(command: string, args: string[], directory: string) {
+  private constructor(command: string, args: string[], directory: string, onLog?: (line: string) => void) {
     // A test is over before the optimizing compiler pays off.
     const env = { STARLING_JAVA_OPTS: '-XX:TieredStopAtLevel=1', ...process.env }
     const child = spawn(command, args, { cwd: directory, env, stdio: ['ignore', 'pipe', 'pipe'] })
@@ -26,6 +27,9 @@ export class NodeProcess {
       output.setEncoding('utf8').on('data', (text: string) => {
         this.log = (this.log + text).slice(-LOG_TAIL_LENGTH)
       })
+      if (onLog) {
+        createInterface(output).on('line', onLog)
+      }
     }
     this.#child = child
     this.#exited = new Promise<string>((resolve) => {
@@ -45,10 +49,11 @@ export class NodeProcess {
     args: string[],
     directory: string,
     timeout: number,
+    onLog?: (line: string) => void,
   ): Promise<[node: NodeProcess, port: number]> {
     const readyFile = join(directory, 'ready.json')
     await rm(readyFile, { force: true })
-    const node = new NodeProcess(command, ['start', '--ready-file', readyFile, ...args], directory)
+    const node = new NodeProcess(command, ['start', '--ready-file', readyFile, ...args], directory, onLog)
     const deadline = Date.now() + timeout
     while (node.#outcome === undefined && Date.now() < deadline) {
       const ready = await readFile(readyFile, 'utf8')
