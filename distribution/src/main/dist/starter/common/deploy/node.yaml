@@ -10,6 +10,7 @@ listeners:
     forwarded-header: x-forwarded-for
   raw-tcp: {enabled: false}
 limits:
+  message-rate-per-address: 1000 # Per second. It also applies to each copy of the service.
   drain-timeout: 20s # On a busy machine, clients need this long to leave a stopping node without a failed call.
 store:
   backups: /var/backups/starling

@@ -20,6 +20,14 @@ test("a message is stored once, and only in its author's name", async (t) => {
   const stored = events.map((event) => event.args[0])
   assert.deepEqual(stored, [{ author: 'ada', text: 'Hello' }])
 
+  // A user who posts too fast is refused. Other users are not.
+  const bob = await node.connect({ realm: 'app', login: password('bob', 'open sesame') })
+  async function flood() {
+    for (let i = 0; i < 100; i++) await post.call(bob, { id: `${i}`, text: 'Spam' })
+  }
+  await assert.rejects(flood, { uri: 'app.error.too_fast' })
+  await post.call(ada, { id: 'later', text: 'Still here' })
+
   // The service logs why it cannot publish, but the caller does not learn it.
   const grant = ['--role=services', '--permission=wamp.publish', '--uri=app.', '--match=prefix']
   await node.run('grant', 'revoke', 'app', ...grant)

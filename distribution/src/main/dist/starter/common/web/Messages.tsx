@@ -2,6 +2,7 @@ import type { Client } from '@starling-wamp/client'
 import { useConnectionState, useHistory, usePresence } from '@starling-wamp/client/react'
 import { useActionState } from 'react'
 import { type Message, messages, post } from '../api'
+import { Problem } from './Problem'
 
 type Unsent = { text?: string; error?: Error }
 
@@ -35,7 +36,7 @@ export function Messages({ client, user, logOut }: { client: Client; user: strin
           Post
         </button>
       </form>
-      {error && <p role="alert">{error.message}</p>}
+      {error && <Problem error={error} />}
       {history.events.toReversed().map(({ publication, args: [message] }) => (
         <article key={publication}>
           <b>{message.author}</b> {message.text}

@@ -2,6 +2,7 @@ import { password } from '@starling-wamp/client'
 import { useLogin } from '@starling-wamp/client/react'
 import { createRoot } from 'react-dom/client'
 import { Messages } from './Messages'
+import { Problem } from './Problem'
 
 const url = `${location.origin.replace('http', 'ws')}/ws`
 
@@ -21,7 +22,7 @@ function App() {
         Password <input name="password" type="password" autoComplete="current-password" required />
       </label>
       <button type="submit">Log in</button>
-      {error && <p role="alert">The login failed: {error.message}</p>}
+      {error && <Problem error={error} />}
     </form>
   )
 }

@@ -1,9 +1,11 @@
 import { messages, post } from '../api'
 import { app, hideErrors } from './connection'
+import { limitRate } from './limit'
 
 await post.register(
   app,
   hideErrors(async ({ id, text }, { details }) => {
+    limitRate(details.caller_authid)
     // The node names the caller, so users cannot post in each other's names.
     const message = { author: details.caller_authid, text }
     // With an id, a repeated call stores only one message.

@@ -38,6 +38,14 @@ test('a message is stored once, listed and mailed', { timeout: 300_000 }, async 
   const tasks = await node.run('task', 'list', 'app')
   assert.equal(tasks.stdout.match(/app\.send_mail/g)?.length, 2, 'each message has one mail task')
 
+  // A user who posts too fast is refused. Other users are not.
+  const bob = await node.connect({ realm: 'app', login: password('bob', 'open sesame') })
+  async function flood() {
+    for (let i = 0; i < 100; i++) await post.call(bob, { id: `${i}`, text: 'Spam' })
+  }
+  await assert.rejects(flood, { uri: 'app.error.too_fast' })
+  await post.call(ada, { id: 'later', text: 'Still here' })
+
   // The service logs the database's error, but the caller does not learn it.
   await database.execute('DROP TABLE messages CASCADE')
   await assert.rejects(post.call(ada, { id: '2', text: 'Hi' }), { args: ['Something went wrong.'] })

@@ -2,6 +2,7 @@ import type { Client } from '@starling-wamp/client'
 import { useConnectionState, usePresence, useRetained } from '@starling-wamp/client/react'
 import { useActionState } from 'react'
 import { type Message, post } from '../api'
+import { Problem } from './Problem'
 
 type Unsent = { text?: string; error?: Error }
 
@@ -36,7 +37,7 @@ export function Messages({ client, user, logOut }: { client: Client; user: strin
           Post
         </button>
       </form>
-      {error && <p role="alert">{error.message}</p>}
+      {error && <Problem error={error} />}
       {newestFirst.map(({ id, author, text, mailed }) => (
         <article key={id}>
           <b>{author}</b> {text} {mailed && <small>(mailed)</small>}

@@ -5,6 +5,7 @@ import os
 import api
 import asyncpg
 from connection import app, hide_errors
+from limit import limit_rate
 from starling_wamp.typed import Call
 
 db: asyncpg.Pool
@@ -14,6 +15,7 @@ db: asyncpg.Pool
 @api.post.handler(app, invoke='roundrobin', disclose_caller=True)
 @hide_errors()
 async def post(request: api.PostArguments, call: Call[object]) -> None:
+    limit_rate(call.invocation.caller)
     # The node names the caller, so users cannot post in each other's names.
     sql = 'INSERT INTO messages (request, author, text) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING'
     await db.execute(sql, request['id'], call.invocation.caller, request['text'])

@@ -1,6 +1,7 @@
 import { Pool } from 'pg'
 import { post, sendMail } from '../api'
 import { app, hideErrors } from './connection'
+import { limitRate } from './limit'
 
 const db = new Pool({ connectionString: process.env.DATABASE_URL }).on('error', console.error)
 
@@ -8,6 +9,7 @@ const db = new Pool({ connectionString: process.env.DATABASE_URL }).on('error', 
 await post.register(
   app,
   hideErrors(async ({ id, text }, { details }) => {
+    limitRate(details.caller_authid)
     // The node names the caller, so users cannot post in each other's names.
     const sql = 'INSERT INTO messages (request, author, text) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING'
     await db.query(sql, [id, details.caller_authid, text])
