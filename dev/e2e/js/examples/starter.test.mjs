@@ -1,30 +1,18 @@
 // Creates projects with `starling init`, and runs their commands.
 import assert from 'node:assert/strict'
-import { readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { launch } from '../lib/browser.mjs'
 import { Customer } from './customer.mjs'
+import { init, initWithPostgres } from './project.mjs'
 import { eventually } from './terminal.mjs'
-import { ROOT, WORKSPACE, workspace } from './workspace.mjs'
+import { ROOT } from './workspace.mjs'
 
 const TEMPLATES = join(ROOT, 'distribution/src/main/dist/starter')
 /** Declares a test only in the suite `starter`. */
 const expensiveTest = (name, body) => process.env.STARLING_E2E_STARTER && test(name, body)
 const read = (...path) => readFileSync(join(...path), 'utf8')
-
-/** The project gets the npm packages of examples/workspace, so both must ask for the same versions. */
-async function init(t, language, options = '') {
-  const { folder, openTerminal } = workspace(t, `starter in ${language}${options}`, WORKSPACE)
-  for (const stale of ['.package-lock.json', '@starling-wamp']) {
-    rmSync(join(folder, 'node_modules', stale), { recursive: true })
-  }
-  const terminal = openTerminal()
-  await terminal.run(`starling init . --language ${language} ${options}`)
-  assert.match(terminal.output, /npm start/)
-  await terminal.run('PATH=${PATH#*:}; unset STARLING_HOME PYTHONPATH NODE_TEST_CONTEXT; export npm_config_offline=true PIP_NO_INDEX=1')
-  return { folder, terminal, openTerminal }
-}
 
 test('a TypeScript project passes its test and its type check', async t => {
   const { folder, terminal } = await init(t, 'typescript')
@@ -52,11 +40,11 @@ expensiveTest('a TypeScript project serves its page, and follows edits of its se
 
   const contract = read(folder, 'contract.yaml')
   writeFileSync(join(folder, 'contract.yaml'), contract.replace('topics:', 'topcs:'))
-  await terminal.expect('Fix contract.yaml, and save it again.')
+  await terminal.expect('Fix the file, and save it again.')
   assert.match(terminal.output, /topcs/)
   rmSync(join(folder, 'contract.yaml'))
   writeFileSync(join(folder, 'contract.yaml'), `${contract}  app.alerts:\n    payload: {type: string}\n`)
-  await terminal.expect('Loaded contract.yaml, and generated its types.')
+  await terminal.expect('Loaded contract.yaml, realm.yaml.')
   assert.match(read(folder, 'api.ts'), /app\.alerts/)
 
   const commands = openTerminal()
@@ -90,13 +78,7 @@ expensiveTest('a Python project passes its test, and builds its page', async t =
 
 for (const [language, types] of [['typescript', 'common/api.ts'], ['python', 'python/service/api.py']]) {
   expensiveTest(`a PostgreSQL project in ${language} passes its test in a temporary database`, async t => {
-    const { folder, terminal, openTerminal } = await init(t, language, '--postgres')
-    await terminal.run(`. '${WORKSPACE}/database.sh'; PATH='${ROOT}/dev/e2e/target/python-starter/bin':$PATH`)
-    const server = openTerminal()
-    server.start(`. '${WORKSPACE}/database.sh'; serve_database`)
-    await server.expect('ready to accept connections')
-    t.after(() => rmSync(realpathSync(join(folder, 'data/postgres')), { recursive: true }))
-
+    const { folder, terminal } = await initWithPostgres(t, language)
     await terminal.run('npm test && npm run build')
     assert.match(terminal.output, /fails_once[^]*pass 1\n[^]*built in/)
     assert.doesNotMatch(terminal.output, /starling: warning/)

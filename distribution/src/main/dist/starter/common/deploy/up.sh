@@ -1,17 +1,30 @@
 #!/bin/sh
 # Deploys or updates the project on this machine. The first run needs the domain: sh deploy/up.sh example.com
+# To accept a breaking change of the contract, run: sh deploy/up.sh --breaking
 set -eu
 cd "$(dirname "$0")"
 starling() { docker compose exec -T node1 starling "$@" --timeout=2m; }
 random() { head -c 32 /dev/urandom | base64; }
+sql() { psql -qX -v ON_ERROR_STOP=1 "$@" "$PRODUCTION_DATABASE_URL"; } # @POSTGRES@
+
+breaking=
+for argument; do
+  case $argument in
+    --breaking) breaking=yes ;;
+    -*) echo 'Usage: sh deploy/up.sh [--breaking] [DOMAIN]' >&2 && exit 2 ;;
+    *) domain=$argument ;;
+  esac
+done
 
 if [ ! -f .env ]; then
-  settings="DOMAIN=${1:?name the domain, as in: sh deploy/up.sh example.com}
-COMPOSE_PROJECT_NAME=$(echo "$1" | tr '.[:upper:]' '_[:lower:]')
+  # Unlike a password, this secret still works after a stranger's wrong guesses.
+  secret=$(docker run --rm "${STARLING_IMAGE:-starling}" user secret)
+  settings="DOMAIN=${domain:?name the domain, as in: sh deploy/up.sh example.com}
+COMPOSE_PROJECT_NAME=$(echo "$domain" | tr '.[:upper:]' '_[:lower:]')
 PRODUCTION_DATABASE_URL='${PRODUCTION_DATABASE_URL:?set it to the URL of an empty database}' # @POSTGRES@
 CLUSTER_SECRET=$(random)
 STORE_KEYS=$(random)
-SERVICE_PASSWORD=$(random)
+SERVICE_PASSWORD=$secret
 ADMIN_PASSWORD=$(random)
 NODE_CHECKSUM="
   (umask 077 && echo "$settings" >.env)
@@ -39,10 +52,19 @@ fi
 docker compose up --wait --no-recreate node1 node2 node3
 for node in node1 node2 node3; do docker compose up --wait "$node"; done
 
-starling contract load app /dev/stdin <../contract.yaml
-starling apply - <../realm.yaml
-docker compose exec -T node1 starling postgres schema | # @POSTGRES@
-  psql -q1 -v ON_ERROR_STOP=1 -f - -f ../schema.sql "$PRODUCTION_DATABASE_URL" # @POSTGRES@
+# Find mistakes before the application changes.
+docker compose exec -T node1 starling realm check /dev/stdin <../realm.yaml
+docker compose exec -T node1 starling postgres schema | sql -1 -f - # @POSTGRES@
+sql -c BEGIN -f ../schema.sql -c ROLLBACK # @POSTGRES@
+
+# dev/backend.ts runs the same steps in development.
+starling contract load app /dev/stdin ${breaking:+--force} <../contract.yaml || {
+  [ "$breaking" ] || echo 'If you intend a breaking change, run: sh deploy/up.sh --breaking' >&2
+  exit 1
+}
+starling apply - --prune --keep-users --keep-groups team- <../realm.yaml
+sql -1 -f ../schema.sql # @POSTGRES@
 starling postgres load /dev/stdin <../outbox.yaml # @POSTGRES@
 docker compose up --wait
+starling alarm list
 echo "The application is at https://$DOMAIN/."

@@ -11,6 +11,20 @@ if (existsSync('.env')) process.loadEnvFile()
 /** The page's port. The node refuses the pages of other sites. */
 export const port = Number(process.env.PORT ?? 5173)
 
+/** The files that `load` reads. */
+export const definitions = [
+  'contract.yaml',
+  'realm.yaml',
+  'schema.sql', // @POSTGRES@
+  'outbox.yaml', // @POSTGRES@
+]
+
+function printProblem(line: string) {
+  // Each of this file's commands logs in with the bootstrap token.
+  if (line.includes('logged in with the bootstrap token')) return
+  if (/ (WARN|ERROR) |an alarm has cleared/.test(line)) console.error(line)
+}
+
 /** Without a data directory, the node starts empty and leaves nothing behind. */
 export async function startBackend(dataDir?: string, consolePort?: number) {
   const database = await openDatabase({ temporary: !dataDir }) // @POSTGRES@
@@ -19,24 +33,27 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
     postgres: { connections: { default: { url: database.url } } }, // @POSTGRES@
     listeners: { http: { origins: [`http://localhost:${port}`, `http://127.0.0.1:${port}`] } },
   }
-  const node = await startNode({ config, dataDir, consolePort })
-  async function loadContract() {
-    const { stderr } = await node.run('contract', 'load', 'app', 'contract.yaml', '--force')
-    process.stderr.write(stderr)
+  const node = await startNode({ config, dataDir, consolePort, onLog: printProblem })
+  async function run(...args: string[]) {
+    process.stderr.write((await node.run(...args)).stderr)
+  }
+  // deploy/up.sh runs the same steps in production.
+  async function load() {
+    await run('contract', 'load', 'app', 'contract.yaml', '--force')
+    await run('apply', 'realm.yaml', '--prune', '--keep-users', '--keep-groups', 'team-')
+    await database.applySchema() // @POSTGRES@
+    await run('postgres', 'load', 'outbox.yaml') // @POSTGRES@
     await generate()
   }
   try {
     await node.run('apply', 'dev/passwords.yaml')
-    await loadContract()
-    const realm = await node.run('apply', 'realm.yaml', '--prune')
-    process.stderr.write(realm.stderr)
-    await node.run('postgres', 'load', 'outbox.yaml') // @POSTGRES@
+    await load()
 
     const [command, ...args] = prepareService()
     const env = {
       ...process.env,
       APP_URL: node.url,
-      APP_PASSWORD: 'open sesame',
+      APP_PASSWORD: 'sds_UoCSmE4llBLsKtAs863hMgWKkXI0', // As in passwords.yaml.
       DATABASE_URL: database.url, // @POSTGRES@
     }
     const startService = () => spawn(command, args, { env, stdio: 'inherit' })
@@ -45,7 +62,7 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
     return {
       node,
       database, // @POSTGRES@
-      loadContract,
+      load,
       restartService() {
         service.kill()
         service = startService()

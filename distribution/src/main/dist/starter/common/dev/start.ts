@@ -2,18 +2,16 @@
 import { watchFile, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { createServer, type ViteDevServer } from 'vite'
-import { port, startBackend } from './backend'
+import { definitions, port, startBackend } from './backend'
 
 const consolePort = port + 100
 const portAdvice = `To use other ports, run: PORT=${port + 1} npm start`
 
-const { node, loadContract, restartService, stop } = await startBackend('data', consolePort).catch(
-  (error) => {
-    console.error(error.message)
-    if (/listener .*in use/.test(error.message)) console.error(portAdvice)
-    process.exit(1)
-  },
-)
+const { node, load, restartService, stop } = await startBackend('data', consolePort).catch((error) => {
+  console.error(error.message)
+  if (/listener .*in use/.test(error.message)) console.error(portAdvice)
+  process.exit(1)
+})
 writeFileSync('data/url', `ws://127.0.0.1:${consolePort}/ws\n`) // Commands such as `starling status` read it.
 
 // Vite calls this again when it restarts, because it then has a new watcher.
@@ -38,13 +36,20 @@ const web = await createServer({
 
 // Loads run one after another, so the last save wins. Polling also notices a file that is replaced.
 let loading = Promise.resolve()
-watchFile('contract.yaml', { interval: 250 }, () => {
-  loading = loading.then(loadContract).then(
-    () => console.log('Loaded contract.yaml, and generated its types.'),
-    (error) =>
-      console.error(`${(error.stderr || error.message).trim()}\nFix contract.yaml, and save it again.`),
+let isQueued = false
+async function reload() {
+  isQueued = false
+  await load().then(
+    () => console.log(`Loaded ${definitions.join(', ')}.`),
+    (error) => console.error(`${(error.stderr || error.message).trim()}\nFix the file, and save it again.`),
   )
-})
+}
+for (const file of definitions) {
+  watchFile(file, { interval: 250 }, () => {
+    if (!isQueued) loading = loading.then(reload)
+    isQueued = true
+  })
+}
 
 await web.listen().catch(async (error) => {
   console.error(`${error.message}. ${portAdvice}`)

@@ -4,10 +4,11 @@ binding_denials: true # A user cannot avoid a group's denials by choosing anothe
 sources:
   - {usernames: all, authmethod: password}
   - {usernames: all, authmethod: ticket}
-groups:
+limits: {sessions_per_user: 50, subscriptions_per_user: 1000, payload_size: 64KiB}
+groups: # Groups whose names start with team- are kept even if they are not listed here.
   - {name: people}
   - {name: services}
-users: # Their passwords on this machine are in dev/passwords.yaml.
+users: # Unlisted users are kept. The passwords on this machine are in dev/passwords.yaml.
   - {username: ada, groups: [people]}
   - {username: bob, groups: [people]}
   - {username: service, groups: [services]}

@@ -1,4 +1,4 @@
--- Each start and each deployment runs this file, so every statement must be safe to repeat.
+-- Each start, save and deployment runs this file, so every statement must be safe to repeat.
 CREATE TABLE IF NOT EXISTS messages (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   request text, -- A repeated call has the same value, and stores no second message.
@@ -8,6 +8,7 @@ CREATE TABLE IF NOT EXISTS messages (
   mail_key uuid NOT NULL DEFAULT gen_random_uuid(), -- Starling keeps one task for each key.
   UNIQUE (author, request)
 );
+-- Add later columns here, with ALTER TABLE messages ADD COLUMN IF NOT EXISTS.
 
 -- A revision keeps an older version of a row from replacing a newer one in the live list.
 CREATE SEQUENCE IF NOT EXISTS revisions;
@@ -47,10 +48,21 @@ END $$;
 
 CREATE OR REPLACE TRIGGER remove BEFORE TRUNCATE ON messages EXECUTE FUNCTION remove_messages();
 
+-- Publishes every row again. This replaces the unpublished values, such as those that the contract refused.
+CREATE OR REPLACE PROCEDURE refresh_list() LANGUAGE sql AS $$
+  DELETE FROM starling_outbox WHERE id IN (
+    SELECT id FROM starling_outbox WHERE action = 'set' AND topic LIKE 'app.messages.%' FOR UPDATE SKIP LOCKED);
+  UPDATE messages SET text = text;
+$$;
+
 -- Refills the live list and starts the missing mail tasks. After you restore Starling or this database,
 -- first empty the list: starling retained delete app app.messages. --match prefix --reset-revisions
 CREATE OR REPLACE PROCEDURE republish() LANGUAGE sql AS $$
-  UPDATE messages SET text = text;
+  CALL refresh_list();
   INSERT INTO starling_outbox (action, topic, key, kwargs)
   SELECT 'task', 'app.send_mail', mail_key, json_build_object('id', id) FROM messages WHERE NOT mailed;
 $$;
+
+-- Gives the listed rows their current fields. Writers wait for it, so once the table is large, remove this
+-- line, and make the call yourself after you change the fields.
+CALL refresh_list();

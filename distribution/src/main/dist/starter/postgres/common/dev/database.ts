@@ -11,7 +11,7 @@ async function execute(url: string, sql: string) {
   await client.query(sql).finally(() => client.end())
 }
 
-/** Applies the schema to the database in DATABASE_URL, or to a temporary one on the same server. */
+/** Creates the outbox table in the database at DATABASE_URL, or in a temporary one on the same server. */
 export async function openDatabase({ temporary }: { temporary: boolean }) {
   const server = process.env.DATABASE_URL
   if (!server) throw new Error('Add DATABASE_URL=postgresql://USER:PASSWORD@localhost/DATABASE to .env')
@@ -25,13 +25,16 @@ export async function openDatabase({ temporary }: { temporary: boolean }) {
   const database = {
     url: url.href,
     execute: (sql: string) => execute(url.href, sql),
+    applySchema: () =>
+      execute(url.href, readFileSync('schema.sql', 'utf8')).catch((error) => {
+        throw new Error(`schema.sql: ${error.message}`)
+      }),
     async close() {
       if (temporary) await execute(server, `DROP DATABASE ${name} WITH (FORCE)`)
     },
   }
   try {
     await database.execute((await starling('postgres', 'schema')).stdout)
-    await database.execute(readFileSync('schema.sql', 'utf8'))
     return database
   } catch (error) {
     await database.close()
