@@ -12,6 +12,6 @@ export function starling(...args: string[]) {
 /** Writes the contract's typed modules. */
 export async function generate() {
   for (const [language, output] of Object.entries(typedModules)) {
-    await starling('generate', language, 'contract.yaml', '--output', output)
+    await starling('generate', language, 'contract.yaml', '--output', ...[output].flat())
   }
 }

@@ -1,6 +1,6 @@
 // `npm start`: runs the node, the service and the page until Ctrl-C.
 import { watchFile, writeFileSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { relative, resolve } from 'node:path'
 import { createServer, type ViteDevServer } from 'vite'
 import { definitions, port, startBackend } from './backend'
 
@@ -17,7 +17,7 @@ writeFileSync('data/url', `ws://127.0.0.1:${consolePort}/ws\n`) // Commands such
 // Vite calls this again when it restarts, because it then has a new watcher.
 function watchService({ watcher }: ViteDevServer) {
   watcher.add([resolve('service'), resolve('api.ts')]).on('change', (file) => {
-    const isServiceCode = file.startsWith(resolve('service')) && /\.(ts|py)$/.test(file)
+    const isServiceCode = /^service\/(?!target\/).*\.(ts|py|java|properties|xml)$/.test(relative('.', file))
     if (isServiceCode || file === resolve('api.ts')) restartService()
   })
 }
