@@ -2,23 +2,18 @@
 import assert from 'node:assert/strict'
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { createServer } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { fileURLToPath, pathToFileURL } from 'node:url'
 import { useState } from 'react'
-import { build } from 'vite'
 import { z } from 'zod'
 import { attachTask, password, startTask, WampError } from '../dist/index.js'
 import { useTask } from '../dist/react.js'
 import { startNode } from '../dist/testing/index.js'
 import { procedure } from '../dist/typed/index.js'
-import { launch, serve } from '../scenarios/browser.mjs'
 import { eventually, range } from './support/helpers.js'
 import { HOME } from './support/home.js'
 import { mount } from './support/mount.js'
+import { servePage } from './support/page.js'
 import { longTest } from './support/tiers.js'
 
 const realm = {
@@ -165,18 +160,8 @@ test('useTask keeps a result that it cannot read again, and shows one that repla
 })
 
 async function openPage(t, urls) {
-  const outDir = await mkdtemp(join(tmpdir(), 'starling-answer-'))
-  t.after(() => rm(outDir, { recursive: true }))
-  await build({
-    root: fileURLToPath(new URL('answer', import.meta.url)),
-    logLevel: 'error',
-    build: { outDir },
-  })
-  const address = await serve(pathToFileURL(`${outDir}/`), await readFile(join(outDir, 'index.html')))
-  const browser = await launch()
-  t.after(() => browser.close())
-  const page = await browser.newPage()
-  page.setDefaultTimeout(120_000)
+  const { address, context } = await servePage(t, 'answer')
+  const page = await context.newPage()
   const texts = []
   await page.exposeFunction('record', (text) => texts.push(text))
   await page.addInitScript(() => {

@@ -6,11 +6,14 @@ import { createClient } from '../index.js'
 import { ticket } from '../logins.js'
 import type { ClientOptions, Duration, Login } from '../types.js'
 import { useLatest } from './handle.js'
+import { type Ticket, TicketStorage } from './ticket-storage.js'
 
 export interface LoginHookOptions<Time extends Duration = number>
   extends Omit<ClientOptions<Time>, 'login' | 'token' | 'authid' | 'signal'> {
   /** Milliseconds for which the login survives a reload. 12 hours by default. */
   lifetime?: Time | undefined
+  /** Whether all tabs share one login, which also survives a restart of the browser. False by default. */
+  acrossTabs?: boolean | undefined
 }
 
 export interface LoginState {
@@ -26,42 +29,43 @@ export interface LoginState {
 }
 
 interface Request {
-  key: string
+  storage: TicketStorage
   login?: Login | undefined
   /** Distinguishes a logout from an unmount, which keeps the ticket. */
   isLoggedOut?: boolean
 }
 
-interface Ticket {
-  id: string
-  authid: string
-  ticket: string
-}
-
-/** Logs a user in, and keeps a ticket in `sessionStorage`, so that the login survives a reload. */
+/** Logs a user in, and keeps a ticket in the browser, so that the login survives a reload. */
 export function useLogin(options: LoginHookOptions<Duration>): LoginState {
   const latest = useLatest(options)
-  const key = `starling.login ${options.realm} ${options.url}`
-  const [request, setRequest] = useState<Request>({ key })
+  const storage = new TicketStorage(
+    options.acrossTabs ? 'localStorage' : 'sessionStorage',
+    `starling.login ${options.realm} ${options.url}`,
+  )
+  const [request, setRequest] = useState<Request>({ storage })
   const [shown, setShown] = useState<Partial<LoginState> & { request: Request }>()
-  if (request.key !== key) {
-    setRequest({ key }) // A password is never sent to another realm or router.
+  if (!request.storage.equals(storage)) {
+    setRequest({ storage }) // A password is never sent to another realm or router.
   }
+
+  useEffect(() => request.storage.onChange(() => setRequest({ storage: request.storage })), [request])
 
   useEffect(() => {
     let isCurrent = true
     const show = (state: Partial<LoginState>) => isCurrent && setShown({ ...state, request })
-    let issued = load(request.key)
+    let issued = request.storage.load()
     const login = issued ? ticket(issued.authid, issued.ticket) : request.login
     if (!login) {
       show({})
       return
     }
-    const { lifetime = 12 * 3_600_000, ...clientOptions } = latest.current
+    const { lifetime = 12 * 3_600_000, acrossTabs: _, ...clientOptions } = latest.current
     const client = createClient({ ...clientOptions, login })
     const end = (error?: Error) => {
       if (isCurrent) {
-        store(request.key, undefined)
+        if (request.storage.load()?.id === issued?.id) {
+          request.storage.remove() // A newer ticket of another tab stays.
+        }
         show({ error })
         isCurrent = false
         void client.close()
@@ -76,11 +80,15 @@ export function useLogin(options: LoginHookOptions<Duration>): LoginState {
     })
     const open = async () => {
       await client.ready()
-      issued ??= await issue(client, milliseconds('lifetime', lifetime))
-      if (isCurrent && !request.isLoggedOut) {
-        store(request.key, issued)
-        show({ account: { client, user: issued.authid } })
+      const { authid, authprovider } = Client.peerOf(client).leases.session?.details ?? {}
+      // The users of a dynamic authenticator have no account in the realm, so they cannot have tickets.
+      if (!issued && authprovider !== 'dynamic') {
+        issued = await issue(client, milliseconds('lifetime', lifetime))
+        if (isCurrent && !request.isLoggedOut) {
+          request.storage.save(issued)
+        }
       }
+      show({ account: { client, user: issued?.authid ?? authid } })
     }
     open().catch(end)
     return () => {
@@ -97,12 +105,16 @@ export function useLogin(options: LoginHookOptions<Duration>): LoginState {
 
   const replace = (login?: Login) => {
     request.isLoggedOut = true
-    store(key, undefined)
-    setRequest({ key, login })
+    storage.remove()
+    setRequest({ storage, login })
+  }
+  const logOut = () => {
+    storage.announceLogout()
+    replace()
   }
   const current: Partial<LoginState> = shown?.request === request ? shown : { pending: true }
   const { account, pending = false, error } = current
-  return { account, pending, error, logIn: replace, logOut: () => replace() }
+  return { account, pending, error, logIn: replace, logOut }
 }
 
 function issue(client: Client, lifetime: number): Promise<Ticket> {
@@ -121,24 +133,4 @@ function endTicket(client: Client, { id }: Ticket): Promise<void> {
   return revoke({ logout: true }).catch((error) =>
     error.uri === 'wamp.error.invalid_argument' ? revoke() : Promise.reject(error),
   )
-}
-
-function load(key: string): Ticket | undefined {
-  try {
-    return JSON.parse(window.sessionStorage.getItem(key) ?? '')
-  } catch {
-    return undefined // There is no ticket, or the browser blocks the storage.
-  }
-}
-
-function store(key: string, value: Ticket | undefined): void {
-  try {
-    if (value) {
-      window.sessionStorage.setItem(key, JSON.stringify(value))
-    } else {
-      window.sessionStorage.removeItem(key)
-    }
-  } catch {
-    // Without storage, the login lasts until the next reload.
-  }
 }
