@@ -17,7 +17,7 @@
 // Two comments stand alone: `browser ACTION ARGUMENTS` uses the page, and `kill NAME` kills a terminal's command.
 //
 // The recipes use only `include`, with the files of examples/workspace. clients/python/tests/test_manual.py runs
-// the recipes that are written in Python.
+// the recipes that are written in Python. The accounts recipe has its own files, and ../accounts runs it.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { DELIVERY, ROOT, WORKSPACE } from './workspace.mjs'

@@ -1,0 +1,68 @@
+// Follows docs/recipes/accounts.md in the current folder. Only the ports are replaced, with free ones.
+import { randomBytes } from 'node:crypto'
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { join, resolve } from 'node:path'
+import { startNode } from '../../../../clients/typescript/dist/testing/index.js'
+import { stepsOf } from '../examples/pages.mjs'
+import { Terminal } from '../examples/terminal.mjs'
+import { ROOT } from '../examples/workspace.mjs'
+
+const { PAGE_PORT, SERVER_PORT, STARLING_HOME = join(ROOT, 'distribution/target/starling') } = process.env
+const RECIPE = join(ROOT, 'docs/recipes/accounts.md')
+const CLIENT = join(ROOT, 'clients/typescript')
+const PAGE = `<script type="module">
+  import { connect } from '@starling-wamp/client'
+  import { accounts, token } from './login.js'
+  Object.assign(window, { accounts, connect, token })
+</script>`
+
+export const ORIGIN = `http://localhost:${PAGE_PORT}`
+export const STEPS = stepsOf(RECIPE)
+
+/** Returns the code of an action in the recipe's table. */
+export const callOf = action => readFileSync(RECIPE, 'utf8').match(`\\| ${action} \\| \`(.*)\``)[1]
+
+/** Returns the node, and the terminal of the account server. */
+export async function startProject(t) {
+  linkPackages()
+  const node = await startNode({ home: STARLING_HOME, dataDir: 'data' })
+  t.after(node.stop)
+  const terminal = new Terminal('.', {
+    ...process.env,
+    BETTER_AUTH_SECRET: randomBytes(32).toString('base64'),
+    HOME: resolve(),
+    PATH: `${STARLING_HOME}/bin:${process.env.PATH}`,
+    STARLING_URL: `ws://${new URL(node.consoleUrl).host}/ws`,
+  })
+  t.after(() => terminal.stop())
+
+  const ports = { 5173: PAGE_PORT, 3000: SERVER_PORT, 18080: new URL(node.url).port }
+  const actions = {
+    save: (text, file) => writeFileSync(file, text),
+    sh: text => terminal.run(`set -e\n${text}`),
+    terminal: text => terminal.start(text),
+    text: text => terminal.expect(text),
+  }
+  for (const { action, argument, text } of STEPS) {
+    await actions[action](text.replace(/\d+/g, number => ports[number] ?? number), argument)
+  }
+  await servePage(t)
+  return { node, terminal }
+}
+
+function linkPackages() {
+  mkdirSync('node_modules/@starling-wamp', { recursive: true })
+  symlinkSync(CLIENT, 'node_modules/@starling-wamp/client')
+  for (const name of ['better-auth', 'pg']) {
+    symlinkSync(join(ROOT, 'dev/e2e/js/node_modules', name), join('node_modules', name))
+  }
+}
+
+async function servePage(t) {
+  const { build, preview } = await import(createRequire(`${CLIENT}/`).resolve('vite'))
+  writeFileSync('index.html', PAGE)
+  await build({ logLevel: 'error' })
+  const server = await preview({ preview: { port: Number(PAGE_PORT), strictPort: true } })
+  t.after(() => server.close())
+}
