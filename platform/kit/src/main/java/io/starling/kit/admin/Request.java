@@ -15,6 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param rawPath the path as it was sent, without a trailing slash
  * @param segments the parts of the path, each decoded
  * @param query the values of each query parameter
+ * @param emptyParameters those written as {@code name=}, which {@code query} does not distinguish
+ *     from a bare {@code name}
  * @param authorization the header, or null
  * @param realm what the header {@value #REALM_HEADER} says, or null
  * @param browser the page key and cookies of the console, or null for other clients
@@ -37,6 +42,7 @@ record Request(
     String rawPath,
     List<String> segments,
     Map<String, List<String>> query,
+    Set<String> emptyParameters,
     @Nullable String authorization,
     @Nullable String realm,
     ConsoleLogins.@Nullable Browser browser,
@@ -61,6 +67,7 @@ record Request(
           path,
           segments(path),
           exchange.query().parameters(),
+          emptyParameters(exchange.query().rawQuery()),
           exchange.headers().get(HttpHeaderNames.AUTHORIZATION),
           exchange.headers().get(REALM_HEADER),
           ConsoleLogins.Browser.of(exchange),
@@ -71,6 +78,16 @@ record Request(
     } catch (IllegalArgumentException malformed) {
       throw ApiError.invalid("the URL has a malformed percent escape");
     }
+  }
+
+  private static Set<String> emptyParameters(String rawQuery) {
+    return Stream.of(rawQuery.split("[&;]", -1))
+        .filter(parameter -> parameter.endsWith("="))
+        .map(
+            parameter ->
+                URLDecoder.decode(
+                    parameter.substring(0, parameter.length() - 1), StandardCharsets.UTF_8))
+        .collect(Collectors.toSet());
   }
 
   private static String withoutTrailingSlash(String path) {

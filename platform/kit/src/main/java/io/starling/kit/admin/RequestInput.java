@@ -91,7 +91,11 @@ final class RequestInput {
   private List<Object> takeAll(Argument argument) {
     List<Object> values = new ArrayList<>();
     List<String> texts = query.remove(argument.name());
-    if (texts != null && argument.kind() == Argument.Kind.ARRAY) {
+    if (argument.kind() == Argument.Kind.FLAG
+        && request.emptyParameters().contains(argument.name())) {
+      // A script's unset variable must not mean true.
+      problems.add("'" + argument.name() + "' is empty, but must be true or false");
+    } else if (texts != null && argument.kind() == Argument.Kind.ARRAY) {
       values.add(texts);
     } else if (texts != null) {
       texts.forEach(text -> values.add(QueryValues.read(argument, text)));

@@ -262,6 +262,8 @@ class HttpAdministrationTest {
     String path = "/realms/com.shop?force";
     assertThat(
             List.of(
+                root.tells("DELETE", path + "=", null),
+                root.tells("POST", "/services/apply?prune=&limit=1", Map.of("uri", "com.shop")),
                 root.tells("DELETE", path + "&force=false", null),
                 root.tells("DELETE", path, Map.of("force", false)),
                 root.tells("DELETE", path, Map.of("uri", "com.other")),
