@@ -229,7 +229,7 @@ final class TaskAdministration {
         "realm.task." + verb, call -> ask(call.realm().uri(), request.apply(call)), arguments);
   }
 
-  private @Nullable Object ask(Uri realm, Request request) {
+  @Nullable Object ask(Uri realm, Request request) {
     CompletableFuture<Reply> answered = new CompletableFuture<>();
     storage.submit(storage.clusterName(realm), request, answered::complete);
     Reply reply = answered.join();

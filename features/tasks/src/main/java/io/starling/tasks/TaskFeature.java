@@ -1,6 +1,7 @@
 package io.starling.tasks;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.Explainer;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
@@ -42,6 +43,11 @@ final class TaskFeature implements Feature {
   @Override
   public List<AdminProcedure> procedures() {
     return new TaskAdministration(storage).all();
+  }
+
+  @Override
+  public Explainer explainer() {
+    return new OwnerExplainer(new TaskAdministration(storage));
   }
 
   @Override

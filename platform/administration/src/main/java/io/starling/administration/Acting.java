@@ -63,8 +63,9 @@ final class Acting {
    * @return whether that is on record, as far as it has to be
    */
   boolean ended(@Nullable String error) {
+    boolean isChange = procedure.changes() && (admitted == null || !admitted.isPreview());
     if (AdminException.NOT_AUTHORIZED.equals(error)
-        || (procedure.changes() && (error != null || !isAudited))) {
+        || (isChange && (error != null || !isAudited))) {
       boolean isDone = error == null;
       String about = admitted == null ? null : admitted.about();
       object = about == null ? object : about;

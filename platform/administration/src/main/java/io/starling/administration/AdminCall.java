@@ -34,6 +34,7 @@ public final class AdminCall {
   private final List<@Nullable Object> args;
   private final Set<String> remarks = new LinkedHashSet<>();
   private final Map<String, Object> recorded = new LinkedHashMap<>();
+  private boolean isPreview;
   private Runnable audit = () -> {};
   private @Nullable String object;
   private @Nullable Object next;
@@ -96,6 +97,15 @@ public final class AdminCall {
    */
   public void auditNow() {
     audit.run();
+  }
+
+  /** Says that this call changes nothing, so it is neither audited nor announced as a change. */
+  void markAsPreview() {
+    isPreview = true;
+  }
+
+  boolean isPreview() {
+    return isPreview;
   }
 
   void auditWith(Runnable writer) {

@@ -54,10 +54,11 @@ public record AdminContext(
   }
 
   /** Returns what distinguishes a realm from a document of it. */
-  RealmDifference difference(SecurityDirectory from, RealmContent wanted, Predicate<Role> prunes) {
+  RealmDifference difference(
+      SecurityDirectory from, RealmContent wanted, Predicate<Role> prunes, Set<String> replaced) {
     Uri uri = wanted.definition().uri();
     return new RealmDifference(
-        from.realm(uri), wanted, prunes, user -> changes.keeps(uri, user.username()));
+        from.realm(uri), wanted, prunes, replaced, user -> changes.keeps(uri, user.username()));
   }
 
   /** Reads documents of objects of a realm, for a call whose answer has the remarks on them. */

@@ -79,6 +79,7 @@ public final class AdminProcedures implements Services {
   private final Uri masterRealm;
   private final Executor executor;
   private final RealmSections sections;
+  private final LossGuard guard;
 
   /** Reads and checks long documents; a realm that has many waits for itself. */
   private final FairPool documents =
@@ -112,12 +113,13 @@ public final class AdminProcedures implements Services {
     this.masterRealm = masterRealm;
     this.executor = executor;
     this.sections = new RealmSections(context);
+    this.guard = new LossGuard(directory, this::readersIn, () -> explainer);
     UserProcedures users = new UserProcedures(context);
     with(
         List.of(
             ofRealm("ping", _ -> "pong").returns("string"),
             ofMaster("doctor", this::findings).returns("string[]").at("GET /doctor")));
-    with(new RealmProcedures(context, masterRealm, this::readersIn, sections).all());
+    with(new RealmProcedures(context, masterRealm, this::readersIn, sections, guard).all());
     with(users.all());
     with(new OAuthProcedures(context, users).all());
     with(new GroupProcedures(context).all());
@@ -223,7 +225,7 @@ public final class AdminProcedures implements Services {
 
   /** Adds the procedures of backups. */
   public AdminProcedures with(Backups backups) {
-    return with(new BackupProcedures(context, backups, sections, () -> eventArchive).all());
+    return with(new BackupProcedures(context, backups, sections, guard, () -> eventArchive).all());
   }
 
   /** Adds the procedures of tickets, and of the keys that they are signed with. */
@@ -470,7 +472,7 @@ public final class AdminProcedures implements Services {
     if (procedure.changes()) {
       saveLosses.run();
     }
-    if (procedure.isReplicated() && !awaitHolders.getAsBoolean()) {
+    if (procedure.isReplicated() && !call.isPreview() && !awaitHolders.getAsBoolean()) {
       remarks.put("durability", "local"); // The change is on fewer nodes than it should be.
     }
     if (!call.remarks().isEmpty()) {

@@ -1,6 +1,7 @@
 package io.starling.administration;
 
 import static io.starling.administration.AdminProcedure.ofMaster;
+import static io.starling.administration.Argument.flag;
 import static io.starling.administration.Argument.number;
 import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
@@ -8,20 +9,12 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.backup.Backup;
 import io.starling.administration.backup.Backups;
 import io.starling.administration.backup.EventArchive;
-import io.starling.security.directory.Change;
-import io.starling.security.directory.Realm;
-import io.starling.security.directory.SecurityDirectory;
-import io.starling.security.document.RealmDocuments;
-import io.starling.security.durable.StoredDocuments;
-import io.starling.security.model.RealmContent;
-import io.starling.security.model.User;
 import io.starling.settings.FileTrouble;
 import io.starling.store.Key;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +30,7 @@ final class BackupProcedures {
 
   private static final Set<String> KEYS = Set.of("filename", "realms");
   private static final String EVENTS = "events";
+  private static final String USER = "user";
 
   private static final String STATUS_SHAPE =
       """
@@ -50,15 +43,18 @@ final class BackupProcedures {
   private final AdminContext context;
   private final Backups backups;
   private final RealmSections sections;
+  private final LossGuard guard;
   private final Supplier<EventArchive> archive;
 
   BackupProcedures(
       AdminContext context,
       Backups backups,
       RealmSections sections,
+      LossGuard guard,
       Supplier<EventArchive> archive) {
     this.archive = archive;
     this.sections = sections;
+    this.guard = guard;
     this.context = context;
     this.backups = backups;
   }
@@ -84,9 +80,9 @@ final class BackupProcedures {
             .at("GET /services/backup_status")
             .formerly("export.status"),
         ofMaster("backup.restore", this::restore, object("backup"))
-            .accepts("{filename: string, realms?: string[]}")
+            .accepts("{filename: string, realms?: string[], user?: string}")
             .returns("Difference[]")
-            .keywords(number("limit"))
+            .keywords(number("limit"), flag("force"), flag("dry_run"))
             .tells("backup.restore_finished")
             .at("POST /services/restore_backup"));
   }
@@ -180,7 +176,11 @@ final class BackupProcedures {
 
   /** Makes realms what they were, with all that belongs to them, in one step. */
   private Object restore(AdminCall call) {
-    Map<String, @Nullable Object> asked = dictOrName(call);
+    if (call.flagKeyword("dry_run")) {
+      call.markAsPreview();
+    }
+    Map<String, @Nullable Object> asked = dictOrName(call, USER);
+    String user = user(asked);
     Backup backup = read(asked);
     List<String> wanted = realms(asked);
     if (wanted.isEmpty() && asked.get("realms") != null) {
@@ -191,67 +191,42 @@ final class BackupProcedures {
     if (!missing.isEmpty()) {
       throw new AdminException("no_such_realm", "the backup does not contain " + missing);
     }
-    if (backup.hasEvents()) {
+    if (backup.hasEvents() && user == null) {
       call.warn(
           "events were not restored; to restore them, run 'starling backup load' on a stopped"
               + " node");
     }
     Map<Key, Map<String, byte[]>> entries = backup.entries();
     entries.keySet().removeIf(key -> !wanted.isEmpty() && !wanted.contains(key.realm()));
-    List<RealmDocuments.Document> documents = StoredDocuments.of(entries, context.routing());
-    Set<Object> restored = new HashSet<>();
-    documents.forEach(document -> restored.add(document.document().get("uri")));
-    List<Map<String, String>> items =
-        new ArrayList<>(restored(call, documents, restored, backup.created()));
-    entries.keySet().removeIf(key -> !restored.contains(key.realm()));
+    Restore restore = new Restore(context, call, entries, backup.created(), user);
+    call.record("backup", asked);
+    List<Map<String, String>> items = new ArrayList<>(run(call, restore));
+    entries.keySet().removeIf(key -> !restore.includesDocumentsOf(key.realm()));
     items.addAll(sections.restore(call, entries));
     return context.uploads().first(call.call().session(), items, Pages.limit(call));
   }
 
-  private List<Map<String, String>> restored(
-      AdminCall call, List<RealmDocuments.Document> documents, Set<Object> uris, Instant backedUp) {
-    return context
-        .changes()
-        .call(
-            directory -> {
-              Function<Uri, @Nullable Realm> others =
-                  uri -> uris.contains(uri.text()) ? null : directory.realm(uri);
-              List<Map<String, String>> items = new ArrayList<>();
-              for (RealmContent content :
-                  RealmDocuments.readStored(documents, others, context.maker()).realms()) {
-                removeNamesakes(call, directory, content, backedUp);
-                RealmDifference difference = context.difference(directory, content, _ -> true);
-                difference.apply(directory);
-                call.remark(difference.findings(directory));
-                String realm = content.definition().uri().text();
-                difference.items().forEach(item -> items.add(RealmSections.inRealm(realm, item)));
-              }
-              return items;
-            });
+  private List<Map<String, String>> run(AdminCall call, Restore restore) {
+    LossGuard.Losses losses = guard.lossesOf(restore.compare(context.directory()));
+    if (call.isPreview()) {
+      losses.warnInPreview(call);
+      return restore.apply(context.directory().draft());
+    }
+    losses.requireForce(call);
+    List<Map<String, String>> items = context.changes().call(restore::apply);
+    losses.reportDiscarded(call);
+    return items;
   }
 
-  /**
-   * A user who is newer than the backup can be another person. Overwriting their credentials would
-   * give their tasks and messages to the earlier holder of the name.
-   */
-  private void removeNamesakes(
-      AdminCall call, SecurityDirectory draft, RealmContent content, Instant backedUp) {
-    Uri uri = content.definition().uri();
-    Realm realm = draft.realm(uri);
-    if (realm == null || uri.equals(call.call().realm())) { // That could end the caller's session.
-      return;
+  /** Refuses null, because a script's unset variable must not restore the whole realm. */
+  private static @Nullable String user(Map<String, @Nullable Object> asked) {
+    if (!asked.containsKey(USER)) {
+      return null;
     }
-    List<String> namesakes = new ArrayList<>();
-    for (User saved : content.users()) {
-      String name = saved.username();
-      if (new Change.UserChanged(uri, name, realm.user(name), saved, false).changesCredentials()
-          && context.directory().isDeleted(uri, name, backedUp.toEpochMilli())) {
-        namesakes.add(name);
-      }
+    if (asked.get(USER) instanceof String name && realms(asked).size() == 1) {
+      return name;
     }
-    if (!namesakes.isEmpty()) {
-      draft.removeUsers(uri, namesakes);
-    }
+    throw AdminException.invalid("to restore a user, name that user and exactly one realm");
   }
 
   private Backup read(Map<String, @Nullable Object> asked) {
@@ -269,10 +244,10 @@ final class BackupProcedures {
     }
   }
 
-  private static Map<String, @Nullable Object> dictOrName(AdminCall call) {
+  private static Map<String, @Nullable Object> dictOrName(AdminCall call, String... more) {
     return call.call().args().getFirst() instanceof String name
         ? Map.of("filename", name)
-        : asked(call);
+        : asked(call, more);
   }
 
   /**

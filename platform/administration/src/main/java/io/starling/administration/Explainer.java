@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A feature's contribution to {@code starling why}. A realm's administrators see the checks, so
- * they must not contain secrets or anything about other realms.
+ * A feature's contribution to {@code starling why} and {@code starling diff}. A realm's
+ * administrators see the checks, so they must not contain secrets or anything about other realms.
  *
  * <p>Threads: safe for all. The methods may block.
  */
@@ -85,10 +85,27 @@ public interface Explainer {
     return List.of();
   }
 
+  /**
+   * Names the waiting data that is lost if some users are deleted, such as "3 queued MQTT messages
+   * of user ann".
+   *
+   * @throws AdminException if this node cannot find out
+   */
+  default List<String> waitingFor(Uri realm, Set<String> users) {
+    return List.of();
+  }
+
   /** Returns an explainer that asks this one, and then another. */
   default Explainer and(Explainer second) {
     Explainer first = this;
     return new Explainer() {
+      @Override
+      public List<String> waitingFor(Uri realm, Set<String> users) {
+        return Stream.of(first, second)
+            .flatMap(each -> each.waitingFor(realm, users).stream())
+            .toList();
+      }
+
       @Override
       public @Nullable Uri resolve(String name) {
         Uri resolved = first.resolve(name);

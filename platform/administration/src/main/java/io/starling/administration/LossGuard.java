@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Finds what {@code apply} and {@code backup restore} may discard only if they are forced. */
 final class LossGuard {
@@ -40,10 +41,15 @@ final class LossGuard {
 
   private final SecurityDirectory directory;
   private final Function<Uri, List<HistoryReader>> readers;
+  private final Supplier<Explainer> features;
 
-  LossGuard(SecurityDirectory directory, Function<Uri, List<HistoryReader>> readers) {
+  LossGuard(
+      SecurityDirectory directory,
+      Function<Uri, List<HistoryReader>> readers,
+      Supplier<Explainer> features) {
     this.directory = directory;
     this.readers = readers;
+    this.features = features;
   }
 
   /** Waits for disks and other nodes, so it must not run inside a change. */
@@ -63,6 +69,7 @@ final class LossGuard {
         new ArrayList<>(
             new HistoryDependents(realm, readers.apply(realm.uri()))
                 .lossesOfKeeping(difference.definition().histories().durable()));
+    losses.addAll(waitingFor(realm.uri(), difference.deletedUsers()));
     Set<String> groups = difference.removedGroupsOfKeptUsers();
     if (!groups.isEmpty()) {
       losses.add(
@@ -71,5 +78,16 @@ final class LossGuard {
               + "; see --keep-groups)");
     }
     return losses;
+  }
+
+  private List<String> waitingFor(Uri realm, Set<String> users) {
+    try {
+      return users.isEmpty() ? List.of() : features.get().waitingFor(realm, users);
+    } catch (AdminException unknown) {
+      return List.of(
+          "any data that waits for the deleted users (it cannot be counted: "
+              + unknown.text()
+              + ")");
+    }
   }
 }

@@ -56,6 +56,7 @@ final class RealmDifference {
 
   private final @Nullable Realm present;
   private final RealmContent wanted;
+  private final Set<String> replaced;
   private final Predicate<Role> prunes;
   private final List<Kept> kept = new ArrayList<>();
   private final List<Map<String, String>> items = new ArrayList<>();
@@ -70,14 +71,17 @@ final class RealmDifference {
    * @param present null when there is no such realm
    * @param prunes selects the roles that lose whatever the document lacks: grants, sources, or the
    *     user or group itself
+   * @param replaced users who are deleted before the document's users take their names
    * @param isKept whether a user may be in a document
    */
   RealmDifference(
       @Nullable Realm present,
       RealmContent wanted,
       Predicate<Role> prunes,
+      Set<String> replaced,
       Predicate<User> isKept) {
     this.present = present;
+    this.replaced = replaced;
     this.wanted = wanted.withUsers(wanted.users().stream().map(this::withPassword).toList());
     this.prunes = prunes;
     String uri = wanted.definition().uri().text();
@@ -108,9 +112,12 @@ final class RealmDifference {
     Collection<Group> presentGroups =
         present == null ? List.of() : present.rules().groups().values();
     come("group", presentGroups, wanted.groups(), Group::name, ObjectForms::group);
+    replaced.forEach(name -> item("remove", "user", name));
     come(
         "user",
-        present == null ? List.of() : present.users(),
+        present == null
+            ? List.of()
+            : present.users().stream().filter(user -> !replaced.contains(user.username())).toList(),
         this.wanted.users(),
         User::username,
         ObjectForms::user);
@@ -157,7 +164,10 @@ final class RealmDifference {
   }
 
   private User withPassword(User user) {
-    User now = present == null ? null : present.user(user.username());
+    User now =
+        present == null || replaced.contains(user.username())
+            ? null
+            : present.user(user.username());
     return now != null && user.passwords().isEmpty() ? user.withPasswords(now.passwords()) : user;
   }
 
@@ -262,6 +272,12 @@ final class RealmDifference {
     return wanted.definition();
   }
 
+  Set<String> deletedUsers() {
+    Set<String> names = new TreeSet<>(replaced);
+    usersToRemove.forEach(user -> names.add(user.username()));
+    return names;
+  }
+
   /** Call this before {@link #apply}, which ends the memberships. */
   Set<String> removedGroupsOfKeptUsers() {
     Set<String> groups = new TreeSet<>();
@@ -279,9 +295,6 @@ final class RealmDifference {
    * unlisted users and groups come last, so that customers cannot hide a grant that left the file.
    */
   List<String> keptWarnings() {
-    if (kept.isEmpty()) {
-      return List.of();
-    }
     Map<String, Integer> counts = new TreeMap<>();
     Set<Role> unlisted = new HashSet<>();
     List<Kept> rules = new ArrayList<>();
@@ -291,6 +304,10 @@ final class RealmDifference {
         case "user", "group" -> unlisted.add(one.role);
         default -> rules.add(one);
       }
+    }
+    counts.remove("group"); // A group matters only through its grants.
+    if (counts.isEmpty()) {
+      return List.of();
     }
     StringJoiner counted = new StringJoiner(", ");
     counts.forEach((kind, count) -> counted.add(count + " " + kind + (count == 1 ? "" : "s")));
@@ -302,7 +319,7 @@ final class RealmDifference {
                     + " that the document does not list"
                     + (rules.isEmpty()
                         ? ""
-                        : "; --prune --keep-users deletes grants and sources, but no users")),
+                        : "; if it describes the whole realm, use --prune --keep-users")),
             rules.stream()
                 .sorted(Comparator.comparing(rule -> unlisted.contains(rule.role)))
                 .limit(NAMED_MAX)
@@ -322,7 +339,7 @@ final class RealmDifference {
     Uri uri = wanted.definition().uri();
     if (present != null) {
       // First, because others may get their names.
-      directory.removeUsers(uri, usersToRemove.stream().map(User::username).toList());
+      directory.removeUsers(uri, deletedUsers());
     }
     // As a whole: who comes back has of what is there only what is said again.
     directory.merge(wanted);

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -50,10 +51,11 @@ final class RealmProcedures {
       AdminContext context,
       Uri masterRealm,
       Function<Uri, List<HistoryReader>> readers,
-      RealmSections sections) {
+      RealmSections sections,
+      LossGuard guard) {
     this.sections = sections;
     this.readers = readers;
-    this.guard = new LossGuard(context.directory(), readers);
+    this.guard = guard;
     this.context = context;
     this.masterRealm = masterRealm;
   }
@@ -159,7 +161,7 @@ final class RealmProcedures {
     return existing(context.directory(), Uri.of(call.text(0)));
   }
 
-  private static Realm existing(SecurityDirectory directory, Uri uri) {
+  static Realm existing(SecurityDirectory directory, Uri uri) {
     Realm realm = directory.realm(uri);
     if (realm == null) {
       throw new AdminException("no_such_realm", "there is no realm " + uri);
@@ -337,7 +339,11 @@ final class RealmProcedures {
       Pruning pruning = new Pruning(call, other);
       RealmContent wanted = wanted(draft, aside, sections.without(other), pruning, passwords);
       new RealmDifference(
-              draft.realm(wanted.definition().uri()), wanted, pruning::covers, user -> false)
+              draft.realm(wanted.definition().uri()),
+              wanted,
+              pruning::covers,
+              Set.of(),
+              user -> false)
           .apply(draft);
     }
     Map<String, @Nullable Object> whole = uploaded(call);
@@ -395,7 +401,8 @@ final class RealmProcedures {
     return context.difference(
         directory,
         wanted(directory, call, sections.without(whole), pruning, passwords),
-        pruning::covers);
+        pruning::covers,
+        Set.of());
   }
 
   private RealmContent wanted(

@@ -94,7 +94,7 @@ final class RealmSections {
 
   /**
    * Loads the documents of a backup, one by one, into realms that have been restored. A refused
-   * document is a warning. Newer documents stay, so a restore never discards a backlog.
+   * document is a warning. Newer documents stay. A preview only compares.
    */
   List<Map<String, String>> restore(AdminCall call, Map<Key, Map<String, byte[]>> entries) {
     List<Map<String, String>> items = new ArrayList<>();
@@ -116,10 +116,17 @@ final class RealmSections {
     try {
       RealmSection.Difference difference =
           section.compare(call, realm, List.of(section.read(realm, key.id(), value)));
-      difference.apply().run();
+      if (!call.isPreview()) {
+        difference.apply().run();
+      }
       return difference.items().stream().map(item -> inRealm(key.realm(), item)).toList();
     } catch (IllegalArgumentException | AdminException refused) {
-      call.warn(key.id() + " of " + realm + " was not restored: " + refused.getMessage());
+      call.warn(
+          key.id()
+              + " of "
+              + realm
+              + (call.isPreview() ? " would not be restored: " : " was not restored: ")
+              + refused.getMessage());
       return List.of();
     }
   }

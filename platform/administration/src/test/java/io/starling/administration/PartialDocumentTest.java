@@ -205,8 +205,7 @@ class PartialDocumentTest {
             List.of(
                 "com.shop: these settings are not in the document, and stay unchanged: aliases of"
                     + " ann; authorized_keys of ann; enabled of ann; groups of ann, boss. To reset"
-                    + " one, set it to null; to reset all of them, use the prune option",
-                "com.shop: keeps 1 group that the document does not list"));
+                    + " one, set it to null; to reset all of them, use the prune option"));
   }
 
   @Test

@@ -107,7 +107,7 @@ class PruningTest {
 
     for (String procedure : List.of("realm.diff", "realm.apply")) {
       assertThat(call(procedure, Map.of(), file).remarks().toString())
-          .contains("1 user", "1 group", "app.post.", "app.ban.", "source user/eve by password");
+          .contains("1 user", "app.post.", "app.ban.", "source user/eve by password");
     }
   }
 

@@ -20,6 +20,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +43,22 @@ public final class QueueExplainer implements Explainer {
   /** Creates the explainer for a node's store. */
   public QueueExplainer(StoreThread sessions) {
     this.queries = new StoreQueries(sessions);
+  }
+
+  @Override
+  public List<String> waitingFor(Uri realm, Set<String> users) {
+    Map<String, Integer> queued = new TreeMap<>();
+    queries
+        .find(
+            realm.text(),
+            (_, record) -> record.owner().user() != null && users.contains(record.owner().user()),
+            (mailbox, record) ->
+                Map.entry(Objects.requireNonNull(record.owner().user()), mailbox.size()))
+        .forEach(session -> queued.merge(session.getKey(), session.getValue(), Integer::sum));
+    return queued.entrySet().stream()
+        .filter(user -> user.getValue() > 0)
+        .map(user -> user.getValue() + " queued MQTT messages of user " + user.getKey())
+        .toList();
   }
 
   @Override

@@ -4,6 +4,7 @@ import static io.starling.tasks.node.Client.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.node.testing.TestNode;
@@ -62,7 +63,14 @@ class TaskRolesTest {
     WampClient second = node.join("shop", Authentication.wampCra("sue", "second secret"));
     String id = new Client(second).start("app.private");
 
-    admin.call("starling.backup.restore", "sue").join();
+    assertThat(TestNode.outcome(admin, "starling.backup.restore", "sue"))
+        .contains("invalid_argument");
+    admin
+        .call(
+            CallRequest.to("starling.backup.restore")
+                .withArgs("sue")
+                .withKwargs(Map.of("force", true)))
+        .join();
 
     WampClient first = node.join("shop", Authentication.wampCra("sue", "first secret"));
     assertThat(TestNode.outcome(first, "starling.task.get", id)).contains("no_such_task");
