@@ -1,10 +1,10 @@
 package io.starling.distribution.cli;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.ChangeList;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.ExitCode;
 import io.starling.cli.PageOptions;
-import io.starling.cli.Rows;
 import io.starling.cli.Terminal;
 import io.starling.distribution.backup.BackupLoader;
 import io.starling.distribution.backup.BackupLoader.Choice;
@@ -87,18 +87,35 @@ final class BackupCommand {
               paramLabel = "URI",
               description = "Includes only this realm. Repeatable.")
           @Nullable List<String> realms,
+      @Option(
+              names = "--user",
+              paramLabel = "NAME",
+              description =
+                  "Restores only this user, with their own grants and sources. Needs one --realm.")
+          @Nullable String user,
+      @Option(names = "--dry-run", description = "Prints the changes, but changes nothing.")
+          boolean dryRun,
+      @Option(names = "--force", description = "Restores even if that discards waiting data.")
+          boolean force,
+      @Option(names = "--yes", description = ChangeList.YES) boolean yes,
       @Parameters(paramLabel = "NAME") String name) {
-    Rows rows = admin.rows("realm", "action", "kind", "name");
+    Map<String, Object> backup =
+        AdminOptions.given("filename", name, "realms", realms, "user", user);
     try (AdminOptions.Session session = admin.session()) {
-      session.differences(
-          "backup.restore",
-          List.of(AdminOptions.given("filename", name, "realms", realms)),
-          Map.of(),
-          text -> text,
-          rows::add);
+      if (!dryRun && !yes) {
+        ChangeList.confirm(terminal, changes(session, backup, force, true));
+      }
+      ChangeList.print(terminal, admin, changes(session, backup, force, dryRun));
     }
-    rows.end();
     return ExitCode.DONE;
+  }
+
+  private static ChangeList.Source<RuntimeException> changes(
+      AdminOptions.Session session, Map<String, Object> backup, boolean force, boolean dryRun) {
+    Map<String, Object> keywords =
+        AdminOptions.given("force", force ? true : null, "dry_run", dryRun ? true : null);
+    return pages ->
+        session.differences("backup.restore", List.of(backup), keywords, text -> text, pages);
   }
 
   @Command(

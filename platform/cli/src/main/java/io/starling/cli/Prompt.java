@@ -1,5 +1,6 @@
 package io.starling.cli;
 
+import io.starling.settings.VisibleText;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.File;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Questions on the terminal. */
@@ -24,6 +26,21 @@ public final class Prompt {
   private static @Nullable Console console() {
     Console console = System.console();
     return console != null && console.isTerminal() ? console : null;
+  }
+
+  /** Returns whether standard input and output are a terminal. */
+  static boolean isPossible() {
+    return console() != null;
+  }
+
+  /** Returns whether the answer to a question is yes. */
+  static boolean confirms(String question) {
+    Console console = console();
+    String answer =
+        console == null
+            ? null
+            : console.readLine(Locale.ROOT, "%s [y/N] ", VisibleText.lines(question));
+    return answer != null && answer.strip().matches("(?i)y|yes");
   }
 
   /**

@@ -38,13 +38,18 @@ public final class Rows {
 
   /** Adds objects, each with the realm as its first member. */
   public void addInRealm(String realm, List<?> objects) {
+    add(inRealm(realm, objects));
+  }
+
+  /** Returns objects with the realm as their first member. */
+  public static List<?> inRealm(String realm, List<?> objects) {
     List<Object> rows = new ArrayList<>();
     for (Object object : objects) {
       Map<Object, Object> row = new LinkedHashMap<>(Map.of("realm", realm));
       row.putAll((Map<?, ?>) object);
       rows.add(row);
     }
-    add(rows);
+    return rows;
   }
 
   /** Returns whether there was no object so far. */

@@ -1,6 +1,7 @@
 package io.starling.cli.apply;
 
 import io.starling.cli.AdminOptions;
+import io.starling.cli.ChangeList;
 import io.starling.cli.CommandFailure;
 import io.starling.cli.Documents;
 import io.starling.cli.ExitCode;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,6 @@ import picocli.CommandLine.Parameters;
             + " contains a realm, a list of realms, or an object with a list 'realms'; separate"
             + " several documents with ---. Anything that the file does not mention is kept.")
 public class ApplyCommand implements Callable<Integer> {
-  private static final String[] COLUMNS = {"realm", "action", "kind", "name", "changes"};
 
   /** The key of a realm that lists names which the node accepts although they do not exist. */
   private static final String UNRESOLVED = "unresolved";
@@ -78,6 +79,9 @@ public class ApplyCommand implements Callable<Integer> {
       description = "Applies the file even if that discards waiting data, or groups of kept users.")
   private boolean force;
 
+  @Option(names = "--yes", description = ChangeList.YES)
+  private boolean yes;
+
   @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
   private Path file = Path.of("");
 
@@ -94,32 +98,30 @@ public class ApplyCommand implements Callable<Integer> {
 
   /** Calls a procedure for each realm, and returns whether anything differs. */
   final boolean run(String procedure) {
-    Rows rows = admin.rows(COLUMNS);
-    try {
-      Documents.with(file, realms -> send(realms, procedure, rows));
-    } catch (CommandFailure failure) {
-      if (!rows.isEmpty()) { // What was done before stays done.
-        rows.end();
-      }
-      throw failure;
-    }
-    if (rows.isEmpty() && !admin.isJson()) {
-      terminal.print("nothing differs");
-    } else {
-      rows.end();
-    }
-    return !rows.isEmpty();
+    return ChangeList.print(
+        terminal,
+        admin,
+        rows ->
+            Documents.with(
+                file,
+                realms -> {
+                  send(realms, procedure, rows);
+                  return true;
+                }));
   }
 
-  private Rows send(RealmFile realms, String procedure, Rows rows) throws IOException {
+  private void send(RealmFile realms, String procedure, Consumer<List<?>> rows) throws IOException {
     try (AdminOptions.Session session = admin.session()) {
       session.logs();
       RealmOrder order = new RealmOrder(realms, () -> prototypes(session));
       if (!procedure.equals(DIFF)) {
         check(realms, order, session);
+        if (prune && !keepUsers && !yes) {
+          ChangeList.confirm(
+              terminal, preview -> new Sending(realms, order, session, DIFF, preview).all());
+        }
       }
       new Sending(realms, order, session, procedure, rows).all();
-      return rows;
     }
   }
 
@@ -171,7 +173,7 @@ public class ApplyCommand implements Callable<Integer> {
     private final RealmOrder order;
     private final AdminOptions.Session session;
     private final String procedure;
-    private final @Nullable Rows rows;
+    private final @Nullable Consumer<List<?>> rows;
 
     /** What a comparison has to be told, since it makes no realm before the next. */
     private final @Nullable Dependencies dependencies;
@@ -190,7 +192,7 @@ public class ApplyCommand implements Callable<Integer> {
         RealmOrder order,
         AdminOptions.Session session,
         String procedure,
-        @Nullable Rows rows) {
+        @Nullable Consumer<List<?>> rows) {
       this.realms = realms;
       this.order = order;
       this.session = session;
@@ -287,7 +289,7 @@ public class ApplyCommand implements Callable<Integer> {
             List.of(part),
             kwargs,
             explanation,
-            differences -> rows.addInRealm(uri, differences));
+            differences -> rows.accept(Rows.inRealm(uri, differences)));
       }
     }
   }
