@@ -49,7 +49,7 @@ async function projectWithSignUp(t) {
   async function signUp(name) {
     const customer = await Customer.open(browser, PAGE)
     await customer.sees('Log in')
-    await customer.page.evaluate(name => window.signUp(name), name)
+    await customer.page.evaluate(name => globalThis.signUp(name), name)
     await customer.logIn(name)
     await post(customer, 'Hello')
     await customer.sees(`${name} Hello (mailed)`)
@@ -130,7 +130,7 @@ test('in development', async t => {
   })
 
   await t.test('a restart keeps the customers, and a saved realm applies', async () => {
-    await eve.page.evaluate(() => window.signUp('people'))
+    await eve.page.evaluate(() => globalThis.signUp('people'))
     await eve.page.goto('about:blank')
     await terminal.stop('SIGINT')
     const second = openTerminal()

@@ -12,15 +12,15 @@ for argument; do
   case $argument in
     --breaking) breaking=yes ;;
     -*) echo 'Usage: sh deploy/up.sh [--breaking] [DOMAIN]' >&2 && exit 2 ;;
-    *) domain=$argument ;;
+    *) site=$argument ;;
   esac
 done
 
 if [ ! -f .env ]; then
   # Unlike a password, this secret still works after a stranger's wrong guesses.
   secret=$(docker run --rm "${STARLING_IMAGE:-starling}" user secret)
-  settings="DOMAIN=${domain:?name the domain, as in: sh deploy/up.sh example.com}
-COMPOSE_PROJECT_NAME=$(echo "$domain" | tr '.[:upper:]' '_[:lower:]')
+  settings="DOMAIN=${site:?name the domain, as in: sh deploy/up.sh example.com}
+COMPOSE_PROJECT_NAME=$(echo "$site" | tr '.[:upper:]' '_[:lower:]')
 PRODUCTION_DATABASE_URL='${PRODUCTION_DATABASE_URL:?set it to the URL of an empty database}' # @POSTGRES@
 CLUSTER_SECRET=$(random)
 STORE_KEYS=$(random)
