@@ -12,7 +12,13 @@
 
   <artifactId>starling-testkit</artifactId>
   <name>Starling :: testkit</name>
-  <description>An embedded router as a JUnit extension</description>
+  <description>A router for tests: embedded, as a process or in a container</description>
+
+  <properties>
+    <!-- Only the embedded router's own modules need a newer Java. -->
+    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -92,7 +92,8 @@ public final class StarlingExtension implements ParameterResolver {
       if (annotation.isPresent()) {
         // A store also gives what is under the same key in the stores around it.
         String key = at.get().getUniqueId();
-        return store(at.get()).computeIfAbsent(key, _ -> start(annotation.get()), Started.class);
+        return store(at.get())
+            .computeIfAbsent(key, unused -> start(annotation.get()), Started.class);
       }
     }
     throw new ParameterResolutionException(
