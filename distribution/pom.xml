@@ -426,6 +426,30 @@
                 <copy todir="${starling.tree}/clients">
                   <fileset dir="${starling.root}/dev/build-tools/target/clients"/>
                 </copy>
+                <!-- The Java client, the testkit and the modules that they need, as a Maven repository. -->
+                <property name="maven.group" value="${starling.tree}/clients/maven/io/starling"/>
+                <macrodef name="publish">
+                  <attribute name="name"/>
+                  <attribute name="folder"/>
+                  <sequential>
+                    <copy todir="${maven.group}/@{name}/${project.version}">
+                      <fileset dir="${starling.root}/@{folder}" includes="target/@{name}-${project.version}.jar"/>
+                      <flattenmapper/>
+                    </copy>
+                    <copy file="${starling.root}/@{folder}/pom.xml" tofile="${maven.group}/@{name}/${project.version}/@{name}-${project.version}.pom"/>
+                  </sequential>
+                </macrodef>
+                <delete dir="${maven.group}"/>
+                <publish name="starling" folder="."/>
+                <publish name="starling-client" folder="clients/java"/>
+                <publish name="starling-router-core" folder="router-core"/>
+                <publish name="starling-settings" folder="base/settings"/>
+                <publish name="starling-testkit" folder="clients/java-testkit"/>
+                <publish name="starling-transport-netty" folder="transport-netty"/>
+                <publish name="starling-wamp" folder="base/wamp"/>
+                <checksum algorithm="SHA-1" fileext=".sha1">
+                  <fileset dir="${maven.group}"/>
+                </checksum>
                 <chmod perm="755">
                   <fileset dir="${starling.tree}/bin"/>
                 </chmod>
