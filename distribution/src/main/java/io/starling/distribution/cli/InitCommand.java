@@ -27,7 +27,7 @@ final class InitCommand implements Callable<Integer> {
   @Option(
       names = "--language",
       paramLabel = "LANGUAGE",
-      description = "The service's language: typescript or python. Default: typescript.")
+      description = "The service's language: typescript, python or java. Default: typescript.")
   private Starter.Language language = Starter.Language.TYPESCRIPT;
 
   @Option(

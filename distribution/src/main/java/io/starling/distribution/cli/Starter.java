@@ -23,14 +23,16 @@ final class Starter {
   /** The language of the project's service. */
   enum Language {
     TYPESCRIPT,
-    PYTHON
+    PYTHON,
+    JAVA
   }
 
   /** The project's folder for a copy of the program. */
   static final String PROGRAM = ".program";
 
   /** A template line that only a project with PostgreSQL gets, without the marking comment. */
-  private static final Pattern POSTGRES_LINE = Pattern.compile("(?m)^(.*) (?:#|//) @POSTGRES@\\R");
+  private static final Pattern POSTGRES_LINE =
+      Pattern.compile("(?m)^(.*) (?:#|//|<!--) @POSTGRES@(?: -->)?\\R");
 
   private final Map<Path, byte[]> files = new TreeMap<>();
 
@@ -43,6 +45,8 @@ final class Starter {
     placeholders.put("@TYPESCRIPT_CLIENT@", addClient(home, ".tgz"));
     if (language == Language.PYTHON) {
       placeholders.put("@PYTHON_CLIENT@", addClient(home, ".whl"));
+    } else if (language == Language.JAVA) {
+      placeholders.put("@JAVA_CLIENT_VERSION@", addMavenRepository(home));
     }
     for (String part : templateFolders(language, postgres)) {
       Path templates = home.resolve("starter").resolve(part);
@@ -107,6 +111,16 @@ final class Starter {
             + clients.resolve("*" + extension)
             + ", which this installation lacks.\n"
             + "If you have built Starling yourself, install Node.js and build it again.");
+  }
+
+  /** Adds the repository with the Java client and the testkit, and returns their version. */
+  private String addMavenRepository(Path home) throws IOException {
+    Path clients = home.resolve("clients");
+    for (Path file : filesIn(clients.resolve("maven"))) {
+      files.put(Path.of("vendor").resolve(clients.relativize(file)), Files.readAllBytes(file));
+    }
+    Path versions = clients.resolve("maven/io/starling/starling-client");
+    return versions.relativize(filesIn(versions).getFirst()).getName(0).toString();
   }
 
   private static List<Path> filesIn(Path folder) throws IOException {

@@ -49,6 +49,34 @@ class StarterTest {
   }
 
   @Test
+  void aJavaProjectGetsItsOwnMavenRepository(@TempDir Path plain) throws IOException {
+    String jar = "maven/io/starling/starling-client/7.1/starling-client-7.1.jar";
+    Files.createDirectories(home.resolve("clients/" + jar).getParent());
+    Files.writeString(home.resolve("clients/" + jar), "client");
+
+    new Starter(home, Language.JAVA, true).writeTo(project);
+    new Starter(home, Language.JAVA, false).writeTo(plain);
+
+    assertThat(project.resolve("vendor/" + jar)).hasContent("client");
+    assertThat(project.resolve("service/pom.xml"))
+        .content()
+        .contains(">7.1<", "jdbc")
+        .doesNotContain("@");
+    assertThat(plain.resolve("service/pom.xml")).content().doesNotContain("jdbc", "@");
+  }
+
+  @Test
+  void theManualQuotesTheJavaService() throws IOException {
+    Path sources = home.resolve("starter/java/service/src/main/java/app");
+    String page = Files.readString(Path.of("../docs/java-client.md"));
+
+    for (String name : List.of("Application.java", "ClientLifecycle.java")) {
+      String source = Files.readString(sources.resolve(name));
+      assertThat(page).contains(source.substring(source.indexOf("\n@")));
+    }
+  }
+
+  @Test
   void aConflictWritesNothing() throws IOException {
     Path own = Files.writeString(project.resolve("package.json"), "mine");
     Files.createFile(project.resolve("web"));
