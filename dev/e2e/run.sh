@@ -318,6 +318,12 @@ run_starter() {
   STARLING_E2E_STARTER=all run_with_example starter
 }
 
+run_spring() {
+  has_postgres || { missing spring "no PostgreSQL"; return; }
+  [[ -x $here/target/java21/bin/mvn ]] || { missing spring "no JDK 21 with Maven"; return; }
+  run_with_example spring
+}
+
 run_tutorial() {
   run_with_example tutorial
 }

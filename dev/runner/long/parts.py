@@ -15,7 +15,7 @@ SUITES = {
     'container-suites': {'containers': 12, 'packages': 10, 'shipped': 6},
     'engine-suites': {'docker': 6, 'kubernetes': 20},
     'example-suites': {'examples': 8, 'workspace': 6, 'frameworks': 3, 'site': 4},
-    'tutorial-suites': {'starter': 10, 'tutorial': 10},
+    'tutorial-suites': {'starter': 10, 'spring': 6, 'tutorial': 10},
 }
 # The suite `wire` is the smallest run of the tool `compatibility`.
 RELEASED_SUITES = {

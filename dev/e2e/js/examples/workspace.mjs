@@ -7,8 +7,8 @@ import { Terminal } from './terminal.mjs'
 export const ROOT = resolve(import.meta.dirname, '../../../..')
 export const DELIVERY = join(ROOT, 'examples/delivery')
 export const WORKSPACE = join(ROOT, 'examples/workspace')
+export const STARLING = process.env.STARLING_HOME ?? join(ROOT, 'distribution/target/starling')
 
-const STARLING = process.env.STARLING_HOME ?? join(ROOT, 'distribution/target/starling')
 const terminals = new Set()
 
 // The terminals have their own process groups, so they would outlive a test that is stopped.
@@ -16,7 +16,13 @@ for (const signal of ['SIGINT', 'SIGTERM']) {
   process.once(signal, () => stopTerminals().finally(() => process.exit(1)))
 }
 
-async function stopTerminals() {
+export function openTerminal(folder, env) {
+  const terminal = new Terminal(folder, env)
+  terminals.add(terminal)
+  return terminal
+}
+
+export async function stopTerminals() {
   await Promise.all([...terminals].map(terminal => terminal.stop()))
   terminals.clear()
 }
@@ -44,12 +50,5 @@ export function workspace(test, name, example = DELIVERY) {
     STARLING__SECURITY__ARGON_MEMORY: '1MiB',
     npm_config_update_notifier: 'false',
   }
-  return {
-    folder,
-    openTerminal() {
-      const terminal = new Terminal(folder, env)
-      terminals.add(terminal)
-      return terminal
-    },
-  }
+  return { folder, openTerminal: () => openTerminal(folder, env) }
 }
