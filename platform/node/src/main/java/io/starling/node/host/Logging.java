@@ -61,6 +61,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
   private static final String KAFKA_POLLS =
       "org.apache.kafka.clients.consumer.internals.CompletedFetch";
 
+  /** Logs lost connections, which commands and bridges report in their own format. */
+  private static final String WAMP_CLIENT = "io.starling.client.WampClient";
+
   private static final LogSettings INITIAL =
       new LogSettings(
           LogSettings.Level.WARN,
@@ -163,6 +166,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger(KAFKA_CONNECTIONS).setLevel(Level.OFF);
     context.getLogger(KAFKA_ADMIN).setLevel(Level.OFF);
     context.getLogger(KAFKA_POLLS).setLevel(Level.OFF);
+    context.getLogger(WAMP_CLIENT).setLevel(Level.OFF);
     settings.levels().forEach((name, level) -> setLevel(context, name, level(level)));
   }
 
