@@ -45,7 +45,7 @@ final class JacksonPayloads {
   }
 
   static JacksonPayloads of(Optional<ObjectMapper> custom) {
-    return new JacksonPayloads(custom.orElseGet(() -> Defaults.MAPPER));
+    return new JacksonPayloads(custom.map(Jackson3Guard::around).orElseGet(() -> Defaults.MAPPER));
   }
 
   /** All clients share this mapper, and its cache of introspected classes. */
@@ -54,6 +54,7 @@ final class JacksonPayloads {
         JsonMapper.builder()
             .findAndAddModules()
             .addModule(WholeFloats.module())
+            .addModule(Jackson3Guard.module())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)

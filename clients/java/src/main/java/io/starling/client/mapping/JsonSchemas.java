@@ -222,7 +222,8 @@ public final class JsonSchemas {
     try {
       mapper.acceptJsonFormatVisitor(type, visitor);
     } catch (JsonMappingException e) {
-      throw new IllegalArgumentException(type.toCanonical() + " cannot be mapped", e);
+      throw new IllegalArgumentException(
+          type.toCanonical() + " cannot be mapped: " + e.getOriginalMessage(), e);
     }
     return visitor.kind;
   }
