@@ -84,6 +84,9 @@ class Play:
     async def step_admit(self, nodes: list[str]) -> None:
         self._proxy.admit(nodes)
 
+    async def step_await_refusals(self, attempts: int) -> None:
+        await self._proxy.await_refusals(attempts)
+
     async def step_hide_realm(self, attempts: int) -> None:
         """The admin listener does not admit the realm, and answers as if it did not exist."""
         await self._proxy.divert(_address(self._nodes[STABLE_NODE], 'admin-http'), attempts)

@@ -41,6 +41,7 @@ class FaultProxy:
         self._flowing.set()
         self._detour: Address | None = None
         self._diverted = asyncio.Semaphore(0)
+        self._refused = asyncio.Semaphore(0)
         self._servers: list[asyncio.Server] = []
         self._connections: set[_Connection] = set()
 
@@ -69,6 +70,11 @@ class FaultProxy:
         """Resets the open connections and all new ones."""
         self.admit(())
         self.reset()
+
+    async def await_refusals(self, attempts: int) -> None:
+        """Returns once that many connections were not admitted."""
+        for _ in range(attempts):
+            await self._refused.acquire()
 
     def restore(self) -> None:
         """Admits new connections to all nodes, and ends a pause."""
@@ -110,6 +116,7 @@ class FaultProxy:
         self._connections.add(connection)
         if node not in self._admitted:
             connection.reset()
+            self._refused.release()
         elif self._stalls:
             self._stalls -= 1
             await self._copy(from_client, to_client, lambda: False)

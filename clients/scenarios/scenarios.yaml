@@ -62,6 +62,31 @@
     - peer.call: {procedure: app.$play.echo, args: [1], until: {result: {value: 1}}}
     - client.saw: {type: failed, times: 0}
 
+- name: starts_before_its_router
+  rules: [C11]
+  steps:
+    - fault: outage
+    - connect: {as: connecting}
+    - await_refusals: 3
+    - fault: restore
+    - finish: {command: connecting}
+    - client.state: {until: {result: {status: connected, has_error: false}}}
+
+- name: state_shows_an_outage
+  rules: [C12]
+  steps:
+    - connect: {}
+    - fault: outage
+    - await_refusals: 2
+    - client.state: {expect: {result: {status: reconnecting, has_error: true}}}
+    - fault: restore
+    - client.state: {until: {result: {status: connected, has_error: false}}}
+
+- name: unknown_realm
+  rules: [C11, L7]
+  steps:
+    - connect: {realm: misspelled, expect: {error: {uri: wamp.error.no_such_realm}}}
+
 - name: realm_returns
   rules: [L7]
   steps:

@@ -5,6 +5,7 @@ import io.starling.client.CallResult;
 import io.starling.client.ClientConfig;
 import io.starling.client.ClientLoops;
 import io.starling.client.ConnectionException;
+import io.starling.client.ConnectionState;
 import io.starling.client.Event;
 import io.starling.client.EventHandler;
 import io.starling.client.Gap;
@@ -24,7 +25,6 @@ import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
 import io.starling.client.Task;
 import io.starling.client.TaskRequest;
-import io.starling.client.TaskState;
 import io.starling.client.TaskStatus;
 import io.starling.client.TaskUpdate;
 import io.starling.client.WampClient;
@@ -118,6 +118,7 @@ final class ScenarioDriver {
     return switch (command.text("op")) {
       case "connect" -> connect(command);
       case "close" -> close(clients.remove(command.text("client")), command);
+      case "state" -> CompletableFuture.completedFuture(describe(client.state()));
       case "subscribe" -> subscribe(client, command);
       case "unsubscribe" -> subscriptions.remove(handle).unsubscribe();
       case "history" ->
@@ -164,11 +165,16 @@ final class ScenarioDriver {
     return WampClient.connect(
             ClientConfig.recommended(urls, command.text("realm"))
                 .authentication(login(name, new Command(command.map("login"))))
+                .retryFirstConnection()
                 .listener(new Notices(name))
                 .loops(loops)
                 .connectTimeout(CONNECT_TIMEOUT)
                 .build())
         .thenAccept(client -> clients.put(name, client));
+  }
+
+  private static Map<String, Object> describe(ConnectionState state) {
+    return Map.of("status", name(state.status()), "has_error", state.error().isPresent());
   }
 
   private static CompletableFuture<?> close(WampClient client, Command command) {
@@ -271,7 +277,7 @@ final class ScenarioDriver {
     send(Map.of("type", "task", "handle", handle, "state", state, "output", update.output()));
   }
 
-  private static String name(TaskState state) {
+  private static String name(Enum<?> state) {
     return state.name().toLowerCase(Locale.ROOT);
   }
 

@@ -81,6 +81,9 @@ class Driver:
             await app.__aexit__()
             await published
 
+    async def op_state(self, app: starling_wamp.Client, _: Json) -> Json:
+        return {'status': app.state.status, 'has_error': app.state.error is not None}
+
     async def op_subscribe(self, app: starling_wamp.Client, command: Json) -> None:
         async def on_event(event: starling_wamp.Event) -> None:
             emit(type='event', handle=command['handle'], topic=event.topic, args=event.args, position=event.position)

@@ -98,6 +98,9 @@ export function createDriver(emit) {
       const publications = Array.from({ length: count }, (_, index) => app.publish(topic, [index + 1]))
       await Promise.all([...publications, app?.close()])
     },
+    async state({ state }) {
+      return { status: state.status, has_error: state.error !== undefined }
+    },
     async subscribe(app, { handle, topic, match, after, retained, relay, load: loader }) {
       const onEvent = ({ topic, args, position = null }) => {
         emit({ type: 'event', handle, topic, args, position })
