@@ -1583,6 +1583,45 @@ export type MqttSessionDetails = {
   will: { delay_seconds: number; topic: string } | null
 }
 
+export type NewRealm = {
+  allow_connections?: boolean | null
+  authmethods?: string[] | string | null
+  binding_denials?: boolean | null
+  call_timeout_maximum?: string | null
+  circuit_breakers?: RealmDocumentCircuitBreakers[] | null
+  compatibility?: string | null
+  conformance?: string | null
+  deduplicate_by_transaction_hash?: boolean | null
+  description?: string | null
+  disclosure?: string | null
+  dynamic_authenticator?: RealmDocumentDynamicAuthenticator | null
+  dynamic_authorizer?: RealmDocumentDynamicAuthorizer | null
+  dynamic_authorizers?: RealmDocumentDynamicAuthorizers[] | null
+  event_history?: HistoryDocument[] | null
+  grant_precedence?: string | null
+  grants?: GrantDocument[] | null
+  groups?: GroupDocument[] | null
+  is_prototype?: boolean | null
+  is_sso_realm?: boolean | null
+  limits?: RealmDocumentLimits | null
+  oauth2_close_on_expiry?: boolean | null
+  oauth2_issuers?: RealmDocumentOauth2Issuers[] | null
+  prototype_uri?: string | null
+  relay_custom_attributes?: string[] | string | null
+  request_ids?: string | null
+  role_check?: string | null
+  security_enabled?: boolean | null
+  sources?: SourceDocument[] | null
+  sso_realm_uri?: string | null
+  ticket_close_on_expiry?: boolean | null
+  trust_levels_by_authid?: { [key: string]: number } | null
+  trust_levels_by_authrole?: { [key: string]: number } | null
+  unresolved?: string[] | string | null
+  uri: string
+  uri_strictness?: string | null
+  users?: UserDocument[] | null
+}
+
 export type NewWebhook = {
   key?: string
   match?: string
@@ -2062,17 +2101,12 @@ export type Realm = {
 
 export type RealmChanges = {
   allow_connections?: boolean | null
-  apis?: ApiDocument[]
   authmethods?: string[] | string | null
   binding_denials?: boolean | null
-  bridges?: BridgeDocument[]
   call_timeout_maximum?: string | null
   circuit_breakers?: RealmDocumentCircuitBreakers[] | null
   compatibility?: string | null
   conformance?: string | null
-  connectors?: ConnectorDocument[]
-  consumers?: ConsumerDocument[]
-  contracts?: ContractDocument[]
   deduplicate_by_transaction_hash?: boolean | null
   description?: string | null
   disclosure?: string | null
@@ -2082,19 +2116,13 @@ export type RealmChanges = {
   event_history?: HistoryDocument[] | null
   grant_precedence?: string | null
   grants?: GrantDocument[] | null
-  graphql_schemas?: GraphqlDocument[]
   groups?: GroupDocument[] | null
   is_prototype?: boolean | null
   is_sso_realm?: boolean | null
-  kafka_rules?: KafkaDocument[]
   limits?: RealmDocumentLimits | null
   oauth2_close_on_expiry?: boolean | null
   oauth2_issuers?: RealmDocumentOauth2Issuers[] | null
-  openid_providers?: OpenidDocument[]
-  policies?: PolicyDocument[]
-  postgres_outboxes?: PostgresDocument[]
   prototype_uri?: string | null
-  rabbitmq_rules?: RabbitmqDocument[]
   relay_custom_attributes?: string[] | string | null
   request_ids?: string | null
   role_check?: string | null
@@ -2102,14 +2130,12 @@ export type RealmChanges = {
   sources?: SourceDocument[] | null
   sso_realm_uri?: string | null
   ticket_close_on_expiry?: boolean | null
-  tools?: ToolDocument[]
   trust_levels_by_authid?: { [key: string]: number } | null
   trust_levels_by_authrole?: { [key: string]: number } | null
   unresolved?: string[] | string | null
   uri?: string
   uri_strictness?: string | null
   users?: UserDocument[] | null
-  validations?: ValidationDocument[]
 }
 
 export type RealmContract = {
@@ -2124,17 +2150,17 @@ export type RealmContract = {
 
 export type RealmDocument = {
   allow_connections?: boolean | null
-  apis?: ApiDocument[]
+  apis?: ApiDocument[] | null
   authmethods?: string[] | string | null
   binding_denials?: boolean | null
-  bridges?: BridgeDocument[]
+  bridges?: BridgeDocument[] | null
   call_timeout_maximum?: string | null
   circuit_breakers?: RealmDocumentCircuitBreakers[] | null
   compatibility?: string | null
   conformance?: string | null
-  connectors?: ConnectorDocument[]
-  consumers?: ConsumerDocument[]
-  contracts?: ContractDocument[]
+  connectors?: ConnectorDocument[] | null
+  consumers?: ConsumerDocument[] | null
+  contracts?: ContractDocument[] | null
   deduplicate_by_transaction_hash?: boolean | null
   description?: string | null
   disclosure?: string | null
@@ -2144,19 +2170,19 @@ export type RealmDocument = {
   event_history?: HistoryDocument[] | null
   grant_precedence?: string | null
   grants?: GrantDocument[] | null
-  graphql_schemas?: GraphqlDocument[]
+  graphql_schemas?: GraphqlDocument[] | null
   groups?: GroupDocument[] | null
   is_prototype?: boolean | null
   is_sso_realm?: boolean | null
-  kafka_rules?: KafkaDocument[]
+  kafka_rules?: KafkaDocument[] | null
   limits?: RealmDocumentLimits | null
   oauth2_close_on_expiry?: boolean | null
   oauth2_issuers?: RealmDocumentOauth2Issuers[] | null
-  openid_providers?: OpenidDocument[]
-  policies?: PolicyDocument[]
-  postgres_outboxes?: PostgresDocument[]
+  openid_providers?: OpenidDocument[] | null
+  policies?: PolicyDocument[] | null
+  postgres_outboxes?: PostgresDocument[] | null
   prototype_uri?: string | null
-  rabbitmq_rules?: RabbitmqDocument[]
+  rabbitmq_rules?: RabbitmqDocument[] | null
   relay_custom_attributes?: string[] | string | null
   request_ids?: string | null
   role_check?: string | null
@@ -2164,14 +2190,14 @@ export type RealmDocument = {
   sources?: SourceDocument[] | null
   sso_realm_uri?: string | null
   ticket_close_on_expiry?: boolean | null
-  tools?: ToolDocument[]
+  tools?: ToolDocument[] | null
   trust_levels_by_authid?: { [key: string]: number } | null
   trust_levels_by_authrole?: { [key: string]: number } | null
   unresolved?: string[] | string | null
   uri: string
   uri_strictness?: string | null
   users?: UserDocument[] | null
-  validations?: ValidationDocument[]
+  validations?: ValidationDocument[] | null
 }
 
 export type RealmDocumentCircuitBreakers = {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Argument;
 import io.starling.administration.HttpPath;
+import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
 import io.starling.kit.testing.HttpAdmin;
 import io.starling.node.NodeInternals;
@@ -19,6 +20,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +29,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +49,7 @@ class AdminDescriptionTest {
 
   private static TestNode node;
   private static ServedDescription description;
-  private static HttpAdmin root;
+  private HttpAdmin root;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
@@ -59,6 +63,11 @@ class AdminDescriptionTest {
             """
                 .formatted(partnerAddress()));
     description = new ServedDescription(node);
+  }
+
+  /** Another login with the bootstrap token replaces it. */
+  @BeforeEach
+  void logIn() {
     root =
         HttpAdmin.basic(node.node().listeners(), null, "bootstrap", node.node().bootstrapToken());
   }
@@ -80,7 +89,6 @@ class AdminDescriptionTest {
   @Test
   void everyProcedureDeclaresItsResultAndItsObjectArgument() {
     Set<String> vague = Set.of(AdminProcedure.UNDECLARED, "any[]", "{*: any}", "{*: any}[]");
-    Set<Argument.Kind> objects = Set.of(Argument.Kind.OBJECT, Argument.Kind.DOCUMENT);
 
     assertThat(procedures())
         .filteredOn(it -> vague.contains(it.resultShape()))
@@ -88,11 +96,79 @@ class AdminDescriptionTest {
         .as("without returns(...)")
         .isEmpty();
     assertThat(procedures())
-        .filteredOn(it -> it.arguments().stream().map(Argument::kind).anyMatch(objects::contains))
+        .filteredOn(AdminDescriptionTest::takesAnObject)
         .isNotEmpty()
         .filteredOn(it -> vague.contains(it.objectShape()))
         .extracting(AdminProcedure::name)
         .as("without accepts(...)")
+        .isEmpty();
+  }
+
+  private static boolean takesAnObject(AdminProcedure procedure) {
+    Set<Argument.Kind> objects = Set.of(Argument.Kind.OBJECT, Argument.Kind.DOCUMENT);
+    return procedure.arguments().stream().map(Argument::kind).anyMatch(objects::contains);
+  }
+
+  /** A kind's {@code check} stands for its {@code load}, which validates in the same way. */
+  @Test
+  void everyProcedureAcceptsWhatItDeclares() {
+    Map<String, Object> examples =
+        new HashMap<>(
+            Map.of(
+                "realm.create",
+                Map.of("uri", "created"),
+                "realm.apply",
+                Map.of("uri", "applied"),
+                "backup.restore",
+                Map.of("filename", "one")));
+    for (Object kind : (List<?>) send("document.kinds", "", null)) {
+      String example = (String) ((List<?>) object(kind).get("examples")).getFirst();
+      Object name = object(kind).get("name");
+      examples.put(
+          name + ".check",
+          name.equals("graphql")
+              ? Map.of("schema", example)
+              : DocumentText.read(withPartner(example)));
+    }
+    try (Shop shop = new Shop(node)) {
+      assertThat(procedures().stream().sorted(Comparator.comparing(AdminProcedure::name)))
+          .filteredOn(it -> takesAnObject(it) && !it.name().endsWith(".load"))
+          .isNotEmpty()
+          .flatMap(it -> faultsOfInput(shop, it, examples))
+          .isEmpty();
+    }
+  }
+
+  private static List<String> faultsOfInput(
+      Shop shop, AdminProcedure procedure, Map<String, Object> examples) {
+    String uri = "starling." + procedure.name();
+    List<Object> args = shop.validArguments(procedure);
+    Object valid = examples.getOrDefault(procedure.name(), args.getLast());
+    Object declared = ((List<?>) description.at("x-procedures", uri).get("args")).getLast();
+    DeclaredInput input =
+        new DeclaredInput(
+            description,
+            value -> {
+              args.set(args.size() - 1, value);
+              return shop.root
+                  .call(uri, args.toArray())
+                  .thenApply(_ -> "")
+                  .exceptionally(Throwable::getMessage)
+                  .join();
+            });
+    return input.faults(object(declared, "schema"), object(valid)).stream()
+        .map(fault -> uri + " " + fault)
+        .toList();
+  }
+
+  /** Without a server, a generated client connects to port 80. It cannot omit a union parameter. */
+  @Test
+  void theServerIsNamedAndNoParameterIsAUnion() {
+    assertThat(description.at().get("servers")).isEqualTo(List.of(Map.of("url", "/")));
+    assertThat(procedures())
+        .flatMap(AdminProcedure::paths)
+        .flatMap(path -> (List<?>) operation(path).get("parameters"))
+        .filteredOn(parameter -> object(parameter, "schema").containsKey("anyOf"))
         .isEmpty();
   }
 
@@ -147,10 +223,13 @@ class AdminDescriptionTest {
                     .forEach(text -> administer(object(kind), (String) text)));
   }
 
-  private static void administer(Map<String, Object> kind, String example) {
+  private static String withPartner(String example) {
+    return AUTHORITY.matcher(example).replaceAll("://" + partnerAddress());
+  }
+
+  private void administer(Map<String, Object> kind, String example) {
     String prefix = kind.get("name") + ".";
-    String text = AUTHORITY.matcher(example).replaceAll("://" + partnerAddress());
-    Object loaded = send(prefix + "load", "", text);
+    Object loaded = send(prefix + "load", "", withPartner(example));
     String id =
         (String)
             (loaded instanceof List<?> ids ? ids.getFirst() : object(loaded).get(kind.get("key")));
@@ -185,7 +264,7 @@ class AdminDescriptionTest {
   }
 
   /** Calls a procedure by its route, and validates the request and the successful response. */
-  private static Object send(String procedure, String id, Object body) {
+  private Object send(String procedure, String id, Object body) {
     HttpPath path =
         procedures().stream()
             .filter(it -> it.name().equals(procedure))

@@ -80,7 +80,7 @@ final class BackupProcedures {
             .at("GET /services/backup_status")
             .formerly("export.status"),
         ofMaster("backup.restore", this::restore, object("backup"))
-            .accepts("{filename: string, realms?: string[], user?: string}")
+            .accepts("{filename: string, realms?: string[] | null, user?: string}")
             .returns("Difference[]")
             .keywords(number("limit"), flag("force"), flag("dry_run"))
             .tells("backup.restore_finished")

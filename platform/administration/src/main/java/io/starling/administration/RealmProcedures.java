@@ -64,7 +64,7 @@ final class RealmProcedures {
   List<AdminProcedure> all() {
     return List.of(
         ofMaster("realm.create", this::create, object("realm"))
-            .accepts("RealmDocument")
+            .accepts("NewRealm")
             .returns("Realm")
             .harmless()
             .tells("realm.created")
@@ -82,7 +82,7 @@ final class RealmProcedures {
             .returns(Views.ISSUER_SHAPE + "[]")
             .at("GET /realms/{realm}/issuers"),
         ofMaster("realm.update", this::update, text("uri"), object("changes"))
-            .accepts("RealmChanges {...RealmDocument?}")
+            .accepts("RealmChanges {...NewRealm?}")
             .returns("Realm")
             .tells("realm.updated")
             .at("PUT /realms/{realm}")
@@ -136,7 +136,7 @@ final class RealmProcedures {
             .harmless()
             .at("POST /services/diff"),
         ofMaster("realm.upload", this::upload, object("part"))
-            .accepts("RealmChanges")
+            .accepts("{...RealmDocument?}")
             .returnsNothing()
             .keywords(number("number")),
         ofMaster(

@@ -56,6 +56,7 @@ public final class AdminDescription {
     document.put(
         "info",
         Map.of("title", "Starling admin API", "version", version, "description", INTRODUCTION));
+    document.put("servers", List.of(Map.of("url", "/")));
     document.put("security", List.of(Map.of("basic", List.of()), Map.of("bearer", List.of())));
     document.put("paths", paths());
     document.put("components", shared());

@@ -26,7 +26,7 @@ final class Components {
 
   Map<String, Object> schemas() {
     Map<String, Object> schemas = new TreeMap<>();
-    named.forEach((name, shape) -> schemas.put(name, schema(shape)));
+    named.forEach((name, shape) -> schemas.put(name, object(name, fields(shape))));
     return schemas;
   }
 
@@ -40,7 +40,7 @@ final class Components {
       case Shape.ListOf(Shape item) -> Map.of("type", "array", "items", schema(item));
       case Shape.Union union ->
           Map.of("anyOf", union.choices().stream().map(this::schema).toList());
-      case Shape.Fields _ -> object(fields(shape));
+      case Shape.Fields _ -> object("", fields(shape));
     };
   }
 
@@ -53,7 +53,7 @@ final class Components {
   }
 
   /** Objects stay open, so that a generated client accepts the new fields of a later release. */
-  private Map<String, Object> object(Map<String, Field> fields) {
+  private Map<String, Object> object(String name, Map<String, Field> fields) {
     Map<String, Object> object = new TreeMap<>(Map.of("type", "object"));
     Field others = fields.remove(Field.OTHERS);
     if (others != null) {
@@ -62,7 +62,8 @@ final class Components {
     if (!fields.isEmpty()) {
       object.put(
           "properties",
-          fields.values().stream().collect(Collectors.toMap(Field::name, this::property)));
+          fields.values().stream()
+              .collect(Collectors.toMap(Field::name, it -> property(name, it))));
     }
     List<String> required =
         fields.values().stream().filter(it -> !it.isOptional()).map(Field::name).toList();
@@ -72,10 +73,16 @@ final class Components {
     return object;
   }
 
-  private Map<String, Object> property(Field field) {
+  private Map<String, Object> property(String owner, Field field) {
     Map<String, Object> property = new TreeMap<>(schema(field.shape()));
     if (!field.description().isEmpty()) {
       property.put("description", field.description());
+    }
+    // Generators name a union after its place, which would replace a shape that has this name.
+    String place = Names.camelCase(owner + "_" + field.name());
+    long choices = field.shape().choices().stream().filter(it -> !it.equals(Plain.NULL)).count();
+    if (choices > 1 && named.containsKey(place)) {
+      property.put("title", place + "Choice");
     }
     return property;
   }

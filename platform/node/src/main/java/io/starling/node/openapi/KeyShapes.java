@@ -53,6 +53,7 @@ final class KeyShapes {
 
   void define(List<DocumentKind<?>> kinds) {
     List<Shape.Member> realm = members(RealmDeclaration.Standalone.class, REALM, false);
+    components.define("NewRealm", new Shape.Fields(List.copyOf(realm)));
     for (DocumentKind<?> kind : kinds) {
       String name = DocumentShapes.document(kind);
       List<Shape.Member> members = members(kind.declaration(), name, false);
@@ -63,7 +64,7 @@ final class KeyShapes {
       realm.add(
           new Field(
               kind.section(),
-              new Shape.ListOf(new Shape.Reference(name)),
+              new Shape.ListOf(new Shape.Reference(name)).or(Plain.NULL),
               true,
               "Only for export, diff and apply."));
     }

@@ -59,7 +59,9 @@ record Operation(Signature signature, HttpPath path, Components components) {
   private Map<String, Object> parameter(String place, Field field) {
     Map<String, Object> parameter =
         new HashMap<>(Map.of("name", field.name(), "in", place, "required", !field.isOptional()));
-    Map<String, Object> schema = components.schema(field.shape());
+    // Every choice is text in a URL, and generated Java clients cannot omit a union.
+    Map<String, Object> schema =
+        components.schema(field.shape() instanceof Shape.Union ? Plain.STRING : field.shape());
     if (field.shape() instanceof Shape.Fields) {
       parameter.put("content", json(schema));
     } else {

@@ -38,6 +38,15 @@ class ComponentsTest {
   }
 
   @Test
+  void aUnionDoesNotTakeTheNameOfAShape() {
+    components.read("User {password: UserPassword {} | string, groups: string[] | string}");
+
+    assertThat(Json.write(components.schemas()))
+        .containsOnlyOnce("title")
+        .contains("UserPasswordChoice");
+  }
+
+  @Test
   void mistakesAreRefused() {
     Map.of(
             "", "expected a name, found the end",
