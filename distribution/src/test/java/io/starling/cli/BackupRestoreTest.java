@@ -131,7 +131,9 @@ class BackupRestoreTest {
     String preview = done("backup restore noon --dry-run");
 
     assertThat(done("realm list")).doesNotContain("shop");
-    assertThat(done("audit --json")).contains("realm.delete").doesNotContain("backup.restore");
+    assertThat(root.call("starling.audit.read").join().args().toString())
+        .contains("realm.delete")
+        .doesNotContain("backup.restore");
     assertThat(run(RESTORE + " --user ann")).contains("there is no realm shop");
     assertThat(rows(done("backup restore noon")))
         .isEqualTo(rows(preview))
