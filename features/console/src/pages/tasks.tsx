@@ -206,6 +206,7 @@ function TaskList({ realm, filter }: { realm: string; filter: TaskFilter }) {
               { title: 'Last error', isMinor: true, cell: (task) => <LastError of={task} /> },
               { title: 'Attempt', isNumber: true, isMinor: true, cell: (task) => task.attempt },
               { title: 'Created', isTight: true, cell: (task) => when(Date.parse(task.created)) },
+              { title: 'Due', isMinor: true, cell: ({ due }) => due && when(Date.parse(due)) },
             ]}
           />
           <div class="tools">

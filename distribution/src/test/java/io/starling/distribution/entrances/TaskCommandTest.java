@@ -35,6 +35,15 @@ class TaskCommandTest extends TaskCluster {
   }
 
   @Test
+  void theListShowsWhenADelayedTaskIsDue() {
+    String id = start("jobs.open.later --delay 1h");
+
+    assertThat(run("task list shop --procedure jobs.open.later"))
+        .containsIgnoringCase("due")
+        .containsPattern(id + "(.* \\d{4}-\\d\\d-\\d\\d){2}");
+  }
+
+  @Test
   void anOperatorFindsAFailedTaskAndRetriesIt() throws InterruptedException {
     String id = start("jobs.open.print letter --kwarg copies=2");
     await()

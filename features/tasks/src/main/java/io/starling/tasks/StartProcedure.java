@@ -156,13 +156,14 @@ final class StartProcedure implements Services.Service {
     }
     UUID plainId = key == null ? UUID.randomUUID() : idOf(call.realm(), mandate, key);
     UUID id = scopes.idOf(plainId, mandate.caller().endpoint(), source);
-    return new Request.Start(
-        id,
-        mandate,
-        ClientFormat.millis(call, "delay", 0, DELAY_MAX),
-        policy.deadline(),
-        input,
-        plainId);
+    return new Request.Start(id, mandate, delayMillis(call), policy.deadline(), input, plainId);
+  }
+
+  /** A delay that was computed from a time in the past means now. */
+  private static long delayMillis(ServiceCall call) {
+    return call.kwargs().get("delay") instanceof Number delay && delay.doubleValue() < 0
+        ? 0
+        : ClientFormat.millis(call, "delay", 0, DELAY_MAX);
   }
 
   private static Object argument(ServiceCall call, int index, Object fallback) {

@@ -151,6 +151,14 @@ class TasksTest {
   }
 
   @Test
+  void aNegativeDelayMeansNow() {
+    for (Object delay : List.of(-1, -0.5, Long.MIN_VALUE)) {
+      Object id = alice.call("task.start", Map.of("delay", delay), "app.overdue").get("id");
+      alice.awaitReason((String) id, "no_worker");
+    }
+  }
+
+  @Test
   void aKeyNamesOneTaskOfOneUserOnAllNodes() {
     Map<String, ?> key = Map.of("key", "k", "delay", "1h");
     TreeMap<String, ?> kwargs = new TreeMap<>(Map.of("a", 1, "b", 2));
@@ -492,7 +500,10 @@ class TasksTest {
         () -> alice.call("task.follow", Map.of("after", "x"), alice.start("app.x")));
     for (Map<String, ?> keywords :
         List.of(
-            Map.of("dealy", 1), Map.of("delay", -1), Map.of("delay", "soon"), Map.of("key", ""))) {
+            Map.of("dealy", 1),
+            Map.of("delay", "366d"),
+            Map.of("delay", "soon"),
+            Map.of("key", ""))) {
       assertFails("invalid_argument", () -> alice.call("task.start", keywords, "app.x"));
     }
   }

@@ -95,7 +95,8 @@ public final class TaskCommand {
     long wanted = options.limit();
     try (AdminOptions.Session session = admin.session()) {
       Rows rows =
-          admin.rows("id", "procedure", "owner", "state", "attempt", "created", "last_error");
+          admin.rows(
+              "id", "procedure", "owner", "state", "attempt", "created", "last_error", "due");
       Object next = options.kwargs().get("after");
       do {
         Map<String, Object> keywords =
