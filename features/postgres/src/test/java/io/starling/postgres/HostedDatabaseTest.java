@@ -329,6 +329,19 @@ class HostedDatabaseTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"starling", "postgres", "password", "guarded", "outbox", "schema"})
+  void noGapInAnErrorRevealsThePassword(String password) throws IOException, SQLException {
+    assertThatThrownBy(() -> open(database.url("guarded:" + password)))
+        .hasMessageContaining("password authentication failed for user \"guarded\"");
+
+    DatabaseUrl url = DatabaseUrl.parse(Secret.of(database.url("relay:" + password)), null, null);
+    try (Table missing = new JdbcClient().open(url, TableName.of("starling_outbox"), "shop")) {
+      assertThatThrownBy(missing::tryLock)
+          .hasMessageContainingAll("public.starling_outbox", "'starling postgres schema'");
+    }
+  }
+
   @Test
   void readsARotatedPasswordFileAndOutlivesItsRemoval() throws IOException {
     database.run("ALTER USER guarded PASSWORD 'second-secret'");

@@ -39,7 +39,11 @@ final class Broker {
   /** Removes the password from something that the broker has said. */
   String withoutSecrets(String text) {
     ConnectionSettings.Login login = settings.login();
-    return login == null ? text : SecretMask.of(List.of(login.password())).hide(text);
+    return login == null
+        ? text
+        : SecretMask.of(List.of(login.password()))
+            .sparing(login.username(), settings.urls().toString())
+            .hide(text);
   }
 
   /** Connects to any of the URLs; see {@link AmqpClient#open}. */

@@ -71,7 +71,7 @@ public final class JdbcClient implements TableClient {
 
   @Override
   public Table open(DatabaseUrl url, TableName table, String realm) throws IOException {
-    SecretMask mask = SecretMask.of(url.password() == null ? List.of() : List.of(url.password()));
+    SecretMask mask = SqlErrors.mask(url, table);
     List<Server> servers = new ArrayList<>(url.servers());
     Server preferred = lastUsed;
     servers.sort(Comparator.comparing(it -> !it.equals(preferred)));

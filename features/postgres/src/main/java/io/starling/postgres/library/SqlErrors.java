@@ -1,6 +1,8 @@
 package io.starling.postgres.library;
 
 import io.starling.kit.secret.SecretMask;
+import io.starling.postgres.DatabaseUrl;
+import io.starling.postgres.TableName;
 import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.security.cert.CertificateException;
@@ -12,6 +14,16 @@ import java.util.List;
 final class SqlErrors {
 
   private SqlErrors() {}
+
+  static SecretMask mask(DatabaseUrl url, TableName table) {
+    return SecretMask.of(url.password() == null ? List.of() : List.of(url.password()))
+        .sparing(
+            "password authentication failed for user",
+            url.user(),
+            url.database(),
+            url.servers().toString(),
+            table.owner().quoted());
+  }
 
   static SQLException readOnly() {
     return new SQLException(
@@ -29,7 +41,7 @@ final class SqlErrors {
         chain.stream().anyMatch(CertificateException.class::isInstance)
             ? "; set tls.ca to the certificate of the server's authority"
             : remedy(error);
-    return new IOException(mask.hide("PostgreSQL: " + error.getMessage() + cause + remedy));
+    return new IOException("PostgreSQL: " + mask.hide(error.getMessage() + cause) + remedy);
   }
 
   private static String remedy(SQLException error) {

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * hexadecimal. Escaping has too many variants to list, so the mask also undoes up to two layers of
  * it, and one more inside Base64. If that uncovers a secret, the whole string is replaced.
  *
+ * <p>A gap in words that the reader knows would reveal the secret that fills it. So keep your own
+ * sentences out of the mask, and pass the names that a partner quotes to {@link #sparing}.
+ *
  * <p>This stops accidents. A partner that knows a secret can always disclose it on purpose.
  */
 public final class SecretMask {
@@ -34,6 +37,9 @@ public final class SecretMask {
 
   /** A shorter secret, or its encoding, would appear in unrelated data by chance. */
   static final int DISTINCTIVE_LENGTH = 8;
+
+  /** Appears in our URIs, commands and default names. */
+  private static final String OWN_NAME = "starling";
 
   private static final int LAYERS = 2;
   private static final List<Escaping> ESCAPINGS = List.of(Escaping.values());
@@ -57,12 +63,24 @@ public final class SecretMask {
   /** Returns a mask for errors and logs, which hides secrets of any length. */
   public static SecretMask of(Collection<Secret> secrets) {
     return new SecretMask(
-        secrets.stream().map(Secret::reveal).filter(it -> !it.isEmpty()).distinct().toList());
+        secrets.stream()
+            .map(Secret::reveal)
+            .filter(it -> !it.isEmpty() && !it.equalsIgnoreCase(OWN_NAME))
+            .distinct()
+            .toList());
   }
 
   /** Returns a mask for results. It ignores short secrets, because it would damage other data. */
   public static SecretMask forData(Collection<Secret> secrets) {
     return of(secrets.stream().filter(it -> it.reveal().length() >= DISTINCTIVE_LENGTH).toList());
+  }
+
+  /** Returns a mask without the secrets that are part of some known words, such as a user name. */
+  public SecretMask sparing(String... known) {
+    return new SecretMask(
+        secrets.stream()
+            .filter(secret -> Stream.of(known).noneMatch(words -> words.contains(secret)))
+            .toList());
   }
 
   private static Stream<String> spellings(String secret) {

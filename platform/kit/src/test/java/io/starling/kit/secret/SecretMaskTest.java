@@ -60,6 +60,18 @@ class SecretMaskTest {
     assertThat(mask.hide("got " + echo)).matches("(got .{0,8})?\\(hidden\\).{0,4}");
   }
 
+  @Test
+  void knownWordsStayWholeButASecretThatContainsThemIsHidden() {
+    List<Secret> secrets =
+        Stream.of("starling", "guest", "starling-7f3k", "guest-7f3k").map(Secret::of).toList();
+
+    assertThat(
+            SecretMask.of(secrets)
+                .sparing("guests")
+                .hide("starling.error.timeout for guests: starling-7f3k guest-7f3k"))
+        .isEqualTo("starling.error.timeout for guests: (hidden) (hidden)");
+  }
+
   static Stream<String> escapedEchoes() {
     String json = "{\"key\": \"cl\\u00e9+\\u20ac/\\ud83d\\udd11\\u4e2d42\"}";
     return Stream.of(
