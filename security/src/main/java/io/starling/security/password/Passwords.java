@@ -101,7 +101,7 @@ public final class Passwords implements PasswordMaker {
    *
    * @throws IllegalArgumentException when the password has characters that the form does not allow
    */
-  PasswordRecord make(String password, Form form) {
+  public PasswordRecord make(String password, Form form) {
     byte[] salt = RandomBytes.of(SALT_BYTES);
     return switch (form) {
       case CRA -> cra(password, settings.cra(), BASE64.encodeToString(salt));

@@ -15,14 +15,17 @@ import io.starling.security.password.Passwords;
 import io.starling.settings.FileTrouble;
 import io.starling.store.StoreException;
 import io.starling.store.disk.SmallFile;
+import io.starling.wamp.auth.DeviceSecret;
 import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.message.WampUris;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -48,6 +51,9 @@ import org.slf4j.LoggerFactory;
  * administrator finds the next one where the first was; a wrong one spends nothing. The token is
  * deleted as soon as an administrator can log in, except in development mode. Each login is logged
  * and in the audit log.
+ *
+ * <p>An operator who has lost the administrator's password can write a {@link DeviceSecret} to the
+ * file. This <i>recovery token</i> is valid for one login, which deletes the file.
  *
  * <p>Threads: safe for all.
  */
@@ -80,6 +86,7 @@ public final class Bootstrap {
   private final Witness witness;
   private volatile @Nullable String token;
   private volatile boolean keepsToken;
+  private @Nullable String recoveryToken;
 
   /** Is told of logins with a token. */
   @FunctionalInterface
@@ -151,11 +158,17 @@ public final class Bootstrap {
           .execute(this::begin);
       return;
     }
-    durable.putTransientUser(
-        realm,
-        User.of(USER).withGroups(Set.of(MasterRealm.ADMINISTRATORS)).withPasswords(formsOf(first)));
+    putUser(first);
     token = first;
     directory.onChange(this::saw);
+  }
+
+  private void putUser(String password) {
+    durable.putTransientUser(
+        realm,
+        User.of(USER)
+            .withGroups(Set.of(MasterRealm.ADMINISTRATORS))
+            .withPasswords(formsOf(password)));
   }
 
   /** Returns the token that is valid now, or null if there is none. */
@@ -164,7 +177,7 @@ public final class Bootstrap {
   }
 
   private static List<PasswordRecord> formsOf(String token) {
-    return CHEAP.make(token, List.of(AuthMethod.WAMPCRA));
+    return List.of(CHEAP.make(token, Passwords.Form.CRA));
   }
 
   // ---------------------------------------------------------------------------- logins
@@ -175,11 +188,17 @@ public final class Bootstrap {
       @Override
       public void begin(Attempt attempt, Consumer<Step> next) {
         String good = token;
-        inner.begin(
-            attempt,
-            good != null && attempt.realm().equals(realm)
-                ? step -> judge(attempt, good, step, next)
-                : next);
+        if (!attempt.realm().equals(realm)) {
+          inner.begin(attempt, next);
+        } else if (good == null && USER.equals(attempt.hello().authid())) {
+          executor.execute(() -> beginWith(loadRecoveryToken(), attempt, next));
+        } else {
+          beginWith(good, attempt, next);
+        }
+      }
+
+      private void beginWith(@Nullable String good, Attempt attempt, Consumer<Step> next) {
+        inner.begin(attempt, good == null ? next : step -> judge(attempt, good, step, next));
       }
 
       @Override
@@ -229,10 +248,9 @@ public final class Bootstrap {
   private synchronized Authenticator.Step spend(
       Authenticator.Attempt attempt, String good, Authenticator.Accept accept) {
     Principal principal = accept.principal();
-    if (!good.equals(token)
-        || isRetired()
-        || principal.credential() != null
-        || !PROOFS.contains(principal.authmethod())) {
+    boolean isRecovery = good.equals(recoveryToken);
+    boolean isValid = isRecovery || (good.equals(token) && !isRetired());
+    if (!isValid || principal.credential() != null || !PROOFS.contains(principal.authmethod())) {
       LOG.atWarn()
           .addKeyValue("address", attempt.origin().address())
           .log("a login with an already used bootstrap token was refused");
@@ -241,7 +259,12 @@ public final class Bootstrap {
           "this token has already been used; read the next one from the token file");
     }
     try {
-      renew();
+      if (isRecovery) {
+        removeFile();
+        endRecovery();
+      } else {
+        renew();
+      }
     } catch (UncheckedIOException e) {
       LOG.atWarn()
           .addKeyValue("error", e.getMessage())
@@ -280,6 +303,53 @@ public final class Bootstrap {
     User user = master == null ? null : master.user(USER);
     if (user != null) {
       durable.run(draft -> draft.restatePasswords(realm, USER, user.passwords(), forms));
+    }
+  }
+
+  // ---------------------------------------------------------------------------- recovery
+
+  /** Makes the file's recovery token the user's password. Returns null if there is none. */
+  private synchronized @Nullable String loadRecoveryToken() {
+    String written = readRecoveryToken();
+    try {
+      if (written == null) {
+        endRecovery();
+      } else if (!written.equals(recoveryToken)) {
+        putUser(written);
+        recoveryToken = written;
+      }
+    } catch (RuntimeException failure) { // The login must still get its answer.
+      warnUnusable(FailureText.of(failure));
+    }
+    return recoveryToken;
+  }
+
+  private @Nullable String readRecoveryToken() {
+    try {
+      String written = Files.readString(file).strip();
+      if (DeviceSecret.isOne(written)) {
+        return written;
+      }
+      warnUnusable("it must be the output of 'starling user secret'");
+    } catch (NoSuchFileException _) {
+      // No operator has asked for a recovery.
+    } catch (IOException failure) {
+      warnUnusable(FileTrouble.reason(failure));
+    }
+    return null;
+  }
+
+  private void warnUnusable(String reason) {
+    LOG.atWarn()
+        .addKeyValue("file", file)
+        .addKeyValue("error", reason)
+        .log("the recovery token cannot be used");
+  }
+
+  private void endRecovery() {
+    if (recoveryToken != null) {
+      setForms(List.of());
+      recoveryToken = null;
     }
   }
 
