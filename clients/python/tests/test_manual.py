@@ -27,7 +27,7 @@ def examples(page, language='python'):
 
 # This fails if the page gets an example without a test.
 FIRST_STEPS, SERVICE, READER, WORKER, TASK, FASTAPI, TEST = examples('docs/python-client.md')
-TIMER, NIGHTLY_WORKER, EXPORT_WORKER, EXPORT_CALLER = examples('docs/recipes/jobs.md')
+TIMER, NIGHTLY_WORKER, DEADLINE, EXPORT_WORKER, EXPORT_CALLER = examples('docs/recipes/jobs.md')
 NIGHTLY_POLICY, EXPORT_POLICY = examples('docs/recipes/jobs.md', 'yaml')
 
 
@@ -215,6 +215,13 @@ def test_the_nightly_job_runs_once_for_each_day(user, app, starling_node):
         assert user.run('nightly.py', day).split() == [day, task]
         user.run('nightly.py', '2001-02-03')
         assert [running.stdout.readline() for _ in range(2)] == [f'closing {day}\n', 'closing 2001-02-03\n']
+
+
+@pytest.mark.long
+def test_only_the_latest_deadline_closes_the_auction(user, starling_node):
+    load_policy(user, starling_node, '{name: auctions, uri: com.shop.close_auction, durable: true}')
+    outdated = "    print(app.start_task('com.shop.close_auction', 'vase', 0).result())"
+    assert user.run(user.save(DEADLINE + outdated)) == 'closed\nmoved\n'
 
 
 @pytest.mark.long
