@@ -85,7 +85,7 @@ final class RealmSections {
     for (RealmSection section : all) {
       if (document.get(section.key()) instanceof List<?> documents) {
         differences.add(section.compare(call, realm, documents));
-      } else if (document.containsKey(section.key())) {
+      } else if (document.get(section.key()) != null) {
         throw AdminException.invalid(section.key() + ": expected a list");
       }
     }
