@@ -20,17 +20,18 @@ final class Backlog {
     this.budget = budget;
   }
 
-  /** Adds what is readable of a buffer, which stays with its owner, too. */
+  /** Adds a copy of the readable bytes, so that a few of them do not keep a large read buffer. */
   void add(ByteBuf in) {
     if (in.isReadable()) {
-      budget.take(in.readableBytes());
-      reads.addLast(in.retainedDuplicate()); // A slice would hide what a payload in it keeps.
+      ByteBuf copy = in.copy();
+      budget.take(copy.capacity());
+      reads.addLast(copy);
     }
   }
 
   /** Puts the rest of what was taken last in front again; takes over the reference. */
   void putBack(ByteBuf rest) {
-    budget.take(rest.readableBytes());
+    budget.take(rest.capacity());
     reads.addFirst(rest);
   }
 
@@ -38,7 +39,7 @@ final class Backlog {
   @Nullable ByteBuf poll() {
     ByteBuf next = reads.pollFirst();
     if (next != null) {
-      budget.take(-next.readableBytes());
+      budget.take(-next.capacity());
     }
     return next;
   }

@@ -244,9 +244,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
    * Called when the client's input has ended. A subclass that still has input to handle returns
    * true, and calls {@link #finishEnd} afterwards. The link stays open until then.
    */
-  boolean deferEnd() {
-    return false;
-  }
+  abstract boolean deferEnd();
 
   final void finishEnd() {
     if (isChannelGone) {

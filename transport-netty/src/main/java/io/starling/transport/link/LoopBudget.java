@@ -2,52 +2,110 @@ package io.starling.transport.link;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds what a loop inflates, and takes apart of batches, without a look at I/O: a client can make
- * a thousand times as much of that as it sends. Links that come to it later leave what they have
- * read, and go on one after the other in the next turns.
+ * Shares a loop's time among the links that have input. Input is handled as it is read, until the
+ * round's time is spent. Then a link keeps the rest, stops reading, and waits in a queue. Each
+ * later round gives turns to some of the waiting links. A quiet link skips that queue.
+ *
+ * <p>A round also has a limit on the bytes that are inflated or taken out of batches, because a
+ * client can cause a thousand times as many as it sends.
  *
  * <p>Threads: belongs to one loop.
  */
 final class LoopBudget {
 
-  /** A few milliseconds of work. The message that passes it is still handled. */
+  /** The time for input between two polls. Each limit includes the message that exceeds it. */
+  static final long ROUND_NANOS = 1_000_000;
+
+  /** The turn of a link that has waited. A link that uses this much at once is busy. */
+  static final long TURN_NANOS = 250_000;
+
+  /** The turn of a link that is not busy, before those that wait. */
+  static final long QUIET_TURN_NANOS = 50_000;
+
   static final int OCTETS_MAX = 1 << 20;
 
-  private final Consumer<Runnable> later;
-  private final Runnable next = this::next;
-  private final Deque<ReadingLink> resting = new ArrayDeque<>();
-  private int octets;
-  private boolean isNextAsked;
-
   /**
-   * Makes the first turn.
-   *
-   * @param later runs something behind the next look at I/O
+   * Waiting links skip up to this many rounds while mail is left. Their input causes more mail, and
+   * a quiet client's mail cannot overtake it.
    */
-  LoopBudget(Consumer<Runnable> later) {
-    this.later = later;
+  private static final int ROUNDS_FOR_MAIL = 8;
+
+  private final NettyLoop loop;
+  private final Stopwatch turn;
+  private final Runnable serveWaiting = this::serveWaiting;
+  private final Deque<ReadingLink> waiting = new ArrayDeque<>();
+  private @Nullable ReadingLink current;
+  private long turnLength;
+  private long roundNanos;
+  private int octets;
+  private int roundsSkipped;
+  private boolean isScheduled;
+
+  LoopBudget(NettyLoop loop) {
+    this.loop = loop;
+    this.turn = new Stopwatch(loop::currentTime);
   }
 
-  /** Octets were inflated, or taken out of a batch. */
-  void add(int more) {
-    octets += more;
-    if (isOver()) {
-      askForNext();
+  /** Begins a turn for new input. One read can arrive in many parts, such as TLS records. */
+  @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
+  void beginRead(ReadingLink link) {
+    if (link != current) {
+      beginTurn(link, link.isBusy ? 0 : QUIET_TURN_NANOS);
     }
   }
 
-  /** Returns whether the rest has to wait for the next turn. */
-  boolean isOver() {
+  void beginTurn(ReadingLink link, long nanos) {
+    endTurn();
+    current = link;
+    turnLength = nanos;
+    turn.start(loop.now());
+  }
+
+  /** Returns whether the current link's next message has to wait. */
+  boolean isTurnOver() {
+    long used = turn.step();
+    return used >= turnLength && (!waiting.isEmpty() || isSpent(roundNanos + used));
+  }
+
+  void endTurn() {
+    ReadingLink link = current;
+    if (link != null) {
+      current = null;
+      long used = turn.read();
+      roundNanos += used;
+      link.isBusy = used >= TURN_NANOS;
+    }
+  }
+
+  void endRound() {
+    endTurn();
+    roundNanos = 0;
+  }
+
+  private boolean isSpent(long nanos) {
+    return nanos >= ROUND_NANOS + loop.batchingNanos();
+  }
+
+  /** Counts bytes that were inflated, or taken out of a batch. */
+  void addUnpacked(int more) {
+    octets += more;
+    if (isUnpackingOver()) {
+      schedule();
+    }
+  }
+
+  /** Returns whether compressed messages and batches have to wait for the next round. */
+  boolean isUnpackingOver() {
     return octets >= OCTETS_MAX;
   }
 
-  /** Schedules {@link ReadingLink#goOn} for one of the next turns. */
+  /** Schedules {@link ReadingLink#goOn} after the links that already wait. */
   void await(ReadingLink link) {
-    resting.addLast(link);
-    askForNext();
+    waiting.addLast(link);
+    schedule();
   }
 
   /**
@@ -55,25 +113,37 @@ final class LoopBudget {
    * one is inflated.
    */
   void awaitFirst(ReadingLink link) {
-    resting.addFirst(link);
-    askForNext();
+    waiting.addFirst(link);
+    schedule();
   }
 
-  private void askForNext() {
-    if (!isNextAsked) {
-      isNextAsked = true;
-      later.accept(next);
+  /** Gives a waiting link its turn at once. */
+  void serveNow(ReadingLink link) {
+    waiting.removeLastOccurrence(link);
+    link.goOn();
+  }
+
+  private void schedule() {
+    if (!isScheduled) {
+      isScheduled = true;
+      loop.runAfterFlush(serveWaiting);
     }
   }
 
-  private void next() {
-    isNextAsked = false;
+  private void serveWaiting() {
+    isScheduled = false;
+    if (loop.isMailLeft() && roundsSkipped++ < ROUNDS_FOR_MAIL) {
+      schedule();
+      return;
+    }
+    roundsSkipped = 0;
     octets = 0;
-    for (int left = resting.size(); left > 0 && !isOver(); left--) {
-      resting.removeFirst().goOn();
+    endRound();
+    while (!waiting.isEmpty() && !isUnpackingOver() && !isSpent(roundNanos)) {
+      waiting.removeFirst().goOn();
     }
-    if (!resting.isEmpty()) {
-      askForNext();
+    if (!waiting.isEmpty()) {
+      schedule();
     }
   }
 }

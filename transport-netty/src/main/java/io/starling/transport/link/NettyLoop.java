@@ -59,6 +59,9 @@ public final class NettyLoop {
   /** After the mailbox has had this much time, the sockets get a turn. */
   private static final long DRAIN_NANOS_MAX = 500_000;
 
+  /** A few times the cost of one write to a socket. */
+  private static final long BATCHING_NANOS_PER_LINK = 20_000;
+
   private final EventLoop eventLoop;
   private final RouterLoop core;
   private final LongSupplier clock;
@@ -70,7 +73,8 @@ public final class NettyLoop {
   private final RoomQueue roomQueue;
   private final SlowReceivers slowReceivers;
   private final VanishedPeers vanishedPeers;
-  private final LoopBudget loopBudget = new LoopBudget(this::runBehindIo);
+  private final LoopBudget loopBudget = new LoopBudget(this);
+  private final Stopwatch drainTime = new Stopwatch(this::currentTime);
   private final DeferredWork deferred = new DeferredWork(this::runAfterFlush, System::nanoTime);
   private final Runnable drain = this::drainMailbox;
   private final Runnable drainAfterIo = this::drainAfterIo;
@@ -109,7 +113,7 @@ public final class NettyLoop {
     this(eventLoop, core, settings, System::nanoTime);
   }
 
-  /** Like the other constructor, with the clock for {@link #readClock} and for the mailbox. */
+  /** Like the other constructor, with the clock for {@link #readClock} and for turns. */
   public NettyLoop(
       EventLoop eventLoop, RouterLoop core, LinkSettings settings, LongSupplier clock) {
     this.clock = clock;
@@ -229,17 +233,31 @@ public final class NettyLoop {
     long bytesMax = counters.get(TransportCounter.BYTES_OUT) + BYTES_PER_DRAIN;
     isDraining = true;
     isMailLeft = false;
+    drainTime.start(start);
     try {
-      core.drain(start, () -> counters.get(TransportCounter.BYTES_OUT) >= bytesMax);
+      core.drain(
+          start,
+          () ->
+              counters.get(TransportCounter.BYTES_OUT) >= bytesMax
+                  || drainTime.step() >= DRAIN_NANOS_MAX + batchingNanos());
     } finally {
       isDraining = false;
-      drainNanos += clock.getAsLong() - start;
+      drainNanos += drainTime.read();
       if (isPausedForIo()) {
         runBehindIo(drainAfterIo);
       } else if (isMailLeft) {
         wakeUp();
       }
     }
+  }
+
+  boolean isMailLeft() {
+    return isMailLeft;
+  }
+
+  /** Returns the extra time of a round with many receivers, which would each need another write. */
+  long batchingNanos() {
+    return Math.min(dirtyCount, FLUSHES_AT_ONCE) * BATCHING_NANOS_PER_LINK;
   }
 
   private boolean isPausedForIo() {
@@ -273,6 +291,7 @@ public final class NettyLoop {
       return; // Deferred work has ended the round early.
     }
     roundEndAsked = false;
+    loopBudget.endRound();
     core.endRound();
     flushDirty();
     core.written(System.nanoTime());
@@ -341,7 +360,7 @@ public final class NettyLoop {
   }
 
   /** Runs work after the next poll of the sockets, once the responses to that input are sent. */
-  private void runAfterFlush(Runnable work) {
+  void runAfterFlush(Runnable work) {
     runBehindIo(
         () -> {
           endRound();
@@ -471,7 +490,7 @@ public final class NettyLoop {
     return vanishedPeers;
   }
 
-  /** Bounds what is inflated at a time. */
+  /** Returns what shares this loop's time among its links. */
   LoopBudget turn() {
     return loopBudget;
   }

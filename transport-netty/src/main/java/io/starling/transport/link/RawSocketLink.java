@@ -67,10 +67,13 @@ public final class RawSocketLink extends ClientLink {
       return;
     }
     ByteBuf begun = partial;
-    if (begun != null && !complete(begun, in)) {
+    if (begun != null && (mustWait() || !complete(begun, in))) {
       return;
     }
     while (isOpen() && in.readableBytes() >= HEAD) {
+      if (mustWait()) {
+        return;
+      }
       int head = in.getInt(in.readerIndex());
       int length = checkedLength(head);
       if (length < 0 || in.readableBytes() < HEAD + length) {

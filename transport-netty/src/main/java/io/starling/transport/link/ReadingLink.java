@@ -31,6 +31,11 @@ abstract class ReadingLink extends ChannelLink {
   private boolean pausedByRouter;
 
   private boolean waitsForRoom;
+  private boolean awaitsTurn;
+  private boolean isEndDeferred;
+
+  /** Whether the last turn was long. {@link LoopBudget} sets it. */
+  boolean isBusy;
 
   /** Whether anything was read since this was last cleared. */
   boolean heard;
@@ -72,15 +77,31 @@ abstract class ReadingLink extends ChannelLink {
   private void take(ByteBuf in) {
     Backlog waiting = backlog;
     if (waiting == null) {
+      loop.turn().beginRead(this);
       decode(in);
       waiting = backlog;
     }
     if (waiting != null) {
       waiting.add(in);
+      // When a client closes, Netty reads all its input, even if reading is paused.
+      if (awaitsTurn && !loop.settings().receiving().hasRoomForBacklog()) {
+        loop.turn().serveNow(this);
+      }
     }
   }
 
   // Rests: what a link may do in one turn of the loop is bounded.
+
+  /**
+   * Call this before each message. If it returns true, {@link #decode} must leave the rest
+   * readable. Without memory to keep that rest, the link continues beyond its turn.
+   */
+  final boolean mustWait() {
+    if (loop.turn().isTurnOver() && loop.settings().receiving().hasRoomForBacklog()) {
+      rest(false);
+    }
+    return isResting();
+  }
 
   /**
    * Leaves the rest of what was read for the loop's next turn. {@link #decode} returns soon, and
@@ -91,6 +112,7 @@ abstract class ReadingLink extends ChannelLink {
   final void rest(boolean isHolding) {
     if (backlog == null) {
       backlog = new Backlog(loop.settings().receiving());
+      awaitsTurn = true;
       if (isHolding) {
         loop.turn().awaitFirst(this);
       } else {
@@ -112,8 +134,13 @@ abstract class ReadingLink extends ChannelLink {
     return backlog != null;
   }
 
+  final boolean awaitsTurn() {
+    return awaitsTurn;
+  }
+
   /** The loop's next turn has come. */
   final void goOn() {
+    awaitsTurn = false;
     Backlog waiting = backlog;
     backlog = null;
     if (waiting == null) {
@@ -122,15 +149,41 @@ abstract class ReadingLink extends ChannelLink {
     try {
       loop.readClock();
       loop.core().serve(connection());
+      loop.turn().beginTurn(this, LoopBudget.TURN_NANOS);
       decodeHeld();
       decode(waiting);
     } catch (RuntimeException bug) {
       waiting.release();
       failed(bug);
     } finally {
+      loop.turn().endTurn();
       loop.core().serve(null);
     }
+    if (!isResting()) {
+      backlogEnded();
+    }
+    if (isEndDeferred && !deferEnd()) {
+      finishEnd();
+    }
     setReading();
+  }
+
+  /** Called when all input that had to wait has been handled. */
+  void backlogEnded() {}
+
+  @Override
+  final boolean deferEnd() {
+    isEndDeferred = isOpen() && isResting() && (awaitsTurn || finishesSuspendedInput());
+    return isEndDeferred;
+  }
+
+  final boolean isEndDeferred() {
+    return isEndDeferred;
+  }
+
+  /** Returns whether suspended input is still handled after the client has closed. */
+  boolean finishesSuspendedInput() {
+    return false;
   }
 
   /** Resumes decoding the part of a message that {@link #decode} held back. */
@@ -160,7 +213,7 @@ abstract class ReadingLink extends ChannelLink {
 
   @Override
   public final void channelReadComplete(ChannelHandlerContext context) {
-    // The loop flushes when all connections have been read.
+    loop.turn().endTurn(); // The loop flushes when all connections have been read.
   }
 
   @Override

@@ -62,6 +62,11 @@ public final class ReceiveBudget {
     return taken.get() <= (octets <= SHORT ? size + size / 2 : size);
   }
 
+  /** Returns whether input may wait for a turn. Half is reserved for unfinished messages. */
+  boolean hasRoomForBacklog() {
+    return taken.get() < size / 2;
+  }
+
   /** Returns whether more is taken than shall be. */
   boolean isFull() {
     return taken.get() > size;

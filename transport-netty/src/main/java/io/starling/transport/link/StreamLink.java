@@ -36,7 +36,6 @@ public final class StreamLink extends ReadingLink {
   private @Nullable ByteBuf partial;
   private int framingMemory;
   private boolean isInputHeld;
-  private boolean isEndDeferred;
   private int bytesToDiscard;
   private @Nullable Runnable afterHeldInput;
 
@@ -104,6 +103,8 @@ public final class StreamLink extends ReadingLink {
       }
       if (isInputHeld) {
         suspend();
+      }
+      if (mustWait()) {
         break;
       }
       ByteBuf begun = partial;
@@ -188,7 +189,7 @@ public final class StreamLink extends ReadingLink {
 
   @Override
   void releaseInput() {
-    heldInputEnded();
+    backlogEnded();
     ByteBuf begun = partial;
     if (begun != null) {
       partial = null;
@@ -209,18 +210,12 @@ public final class StreamLink extends ReadingLink {
   /** Delivers the packets that were held. Must not be called while the router is running. */
   public void continueInput() {
     isInputHeld = false;
-    if (isResting()) {
+    if (!awaitsTurn()) {
       goOn();
-    }
-    if (!isResting()) {
-      heldInputEnded();
-      if (isEndDeferred) {
-        finishEnd();
-      }
     }
   }
 
-  /** Runs an action outside the router, once no packet that was already read waits for a hold. */
+  /** Runs an action outside the router, once no packet that was already read is waiting. */
   public void afterHeldInput(Runnable action) {
     Runnable earlier = afterHeldInput;
     if (!isOpen() || !isResting()) {
@@ -236,7 +231,8 @@ public final class StreamLink extends ReadingLink {
     }
   }
 
-  private void heldInputEnded() {
+  @Override
+  void backlogEnded() {
     Runnable action = afterHeldInput;
     afterHeldInput = null;
     if (action != null) {
@@ -245,13 +241,8 @@ public final class StreamLink extends ReadingLink {
   }
 
   @Override
-  boolean deferEnd() {
-    isEndDeferred = isOpen() && isResting() && handler.finishesInput();
-    return isEndDeferred;
-  }
-
-  boolean isEndDeferred() {
-    return isEndDeferred;
+  boolean finishesSuspendedInput() {
+    return handler.finishesInput();
   }
 
   /** Skips the next bytes of the input without keeping them. */

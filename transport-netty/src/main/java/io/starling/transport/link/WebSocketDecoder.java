@@ -112,12 +112,12 @@ final class WebSocketDecoder {
    * then. What is incomplete is copied.
    */
   void decode(ByteBuf in) {
+    if (events.rests()) {
+      return;
+    }
     ByteBuf begun = header;
     if (begun == null) {
       frames(in);
-      return;
-    }
-    if (events.rests()) {
       return;
     }
     header = null;
@@ -147,7 +147,7 @@ final class WebSocketDecoder {
   }
 
   private void frames(ByteBuf in) {
-    while (in.isReadable() && events.isReading() && !events.rests()) {
+    while (in.isReadable() && events.isReading()) {
       if (!inFrame && !header(in)) {
         if (events.isReading()) {
           header = allocator.directBuffer(in.readableBytes()).writeBytes(in);
@@ -158,6 +158,9 @@ final class WebSocketDecoder {
         controlPayload(in);
       } else {
         payload(in);
+      }
+      if (in.isReadable() && events.rests()) {
+        return;
       }
     }
   }

@@ -93,10 +93,10 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
   /** Who compresses or sends batches waits when there was enough of that. */
   @Override
   public boolean rests() {
-    if ((terms.deflate() || batching != null) && !isResting() && loop.turn().isOver()) {
+    if ((terms.deflate() || batching != null) && !isResting() && loop.turn().isUnpackingOver()) {
       rest(false);
     }
-    return isResting();
+    return mustWait();
   }
 
   @Override
@@ -147,7 +147,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
       }
       return;
     }
-    loop.turn().add(inflated.readableBytes());
+    loop.turn().addUnpacked(inflated.readableBytes());
     try {
       deliverAll(inflated, inflated.readerIndex(), inflated.writerIndex());
     } finally {
@@ -187,8 +187,8 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
         int length = present.next(in).readableBytes();
         int message = terms.format().isText() ? from : from + Integer.BYTES;
         deliver(in, message, message + length);
-        loop.turn().add(length);
-      } while (isOpen() && in.isReadable() && !loop.turn().isOver());
+        loop.turn().addUnpacked(length);
+      } while (isOpen() && in.isReadable() && !loop.turn().isUnpackingOver());
       if (isOpen() && in.isReadable()) {
         restOfBatch = in.retainedDuplicate(); // A slice would hide what a payload in it keeps.
         rest(true);

@@ -12,7 +12,7 @@ class BacklogTest {
   private final Backlog backlog = new Backlog(new ReceiveBudget(ReceiveLimits.DEFAULT));
 
   @Test
-  void whatWaitsShowsHowMuchMemoryItKeeps() {
+  void aFewWaitingBytesDoNotKeepTheirReadBuffer() {
     ByteBuf in = Unpooled.directBuffer(1_000).writeZero(1_000).skipBytes(990);
 
     backlog.add(in);
@@ -20,8 +20,8 @@ class BacklogTest {
 
     ByteBuf next = backlog.poll();
     assertThat(next.readableBytes()).isEqualTo(10);
-    assertThat(next.capacity()).isEqualTo(1_000);
-    next.release();
+    assertThat(next.capacity()).isEqualTo(10);
     assertThat(in.refCnt()).isZero();
+    next.release();
   }
 }

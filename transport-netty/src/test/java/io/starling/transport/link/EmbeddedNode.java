@@ -16,6 +16,7 @@ import io.starling.transport.limits.MessageLimits;
 import io.starling.transport.limits.ReceiveLimits;
 import io.starling.transport.limits.SendLimits;
 import io.starling.transport.limits.SilenceLimits;
+import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.uri.Uri;
 import java.io.ByteArrayOutputStream;
@@ -35,6 +36,11 @@ final class EmbeddedNode implements AutoCloseable {
 
   /** How far the clock for reads is ahead. */
   Duration skipped = Duration.ZERO;
+
+  /** How far each message advances that clock. Real time does not, so that turns are repeatable. */
+  Duration perMessage = Duration.ZERO;
+
+  private final long start = System.nanoTime();
 
   EmbeddedNode() {
     this(Limits.DEFAULT.outboundSoft());
@@ -71,8 +77,13 @@ final class EmbeddedNode implements AutoCloseable {
                 outboundSoft,
                 new ReceiveBudget(receiving),
                 new SendBudget(SendLimits.DEFAULT)),
-            () -> System.nanoTime() + skipped.toNanos());
+            this::now);
     channel.config().setAllocator(allocator);
+  }
+
+  private long now() {
+    long messages = loop.counters().get(TransportCounter.FRAMES_IN);
+    return start + skipped.toNanos() + messages * perMessage.toNanos();
   }
 
   static ListenerContext entrance(boolean tooMany, SerializerFormat... formats) {

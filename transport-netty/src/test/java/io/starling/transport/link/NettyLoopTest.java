@@ -48,9 +48,10 @@ class NettyLoopTest {
   @BeforeEach
   void start() {
     Router router = router(2);
-    first = start(publisher.eventLoop(), router.loop(0));
+    long now = System.nanoTime(); // With a real clock, slow work would add a pause for I/O.
+    first = new NettyLoop(publisher.eventLoop(), router.loop(0), settings(), () -> now);
+    first.start();
     join(first, publisher);
-    long now = System.nanoTime(); // With a real clock, a slow drain would add a pause for I/O.
     NettyLoop second =
         new NettyLoop(counting(subscriber.eventLoop()), router.loop(1), settings(), () -> now);
     second.start();
@@ -172,6 +173,28 @@ class NettyLoopTest {
     // A drain takes 256 mails. Each leads to one flush and, but for the last, to the next drain.
     int drains = (EVENTS + 255) / 256;
     assertThat(tasks.get()).isLessThanOrEqualTo(2 * drains);
+  }
+
+  @Test
+  void aSlowMailEndsItsDrain() {
+    AtomicInteger handled = new AtomicInteger();
+    RouterLoop core = router(1).loop(0);
+    EventLoop eventLoop = publisher.eventLoop();
+    new NettyLoop(eventLoop, core, settings(), () -> handled.get() * 1_000_000L).start();
+    List<Integer> beforeOtherWork = new ArrayList<>();
+
+    for (int i = 0; i < 50; i++) {
+      core.afterDelivery(
+          () -> {
+            if (handled.incrementAndGet() == 1) {
+              eventLoop.execute(() -> beforeOtherWork.add(handled.get()));
+            }
+          });
+    }
+    settle();
+
+    assertThat(beforeOtherWork.getFirst()).isLessThanOrEqualTo(Stopwatch.STRIDE_MAX);
+    assertThat(handled).hasValue(50);
   }
 
   @Test
