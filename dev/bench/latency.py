@@ -155,10 +155,10 @@ class OtherWork:
 
 
 @contextlib.contextmanager
-def in_background(*jobs: Callable[[], None]) -> Iterator[Callable[[], bool]]:
+def in_background(*jobs: Callable[[], None], policy: int = os.SCHED_IDLE) -> Iterator[Callable[[], bool]]:
     """Runs each job in its own process, and yields a test for the end of all of them."""
     def run(job: Callable[[], None]) -> None:
-        os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
+        os.sched_setscheduler(0, policy, os.sched_param(0))
         job()
 
     processes = [multiprocessing.get_context('fork').Process(target=run, args=[job], daemon=True) for job in jobs]

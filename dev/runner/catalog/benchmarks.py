@@ -125,6 +125,15 @@ TOOLS: list[Tool] = [
         'bench/latency.py', 'Latency percentiles beside NATS, and during a replay, a backup and logins',
         Smallest('cluster-benchmarks', '--rate 100 --seconds 1 --rounds 1 --warm-up 0', minutes=4, needs=[NODE, LIBRARIES, NATS]), has_help=True),
     Script(
+        'bench/bursts.py', "A quiet client's longest wait during bursts of subscriptions and meta API calls",
+        Smallest('routing-benchmarks', '--rounds 1 --warm-up 0', minutes=0.5, needs=[NODE, LIBRARIES]), has_help=True),
+    JavaTests(
+        'quiet-client', "A quiet client's longest wait under each mandatory heap load",
+        Smallest('java-trials', '"options .*"', minutes=1),
+        module='dev/contract', tests='QuietClientIT',
+        arguments=[Parameter('REGEX', 'loads', '.*')],
+        details="REGEX selects loads, such as 'task .*'. -Dstarling.home=TREE measures another packaged node."),
+    Script(
         'bench/stop.sh', 'Shutdown time of a node with many sessions',
         Smallest('routing-benchmarks', '200', minutes=0.5, needs=[NODE])),
     Script(

@@ -260,7 +260,7 @@ class LiveHeapIT {
   }
 
   /** Warms a load up. It fails if the node refuses every size, since that would prove nothing. */
-  private static Load.Repetition largestAccepted(Tenant tenant, Load load) throws IOException {
+  static Load.Repetition largestAccepted(Tenant tenant, Load load) throws IOException {
     IOException refusal = null;
     for (LargeFields large : LargeFields.SIZES) {
       Load.Repetition repetition = load.opener().open(tenant, large);
@@ -313,7 +313,7 @@ class LiveHeapIT {
   }
 
   /** Returns the number of repetitions before the node refused one. */
-  private static int repeat(Load.Repetition repetition, int first, int count) {
+  static int repeat(Load.Repetition repetition, int first, int count) {
     for (int i = 0; i < count; i++) {
       try {
         repetition.send(first + i);

@@ -12,29 +12,45 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A client of another realm that keeps calling. None of its calls may fail or wait long. */
-final class Bystander implements AutoCloseable {
+public final class Bystander implements AutoCloseable {
 
   static final String REALM = "bystander";
 
   private final WampClient client;
+  private final WampClient callee;
+  private final AtomicLong longestNanos = new AtomicLong();
   private final AtomicLong calls = new AtomicLong();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final ScheduledFuture<?> calling;
 
   Bystander(NodeProcess node) {
-    client = Testbed.get(WampClient.connect(node.url("rs", "raw-tcp", "").toString(), REALM));
-    Testbed.get(client.register("echo", invocation -> invocation.args().getFirst()));
-    calling = timer.scheduleWithFixedDelay(this::call, 0, 100, MILLISECONDS);
+    this(node, "echo", Duration.ofMillis(100));
   }
 
-  private void call() {
+  /** The callee has its own connection, so that a call passes through both of the node's loops. */
+  public Bystander(NodeProcess node, String procedure, Duration pause) {
+    String url = node.url("rs", "raw-tcp", "").toString();
+    client = Testbed.get(WampClient.connect(url, REALM));
+    callee = Testbed.get(WampClient.connect(url, REALM));
+    Testbed.get(callee.register(procedure, invocation -> invocation.args().getFirst()));
+    calling =
+        timer.scheduleWithFixedDelay(() -> call(procedure), 0, pause.toMillis(), MILLISECONDS);
+  }
+
+  private void call(String procedure) {
     Duration longest = Testbed.LONGEST_WAIT;
-    client.call("echo", 1).orTimeout(longest.toMillis(), MILLISECONDS).join();
+    long start = System.nanoTime();
+    client.call(procedure, 1).orTimeout(longest.toMillis(), MILLISECONDS).join();
+    longestNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
     calls.incrementAndGet();
   }
 
+  public Duration longestWait() {
+    return Duration.ofNanos(longestNanos.get());
+  }
+
   /** Waits for one more call, and fails if any call has failed. */
-  void assertServed() {
+  public void assertServed() {
     long before = calls.get();
     await().until(() -> calling.isDone() || calls.get() > before);
     assertThat(calling.isDone() ? calling.exceptionNow() : null)
@@ -46,5 +62,6 @@ final class Bystander implements AutoCloseable {
   public void close() {
     timer.shutdownNow();
     client.close();
+    callee.close();
   }
 }
