@@ -18,6 +18,7 @@ import io.starling.security.authentication.FairPool;
 import io.starling.security.authorization.BindingDenials;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.Findings;
+import io.starling.security.directory.IneffectiveLogins;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentException;
@@ -175,6 +176,9 @@ public final class AdminProcedures implements Services {
         .map(realm -> realm + ": " + BindingDenials.WARNING)
         .sorted()
         .forEach(call::warn);
+    for (Realm realm : directory.realms()) {
+      IneffectiveLogins.in(realm).forEach(warning -> call.warn(realm + ": " + warning));
+    }
     List<String> all = new ArrayList<>(Findings.of(directory));
     all.addAll(context.changes().overruled());
     return all;

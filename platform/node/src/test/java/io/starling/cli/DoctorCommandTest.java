@@ -7,6 +7,7 @@ import io.starling.cli.testing.CommandRun;
 import io.starling.node.NodeInternals;
 import io.starling.node.testing.NodeCommands;
 import io.starling.testing.FullTier;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 @FullTier
@@ -23,6 +24,47 @@ class DoctorCommandTest extends NodeCommands {
     assertThat(json.code()).isEqualTo(ExitCode.DONE);
     assertThat(json.out()).isEqualToIgnoringNewLines("[]");
     assertThat(json.err()).contains("warning: listener_suspended: ");
+  }
+
+  @Test
+  void loginsThatCannotWorkAreWarnedOfUntilTheyAreRepaired() throws IOException {
+    String[] warnings = {"password and keys of ann", "sources for wampcra", "oauth2_issuers"};
+    String realms =
+        """
+        - {uri: com.sso, is_sso_realm: true, users: [{username: ann, password: open sesame}]}
+        - uri: com.shop
+          sso_realm_uri: com.sso
+          authmethods: [%s]
+          oauth2_issuers: [{issuer: "http://127.0.0.1/issuer", audiences: [shop]}]
+          sources: [{usernames: all, authmethod: wampcra}]
+          users: [{username: ann, sso_realm_uri: com.sso, password: %s}]
+        """;
+
+    assertThat(apply(realms.formatted("ticket", "open sesame"))).contains(warnings);
+    CommandRun doctor = run("doctor");
+    assertThat(doctor.err()).contains(warnings);
+    assertThat(doctor.code()).isEqualTo(ExitCode.DONE);
+
+    assertThat(apply(realms.formatted("wampcra, oauth2", "[]"))).doesNotContain("no effect");
+    CommandRun.of(
+        "call",
+        "starling.user.update",
+        "com.shop",
+        "ann",
+        "{\"password\": []}",
+        "--url=" + url(),
+        "--realm=starling.master",
+        "--authid=bootstrap",
+        "--secret-file=" + file("token", node.bootstrapToken()));
+    assertThat(run("doctor").err()).isEmpty();
+    assertThat(run("source", "add", "com.shop", "--user=all", "--auth=tls").err())
+        .contains("sources for tls");
+  }
+
+  private String apply(String realms) throws IOException {
+    CommandRun applied = run("apply", file("realms.yaml", realms).toString());
+    assertThat(applied.code()).as(applied.err()).isEqualTo(ExitCode.DONE);
+    return applied.err();
   }
 
   @Test

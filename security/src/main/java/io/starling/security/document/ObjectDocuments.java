@@ -1,6 +1,7 @@
 package io.starling.security.document;
 
 import io.starling.router.port.HistorySettings;
+import io.starling.security.directory.IneffectiveLogins;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
@@ -107,7 +108,11 @@ public final class ObjectDocuments {
 
   /** Reads sources, one for each user of the document. */
   public List<Source> sources(Map<String, ?> document) {
-    return read(document, section -> RealmDocuments.Reading.sources(section, names()));
+    List<Source> sources =
+        read(document, section -> RealmDocuments.Reading.sources(section, names()));
+    IneffectiveLogins.ofSources(realm.definition(), realm.effectiveMethods(), sources)
+        .forEach(warning -> remarks.accept(new DocumentProblem("", warning)));
+    return sources;
   }
 
   /** Reads a history; what is not said stays as it is when the realm has it already. */

@@ -2,6 +2,7 @@ package io.starling.security.document;
 
 import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Findings;
+import io.starling.security.directory.IneffectiveLogins;
 import io.starling.security.directory.Realm;
 import io.starling.security.document.RealmDeclaration.GroupKeys;
 import io.starling.security.model.AuthMethod;
@@ -364,8 +365,8 @@ public final class RealmDocuments {
       Names among = new Names("group", allGroups::contains, allGroups::stream, unresolved);
       checkGroups(among);
       AuthorizationDocument.checkRoles(section, allGroups);
-      Map<String, User> users =
-          users(defined.uri(), among, others, methods(defined, prototype), maker);
+      List<AuthMethod> methods = methods(defined, prototype);
+      Map<String, User> users = users(defined.uri(), among, others, methods, maker);
       unresolved.check(
           section,
           name -> before != null && before.user(name) != null && !users.containsKey(name),
@@ -387,6 +388,10 @@ public final class RealmDocuments {
           section.child("sources").children().stream()
               .flatMap(source -> sources(source, names).stream())
               .toList();
+      Stream.concat(
+              IneffectiveLogins.ofSources(defined, methods, sources),
+              IneffectiveLogins.ofIssuers(defined, methods))
+          .forEach(it -> section.report(Severity.REMARK, "authmethods", it));
       return new RealmContent(
           defined,
           List.copyOf(users.values()),

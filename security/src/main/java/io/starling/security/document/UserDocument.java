@@ -1,5 +1,6 @@
 package io.starling.security.document;
 
+import io.starling.security.directory.IneffectiveLogins;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
@@ -65,6 +66,7 @@ final class UserDocument {
             keys.enabled(),
             keys.meta(),
             RealmDocuments.uri(keys.ssoRealmUri(), user, "sso_realm_uri"));
+    IneffectiveLogins.ofUser(read).forEach(it -> user.report(Severity.REMARK, "sso_realm_uri", it));
     return username.isEmpty() ? null : read;
   }
 
