@@ -76,6 +76,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <json-schema.version>1.8.2</json-schema.version>
     <jackson.version>2.23.0</jackson.version>
@@ -496,6 +497,18 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.cryptools</groupId>
+        <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+        <version>${corretto-crypto.version}</version>
+        <classifier>linux-x86_64</classifier>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.cryptools</groupId>
+        <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+        <version>${corretto-crypto.version}</version>
+        <classifier>linux-aarch_64</classifier>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

@@ -24,7 +24,7 @@
       jdk.management, jdk.jfr: metrics, and diagnosis in the field. java.security.jgss, java.security.sasl: Kafka's logins.
       java.net.http: traces. java.sql: PostgreSQL's driver.
     -->
-    <signed.artifacts>bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on</signed.artifacts>
+    <signed.artifacts>AmazonCorrettoCryptoProvider,bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on</signed.artifacts>
     <graphql.artifacts>graphql-java,java-dataloader,reactive-streams</graphql.artifacts>
     <kafka.artifacts>starling-kafka-bridge,kafka-clients,lz4-java,snappy-java,zstd-jni</kafka.artifacts>
     <oauth2.artifacts>oauth2-oidc-sdk,accessors-smart,asm,content-type,json-smart,lang-tag</oauth2.artifacts>
@@ -193,6 +193,18 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -394,7 +406,7 @@
                   <regexpmapper from="([^/]+)$" to="**/\1"/>
                 </pathconvert>
                 <delete>
-                  <fileset dir="${starling.tree}/lib" includes="**/*.jar" excludes="**/starling-*.jar,${current.jars}"/>
+                  <fileset dir="${starling.tree}/lib" includes="**/*.jar" excludes="**/starling-*.jar,AmazonCorrettoCryptoProvider-${corretto-crypto.version}.jar,${current.jars}"/>
                 </delete>
                 <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${starling.tree}/lib"/>
                 <!-- The cache of classes takes none of a signed jar, whose signatures also cost each start half a second. -->
@@ -416,6 +428,18 @@
                     <attribute name="Multi-Release" value="true"/>
                   </manifest>
                 </jar>
+                <!-- Both of its jars have the same classes, and the same name for their native library. Without the service entry, only TLS listeners load it. -->
+                <jar destfile="${starling.tree}/lib/AmazonCorrettoCryptoProvider-${corretto-crypto.version}.jar" modificationtime="01/01/2026 12:00 AM">
+                  <zipfileset src="${software.amazon.cryptools:AmazonCorrettoCryptoProvider:jar:linux-x86_64}" includes="com/**" excludes="**/*.so"/>
+                </jar>
+                <unzip src="${software.amazon.cryptools:AmazonCorrettoCryptoProvider:jar:linux-x86_64}" dest="${starling.tree}/lib/native/x86_64">
+                  <patternset includes="**/*.so"/>
+                  <flattenmapper/>
+                </unzip>
+                <unzip src="${software.amazon.cryptools:AmazonCorrettoCryptoProvider:jar:linux-aarch_64}" dest="${starling.tree}/lib/native/aarch64">
+                  <patternset includes="**/*.so"/>
+                  <flattenmapper/>
+                </unzip>
                 <mkdir dir="${starling.tree}/conf"/>
                 <copy todir="${starling.tree}">
                   <fileset dir="src/main/dist"/>

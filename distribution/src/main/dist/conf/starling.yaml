@@ -240,7 +240,7 @@ listeners:
   #     revocation-list: tls/revoked.crl
   #     versions: [TLSv1.3, TLSv1.2]
   #     reload-interval: 1m            # or off
-  #     engine: jdk                    # or openssl, which is BoringSSL
+  #     engine: openssl                # fastest; the default, jdk, also has tls-exporter and runs outside Linux
   #     development-certificate: false # true makes a certificate; leave certificate and key out
 
   # For other nodes: exists as soon as cluster has a name, and is encrypted by itself.

@@ -29,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -68,6 +69,7 @@ final class ConnectionInitializer implements ListenerContext {
       @Nullable RecvByteBufAllocator receive,
       WriteBufferWaterMark waterMark,
       Duration handshakeTimeout,
+      Executor handshakes,
       ConnectionGate gate,
       AddressLimit httpTransports) {}
 
@@ -176,7 +178,7 @@ final class ConnectionInitializer implements ListenerContext {
   private void speak(Channel channel, NettyLoop loop) {
     TlsContext encryption = tls;
     if (encryption != null) {
-      SslHandler handler = encryption.newHandler(surroundings.allocator);
+      SslHandler handler = encryption.addTo(channel, surroundings.handshakes);
       handler
           .handshakeFuture()
           .addListener(
@@ -187,7 +189,6 @@ final class ConnectionInitializer implements ListenerContext {
                   loop.counters().add(TransportCounter.HANDSHAKES_FAILED_TLS);
                 }
               });
-      channel.pipeline().addLast(handler);
     }
     switch (listener.kind()) {
       case RAW -> channel.pipeline().addLast(new RawSocketLink(loop, channel, this));

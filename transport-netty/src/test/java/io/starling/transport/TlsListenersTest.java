@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslHandler;
@@ -306,8 +305,8 @@ class TlsListenersTest {
     SSLEngine engine = context(null).createSSLEngine();
     engine.setUseClientMode(true);
     SslHandler handler = new SslHandler(engine);
-    EmbeddedChannel server =
-        new EmbeddedChannel(context.newHandler(UnpooledByteBufAllocator.DEFAULT));
+    EmbeddedChannel server = new EmbeddedChannel();
+    context.addTo(server, Runnable::run);
     EmbeddedChannel client = new EmbeddedChannel(handler);
     while (!handler.handshakeFuture().isDone()) {
       pass(client, server);

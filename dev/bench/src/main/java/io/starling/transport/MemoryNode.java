@@ -85,6 +85,7 @@ public final class MemoryNode implements AutoCloseable {
                 new SharedReceive(),
                 new WriteBufferWaterMark(WATER_HIGH / 2, WATER_HIGH),
                 SilenceLimits.DEFAULT.handshakeTimeout(),
+                Runnable::run,
                 gate,
                 new AddressLimit(1, false)));
     server =

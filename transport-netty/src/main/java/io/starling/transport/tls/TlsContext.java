@@ -1,6 +1,5 @@
 package io.starling.transport.tls;
 
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
@@ -10,6 +9,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import io.netty.util.concurrent.ImmediateExecutor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLException;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,9 @@ public final class TlsContext {
    */
   public TlsContext(TlsSettings settings, Duration handshakeTimeout, List<String> protocols)
       throws IOException {
+    if (settings.engine() == TlsSettings.Engine.JDK) {
+      NativeCrypto.install();
+    }
     this.settings = settings;
     this.handshakeTimeout = handshakeTimeout;
     this.protocols = List.copyOf(protocols);
@@ -96,10 +100,35 @@ public final class TlsContext {
     return revocationProblem;
   }
 
-  /** Makes the handler of a new connection. */
-  public SslHandler newHandler(ByteBufAllocator allocator) {
-    SslHandler handler = current.newHandler(allocator);
+  /**
+   * Adds TLS to the end of a new connection's pipeline.
+   *
+   * @param threads run the key exchange and the signatures of Java's engine. BoringSSL cannot
+   *     delegate them.
+   */
+  public SslHandler addTo(Channel channel, Executor threads) {
+    if (settings.engine() == TlsSettings.Engine.OPENSSL) {
+      return addHandler(channel, ImmediateExecutor.INSTANCE);
+    }
+    HandshakeTasks tasks = new HandshakeTasks(threads);
+    channel.pipeline().addLast(tasks);
+    SslHandler handler = addHandler(channel, tasks);
+    var _ =
+        handler
+            .handshakeFuture()
+            .addListener(
+                done -> {
+                  if (done.isSuccess()) {
+                    channel.pipeline().remove(tasks);
+                  }
+                });
+    return handler;
+  }
+
+  private SslHandler addHandler(Channel channel, Executor tasks) {
+    SslHandler handler = current.newHandler(channel.alloc(), tasks);
     handler.setHandshakeTimeoutMillis(handshakeTimeout.toMillis());
+    channel.pipeline().addLast(handler);
     return handler;
   }
 
