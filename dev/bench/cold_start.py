@@ -14,18 +14,21 @@ import pathlib
 import resource
 import shutil
 import socket
+import ssl
 import statistics
 import time
 from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple
 
+import logins
 from durable import HISTORIES, ORDERS, REALM, arrivals
 from durable_load import PAYLOAD_BYTES
 from harness.cpu import cpu_seconds
 from harness.memory import resident_mebibytes
 from harness.mqtt_packets import connect, subscribe
 from harness.node import Node, run_command
-from harness.wire import CALL, INVOCATION, MSGPACK, PUBLISH, PUBLISHED, REGISTER, REGISTERED, RESULT, YIELD, RawSocket, Session
+from harness.wire import CALL, INVOCATION, MSGPACK, PUBLISH, PUBLISHED, REGISTER, REGISTERED, RESULT, SUBSCRIBE, SUBSCRIBED, YIELD, RawSocket, Session, WebSocket
 from mqtt_restart import ACCEPTED_AND_SUBSCRIBED, realm
 
 REALMS = json.dumps([{'uri': REALM, 'security_enabled': False, 'event_history': HISTORIES}])
@@ -33,14 +36,16 @@ BATCHES_PER_SECOND = 100
 SECONDS = 10
 LOGINS_PER_BATCH = 3
 DEVICES = LOGINS_PER_BATCH * BATCHES_PER_SECOND * SECONDS
+SUBSCRIPTIONS = 5
+CONCURRENT_LOGINS = 60
 PAYLOAD = ['x' * PAYLOAD_BYTES]
 PROCEDURE = 'com.example.echo'
 DEADLINE = 120
 
 
 class VariantNode(Node):
-    def __init__(self, variant: str, **settings: object) -> None:
-        super().__init__(None, None, realms=REALMS, **settings)
+    def __init__(self, variant: str, realms: str = REALMS, **settings: object) -> None:
+        super().__init__(None, None, realms=realms, **settings)
         tree, _, self.java_options = variant.partition(' ')
         self.command = pathlib.Path(tree, 'bin/starling')
 
@@ -141,6 +146,40 @@ class Fleet:
         return device_logins(node, self.secrets, LOGINS_PER_BATCH)
 
 
+def token_node(variant: str) -> Node:
+    return VariantNode(variant, logins.realms())
+
+
+def tls_node(variant: str, engine: str = 'jdk') -> Node:
+    return VariantNode(
+        variant, logins.realms(),
+        listeners__https__bind='127.0.0.1:0', listeners__https__tls__development_certificate='true', listeners__https__tls__engine=engine)
+
+
+def token_logins(node: Node, batch: int) -> Iterator[None]:
+    """Logs in and subscribes users in bursts, over TLS if the node offers it. They stay connected until the last step."""
+    has_tls = 'https' in node.ready['listeners']
+    tls = ssl.create_default_context(cafile=next(node.data.rglob('development.crt'))) if has_tls else None
+
+    def log_in(number: int) -> Any:
+        connection = WebSocket(node.address('https' if tls else 'http'), upgrade=False)
+        if tls:
+            connection.socket = tls.wrap_socket(connection.socket, server_hostname='localhost')
+        connection.upgrade(['wamp.2.json'])
+        user = f'user{number}'
+        session = Session.log_in(connection, 'realm1', user, 'oauth2', secret=logins.token(user))
+        connection.write(b''.join(connection.encode([SUBSCRIBE, session.next(), {}, f'bench.{user}.t{topic}']) for topic in range(SUBSCRIPTIONS)))
+        for _ in range(SUBSCRIPTIONS):
+            session.expect(SUBSCRIBED)
+        return session
+
+    with contextlib.ExitStack() as sessions, ThreadPoolExecutor(CONCURRENT_LOGINS) as users:
+        for first in itertools.count(0, CONCURRENT_LOGINS):
+            for session in users.map(log_in, range(first, first + CONCURRENT_LOGINS)):
+                sessions.enter_context(session)
+            yield from itertools.repeat(None, CONCURRENT_LOGINS // LOGINS_PER_BATCH)
+
+
 def compiler_seconds(node: Node) -> float:
     threads = pathlib.Path(f'/proc/{node.pid}/task').iterdir()
     nanoseconds = 0
@@ -173,7 +212,8 @@ def report(title: str, variants: Sequence[str], rounds: Sequence[Sequence[Usage]
 
 
 def main() -> None:
-    loads = {'idle': idle, 'calls': calls, 'durable': durable}
+    loads = {'idle': idle, 'calls': calls, 'durable': durable, 'tokens': token_logins, 'tls': token_logins, 'openssl': token_logins}
+    nodes: dict[str, Callable[[str], Node]] = {'tokens': token_node, 'tls': tls_node, 'openssl': lambda variant: tls_node(variant, 'openssl')}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument('variants', nargs='+', metavar='VARIANT')
     parser.add_argument('--load', action='append', choices=[*loads, 'logins'], help='runs only this load; may be repeated')
@@ -188,7 +228,7 @@ def main() -> None:
     with contextlib.ExitStack() as stack:
         for title in options.load or [*loads, 'logins']:
             fleet = Fleet(stack, options.variants[0]) if title == 'logins' else None
-            node, load = (fleet.node, fleet.logins) if fleet else (VariantNode, loads[title])
+            node, load = (fleet.node, fleet.logins) if fleet else (nodes.get(title, VariantNode), loads[title])
             report(title, options.variants, [measure(list(map(node, options.variants)), load, options.batch) for _ in range(options.rounds)])
 
 

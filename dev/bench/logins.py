@@ -35,7 +35,7 @@ def realms(**more: object) -> str:
     }])
 
 
-def _token(user: str) -> str:
+def token(user: str) -> str:
     claims = {'iss': ISSUER, 'aud': 'starling', 'sub': user, 'roles': ['user'], 'exp': int(time.time()) + LIFETIME_SECONDS}
     signed = '.'.join(_base64(json.dumps(part).encode()) for part in ({'alg': 'EdDSA', 'kid': 'bench'}, claims))
     return f'{signed}.{_base64(_key.sign(signed.encode()))}'
@@ -43,5 +43,5 @@ def _token(user: str) -> str:
 
 def write(file: pathlib.Path, users: Iterable[int]) -> pathlib.Path:
     """Writes the file for the generator's option `--logins`."""
-    file.write_text(''.join(f'user{number} {_token(f"user{number}")}\n' for number in users), encoding='utf-8')
+    file.write_text(''.join(f'user{number} {token(f"user{number}")}\n' for number in users), encoding='utf-8')
     return file
