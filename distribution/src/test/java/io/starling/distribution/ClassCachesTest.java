@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.starling.distribution.cache.ClassCaches;
 import io.starling.distribution.cache.ClassCaches.Kind;
+import io.starling.distribution.cache.ClassCaches.Training;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,8 @@ class ClassCachesTest {
 
   private void assertFailsWith(String message) {
     assertThatIOException()
-        .isThrownBy(() -> new ClassCaches(home).create(EnumSet.allOf(Kind.class), ""))
+        .isThrownBy(
+            () -> new ClassCaches(home).create(EnumSet.allOf(Kind.class), Training.QUICK, ""))
         .withMessage(message);
     assertThat(home.resolve("lib/node.aot")).hasContent("the old cache");
     assertThat(home.resolve("lib").toFile().list()).containsExactly("node.aot");

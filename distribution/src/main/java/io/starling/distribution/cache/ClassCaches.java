@@ -3,6 +3,7 @@ package io.starling.distribution.cache;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
+import io.starling.transport.tls.NativeCrypto;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -21,21 +22,23 @@ import java.util.Set;
 /**
  * The class caches of one installation. To create them, it runs a temporary node and a script of
  * typical commands. Each JVM records the classes that it loads, and writes its cache when it exits.
+ * The node also records method profiles, with which later nodes optimize their busy methods sooner.
  */
 public final class ClassCaches {
 
   /**
-   * Method profiles make a node compile more code in its first seconds, which costs more CPU time
-   * than it saves. Adapters are machine code, which the JVM would also run on a processor that
-   * lacks their instructions (JDK-8388703).
+   * Adapters are machine code, which the JVM would also run on a processor that lacks their
+   * instructions (JDK-8388703).
    */
-  private static final String CLASSES_ONLY =
-      "-XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTAdapterCaching";
+  private static final String PORTABLE = "-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching";
 
-  /** The training ends before the optimizing compiler pays off. */
+  /** Without the optimizing compiler, a JVM needs less CPU time, and collects no profiles. */
   private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1";
 
   private static final String COMMAND_OPTIONS = "-XX:+UseSerialGC";
+
+  private static final int QUICK_ROUNDS = 5;
+  private static final int FULL_ROUNDS = 200;
 
   /** Who uses a cache. */
   public enum Kind {
@@ -47,6 +50,14 @@ public final class ClassCaches {
     private String fileName() {
       return name().toLowerCase(Locale.ROOT) + ".aot";
     }
+  }
+
+  /** How much the node's cache learns. */
+  public enum Training {
+    /** A short load on one node. */
+    QUICK,
+    /** A long load on two nodes, for an installation that is started many times. */
+    FULL
   }
 
   private final Path home;
@@ -63,16 +74,18 @@ public final class ClassCaches {
    * @param nodeOptions JVM options with which the node's cache will be used
    * @return the files of the caches
    */
-  public List<Path> create(Set<Kind> kinds, String nodeOptions)
+  public List<Path> create(Set<Kind> kinds, Training training, String nodeOptions)
       throws IOException, InterruptedException {
     Path lib = home.resolve("lib");
     if (!Files.isWritable(lib)) {
       throw new AccessDeniedException(lib.toString());
     }
+    NativeCrypto.install(); // This JVM signs the tokens, and is the TLS client.
     try (Workspace workspace = new Workspace(home.resolve("bin/starling"))) {
       TrainingNode node =
           TrainingNode.start(workspace, nodeOptions + " " + recording(Kind.NODE, kinds));
       node.serveClients(COMMAND_OPTIONS + " " + recording(Kind.CLIENT, kinds));
+      train(node, training);
       node.stop();
 
       List<Path> files = new ArrayList<>();
@@ -84,10 +97,20 @@ public final class ClassCaches {
     }
   }
 
+  private static void train(TrainingNode node, Training training)
+      throws IOException, InterruptedException {
+    switch (training) {
+      case QUICK -> node.serveLoad(QUICK_ROUNDS, List.of(node));
+      case FULL -> {
+        TrainingNode peer = node.startPeer(SHORT_RUN);
+        node.serveLoad(FULL_ROUNDS, List.of(node, peer));
+        peer.stop();
+      }
+    }
+  }
+
   private static String recording(Kind kind, Set<Kind> wanted) {
-    return wanted.contains(kind)
-        ? SHORT_RUN + " " + CLASSES_ONLY + " -XX:AOTCacheOutput=" + kind.fileName()
-        : SHORT_RUN;
+    return wanted.contains(kind) ? PORTABLE + " -XX:AOTCacheOutput=" + kind.fileName() : SHORT_RUN;
   }
 
   /** A JVM exits normally even if it could not write its cache, for example on a full disk. */

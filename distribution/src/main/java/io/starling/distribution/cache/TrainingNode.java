@@ -30,27 +30,30 @@ final class TrainingNode {
   private static final String USER = "trainer";
   private static final int TIMEOUT_MILLIS = (int) Workspace.TIMEOUT.toMillis();
 
-  /** The cluster of one node also loads most classes of TLS. */
   private static final String CONFIGURATION =
       """
       listeners:
         http: {bind: '127.0.0.1:0'}
+        https: {bind: '127.0.0.1:0', tls: {development-certificate: true}}
         admin-http: {bind: '127.0.0.1:0'}
         raw-tcp: {bind: '127.0.0.1:0'}
         cluster: {bind: '127.0.0.1:0'}
         mqtt: {bind: '127.0.0.1:0', realm: realm1}
       cluster: {name: training, secret: {file: secret}}
-      limits: {hello-timeout: 5m}
+      limits: {hello-timeout: 5m, tls-handshake-timeout: 5m}
       realms:
         - uri: realm1
-          authmethods: [wampcra, password]
+          authmethods: [wampcra, password, oauth2]
+          oauth2_issuers: [<issuer>]
+          groups: [{name: guests}]
           users: [{username: trainer, password: 'SECRET'}]
           sources:
             - {usernames: [trainer], authmethod: wampcra}
             - {usernames: [trainer], authmethod: password}
+            - {usernames: all, authmethod: oauth2}
           grants:
             - permissions: [wamp.call, wamp.register, wamp.publish, wamp.subscribe]
-              roles: [trainer]
+              roles: [trainer, guests]
               resources: [{uri: '', match: prefix}]
           event_history: [{uri: training.durable, durable: true, size: 1MiB}]
       """;
@@ -72,16 +75,19 @@ final class TrainingNode {
   private final Workspace workspace;
   private final Workspace.Child node;
   private final String secret;
+  private final TrainingIssuer issuer;
   private final Map<String, List<String>> listeners;
 
   private TrainingNode(
       Workspace workspace,
       Workspace.Child node,
       String secret,
+      TrainingIssuer issuer,
       Map<String, List<String>> listeners) {
     this.workspace = workspace;
     this.node = node;
     this.secret = secret;
+    this.issuer = issuer;
     this.listeners = listeners;
   }
 
@@ -90,7 +96,10 @@ final class TrainingNode {
       throws IOException, InterruptedException {
     String secret = HexFormat.of().formatHex(RandomBytes.of(16));
     Files.writeString(workspace.file("secret"), secret);
-    Files.writeString(workspace.file("starling.yaml"), CONFIGURATION.replace("SECRET", secret));
+    TrainingIssuer issuer = new TrainingIssuer();
+    Files.writeString(
+        workspace.file("starling.yaml"),
+        CONFIGURATION.replace("SECRET", secret).replace("<issuer>", issuer.settings()));
     Path ready = workspace.file("ready.json");
     Workspace.Child node =
         workspace.start(
@@ -101,7 +110,41 @@ final class TrainingNode {
             "--data-dir=data",
             "--ready-file=" + ready);
     node.awaitFile(ready);
-    return new TrainingNode(workspace, node, secret, ReadyFile.read(ready));
+    return new TrainingNode(workspace, node, secret, issuer, ReadyFile.read(ready));
+  }
+
+  /** Starts a second node, and waits until it has joined this one. */
+  TrainingNode startPeer(String javaOptions) throws IOException, InterruptedException {
+    Path ready = workspace.file("peer.json");
+    Workspace.Child peer =
+        workspace.start(
+            "second training node",
+            javaOptions,
+            "start",
+            "--config=starling.yaml",
+            "--data-dir=peer",
+            "--set=node.name=training-peer",
+            "--set=cluster.wait=5m",
+            "--set=cluster.join=" + address("cluster"),
+            "--ready-file=" + ready);
+    peer.awaitFile(ready);
+    return new TrainingNode(workspace, peer, secret, issuer, ReadyFile.read(ready));
+  }
+
+  /**
+   * Serves rounds of logins, calls and events, with a callee and a subscriber on each of {@code
+   * nodes}.
+   */
+  void serveLoad(int rounds, List<TrainingNode> nodes) throws IOException, InterruptedException {
+    String secure = "wss://" + address("https") + "/ws";
+    List<String> urls = List.of(secure, "ws://" + address("http") + "/ws", secure, rawUrl());
+    try (TrainingLoad load = new TrainingLoad(issuer, urls)) {
+      load.run(rounds, nodes.stream().map(TrainingNode::rawUrl).toList());
+    }
+  }
+
+  private String rawUrl() {
+    return "rs://" + address("raw-tcp");
   }
 
   /** Runs the commands in one JVM with these options, then an MQTT device and a metrics scrape. */
@@ -109,7 +152,7 @@ final class TrainingNode {
     String commands =
         COMMANDS
             .replace("WEBSOCKET", "--url ws://" + address("http") + "/ws")
-            .replace("RAW", "--url rs://" + address("raw-tcp"))
+            .replace("RAW", "--url " + rawUrl())
             .replace("LOGIN", "--authid " + USER + " --secret-file secret --timeout 5m")
             .replace("ADMINISTRATOR", "--data-dir data --timeout 5m");
     Workspace.Child script = workspace.start("training client", javaOptions, "-");

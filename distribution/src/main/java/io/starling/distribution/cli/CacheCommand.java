@@ -5,6 +5,7 @@ import io.starling.cli.ExitCode;
 import io.starling.cli.Terminal;
 import io.starling.distribution.cache.ClassCaches;
 import io.starling.distribution.cache.ClassCaches.Kind;
+import io.starling.distribution.cache.ClassCaches.Training;
 import io.starling.kit.CodeLocation;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -30,6 +31,13 @@ final class CacheCommand implements Callable<Integer> {
   private boolean nodeOnly;
 
   @Option(
+      names = "--full",
+      description =
+          "Trains for a few minutes, with two nodes. New nodes then need less CPU time for their"
+              + " first clients.")
+  private boolean full;
+
+  @Option(
       names = "--node-options",
       paramLabel = "OPTIONS",
       description =
@@ -45,8 +53,9 @@ final class CacheCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     Path home = CodeLocation.of(CacheCommand.class).resolve("../..").normalize();
     Set<Kind> kinds = nodeOnly ? EnumSet.of(Kind.NODE) : EnumSet.allOf(Kind.class);
+    Training training = full ? Training.FULL : Training.QUICK;
     try {
-      for (Path cache : new ClassCaches(home).create(kinds, nodeOptions)) {
+      for (Path cache : new ClassCaches(home).create(kinds, training, nodeOptions)) {
         terminal.print("Created " + cache);
       }
       return ExitCode.DONE;
