@@ -59,13 +59,7 @@ class StarlingProcessIT {
       assertThat(ada.history("shop.sold", 10).join().events()).hasSize(1);
 
       ada.register("shop.export", _ -> "exported").join();
-      assertThat(
-              ada.tasks()
-                  .start("shop.export")
-                  .join()
-                  .as(String.class, String.class)
-                  .result()
-                  .join())
+      assertThat(ada.tasks().start("shop.export").join().result().join().value())
           .isEqualTo("exported");
       assertThat(node.run("task", "list", "shop")).contains("shop.export");
       assertThat(runningNodes()).hasSize(1);
