@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * took: a node that serves clients needs its processors for them. It does not rest over what it has
  * missed while it was away.
  *
- * <p>In a large cluster, a node reports a write only to its author, as long as all members are
+ * <p>In a large cluster, a node reports a write only to its author, as long as that author is
  * linked. The other nodes learn its clock from the periodic comparison.
  */
 final class Replication implements Plane<DurableMessage> {
@@ -82,6 +82,11 @@ final class Replication implements Plane<DurableMessage> {
     Partner(Clock own) {
       this.told = own;
       this.offered = own;
+    }
+
+    /** Returns whether it has an author's writes, or was told that this node has them. */
+    boolean knowsOf(Actor author, long head) {
+      return told.head(author) >= head || (clock != null && clock.head(author) >= head);
     }
   }
 
@@ -384,25 +389,26 @@ final class Replication implements Plane<DurableMessage> {
   }
 
   /**
-   * Selects the nodes that need this node's clock before the next comparison. While a member is
-   * missing, any node can be the only one that has its last writes. Otherwise each author announces
-   * its writes to the nodes that have not confirmed them. All nodes must also learn who has the
-   * agreed writes, because they accept changes only from {@linkplain #isCurrent those nodes}.
+   * Selects the nodes that need this node's clock before the next comparison. Each author announces
+   * its writes to the nodes that have not confirmed them. All nodes do that for a missing member,
+   * because any of them can be the only one that has its last writes. All nodes must also learn who
+   * has the agreed writes, because they accept changes only from {@linkplain #isCurrent those
+   * nodes}.
    */
   private Predicate<Partner> needsClock(Clock kept) {
-    if (RemoteRoutes.isSmallCluster(partners.size())
-        || !partners.keySet().containsAll(replica.others())) {
+    if (RemoteRoutes.isSmallCluster(partners.size())) {
       return partner -> !partner.told.covers(kept);
     }
     Clock agreed = kept.meet(replica.agreed());
+    boolean isWhole = partners.keySet().containsAll(replica.others());
+    List<Actor> authors =
+        kept.actors().stream()
+            .filter(actor -> isWhole ? actor.equals(self) : !partners.containsKey(actor.node()))
+            .toList();
     return partner ->
-        !(hasOwnWrites(partner.told, kept) || hasOwnWrites(partner.clock, kept))
+        !authors.stream().allMatch(author -> partner.knowsOf(author, kept.head(author)))
             || !partner.told.covers(agreed)
             || !partner.told.covers(kept.meet(partner.announced));
-  }
-
-  private boolean hasOwnWrites(@Nullable Clock clock, Clock kept) {
-    return clock != null && clock.head(self) >= kept.head(self);
   }
 
   /** What is due later was perhaps asked for while something else was due before. */

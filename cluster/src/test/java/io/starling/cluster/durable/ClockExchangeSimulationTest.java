@@ -41,6 +41,20 @@ class ClockExchangeSimulationTest {
 
   @Test
   void aWriteCostsAFewMessagesPerNode() {
+    assertThat(messagesPerWriteAndNode()).isLessThanOrEqualTo(5);
+  }
+
+  @Test
+  void aWriteCostsNoMoreWhileAMemberIsDown() {
+    write(NODES - 1);
+    simulation.run(Duration.ofSeconds(1));
+    nodes.getLast().end(End.KILLED);
+    simulation.run(Duration.ofSeconds(9));
+
+    assertThat(messagesPerWriteAndNode()).isLessThanOrEqualTo(5);
+  }
+
+  private long messagesPerWriteAndNode() {
     Traffic traffic = simulation.network().traffic();
     traffic.reset();
     simulation.run(Duration.ofSeconds(20));
@@ -49,7 +63,7 @@ class ClockExchangeSimulationTest {
     traffic.reset();
     writeEverySecond(20);
 
-    assertThat((traffic.messages() - idle) / 20 / NODES).isLessThanOrEqualTo(5);
+    return (traffic.messages() - idle) / 20 / NODES;
   }
 
   @Test
