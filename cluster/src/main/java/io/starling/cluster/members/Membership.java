@@ -5,6 +5,7 @@ import io.starling.cluster.members.MemberMessage.Compared;
 import io.starling.cluster.members.MemberMessage.Told;
 import io.starling.cluster.plane.Effects;
 import io.starling.cluster.plane.Plane;
+import io.starling.router.port.RemoteRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +44,9 @@ public final class Membership implements Plane<MemberMessage> {
 
   /** How often a node compares its table with that of one other. */
   private static final long COMPARISON = Duration.ofSeconds(5).toNanos();
+
+  /** How many comparisons in a row a node may skip. */
+  private static final int SKIPPED_MAX = 3;
 
   /**
    * A starting node fetches the table over this many links. On later ones, it would be the same.
@@ -85,6 +89,7 @@ public final class Membership implements Plane<MemberMessage> {
   private @Nullable Life twin;
   private boolean isOwnNews = true;
   private long nextComparison;
+  private int skipped;
 
   /**
    * Makes the membership of a node that starts.
@@ -190,13 +195,25 @@ public final class Membership implements Plane<MemberMessage> {
     roundWhenDue(now, out);
     if (nextComparison - now <= 0) {
       nextComparison = now + COMPARISON / 2 + random.nextLong(COMPARISON);
-      if (!linked.isEmpty()) {
-        List<UUID> all = new ArrayList<>(linked);
-        out.send(all.get(random.nextInt(all.size())), new Compared(table.hash()));
-      }
+      compare(now, out);
     }
     out.wake(nextComparison);
     patience.values().forEach(out::wake);
+  }
+
+  /**
+   * Tables differ while records are on their way, and each difference costs a whole table. A large
+   * cluster therefore skips a few comparisons while records change.
+   */
+  private void compare(long now, Effects<MemberMessage> out) {
+    boolean isChanging = nextRound != null && now - nextRound < COMPARISON / 2;
+    if (isChanging && !RemoteRoutes.isSmallCluster(linked.size()) && skipped < SKIPPED_MAX) {
+      skipped++;
+    } else if (!linked.isEmpty()) {
+      skipped = 0;
+      List<UUID> all = new ArrayList<>(linked);
+      out.send(all.get(random.nextInt(all.size())), new Compared(table.hash()));
+    }
   }
 
   private void miss(UUID node, boolean isMissing) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class MembershipTest implements Effects<MemberMessage> {
       new Membership(record(1, 1, 1, 0), MemberTable.EMPTY, new SplittableRandom(1));
   private final List<UUID> informed = new ArrayList<>();
   private final List<Member> sentToOrigin = new ArrayList<>();
+  private int comparisons;
   private long now;
 
   @BeforeEach
@@ -91,6 +93,21 @@ class MembershipTest implements Effects<MemberMessage> {
     assertThat(joining.up()).contains(dead.id());
   }
 
+  @Test
+  void tablesAreComparedLessOftenWhileRecordsChange() {
+    assertThat(comparisonsInAMinute(second -> record(0, 1, 2 + second, 0))).isBetween(2, 4);
+    assertThat(comparisonsInAMinute(_ -> record(0, 1, 1, 0))).isGreaterThan(8);
+  }
+
+  private int comparisonsInAMinute(IntFunction<Member> recordOfSecond) {
+    comparisons = 0;
+    for (int second = 0; second < 60; second++) {
+      receive(recordOfSecond.apply(second));
+      relay.woken(now, this);
+    }
+    return comparisons;
+  }
+
   /** Returns the nodes that the record is relayed to. */
   private List<UUID> receive(Member record) {
     informed.clear();
@@ -102,6 +119,7 @@ class MembershipTest implements Effects<MemberMessage> {
 
   @Override
   public void send(UUID node, MemberMessage message) {
+    comparisons += message instanceof MemberMessage.Compared ? 1 : 0;
     if (message instanceof Told(MemberTable table, _) && table.get(ORIGIN) != null) {
       informed.add(node);
     }
