@@ -26,6 +26,9 @@ final class ReplicaWatermarks {
   /** The interval between snapshots. */
   private static final long STEP = 1_000;
 
+  /** Longer than a rolling restart of most clusters. */
+  private static final long LONG_SERIES = 30 * 60_000;
+
   private static final long NEVER = Long.MIN_VALUE;
 
   /** The latest numbers that other nodes have reported, by sequence. */
@@ -39,6 +42,11 @@ final class ReplicaWatermarks {
 
   private long outageStart;
   private long outageEnd = NEVER;
+
+  /** When a member last went missing from a whole cluster. */
+  private long absenceStart;
+
+  private boolean wasWhole;
 
   /** While this is set, members are missing only because the node has yet to find them. */
   private boolean isStarting = true;
@@ -63,12 +71,14 @@ final class ReplicaWatermarks {
   /** Takes whether all members are reachable. Call it before each write, and once a second. */
   synchronized void update(long now, boolean isWhole) {
     if (!isWhole) {
+      absenceStart = isInOutage(now) && !wasWhole ? absenceStart : now;
       outageStart = isInOutage(now) ? outageStart : now;
       outageEnd = now;
     } else if (isStarting) {
       outageEnd = NEVER;
       isStarting = false;
     }
+    wasWhole = isWhole;
     if (!isInOutage(now)) {
       base = usual(now);
       heard.clear();
@@ -85,9 +95,13 @@ final class ReplicaWatermarks {
     return unixMillis <= outageEnd + MARGIN;
   }
 
-  /** Returns how long the current outage has lasted. Valid only while {@link #isInOutage}. */
+  /**
+   * Returns how long a member has been missing. Absences in quick succession count separately,
+   * unless they continue for long, as in a crash loop. Valid only while {@link #isInOutage}.
+   */
   synchronized long outageMillis() {
-    return outageEnd - outageStart;
+    long series = outageEnd - outageStart;
+    return series >= LONG_SERIES ? series : outageEnd - absenceStart;
   }
 
   /** Returns the position that an event of this time stores; null for none. */

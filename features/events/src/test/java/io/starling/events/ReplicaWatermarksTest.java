@@ -84,6 +84,20 @@ class ReplicaWatermarksTest {
   }
 
   @Test
+  void restartsInQuickSuccessionAddUpOnlyAfterHalfAnHour() {
+    pass(1, true);
+    for (int restart = 0; restart < 90; restart++) {
+      pass(18, false);
+      pass(2, true);
+      assertThat(watermarks.outageMillis()).isLessThan(20_000);
+    }
+
+    pass(18, false);
+
+    assertThat(watermarks.outageMillis()).isGreaterThan(30 * 60_000);
+  }
+
+  @Test
   void restartsDoNotAddUpToALongOutage() {
     ReplicaWatermarks restarting = new ReplicaWatermarks();
     for (int restart = 0; restart < 2; restart++) {
