@@ -37,6 +37,11 @@ public record ClusterMember(
     return "starling cluster forget " + (isAmbiguous ? id : name);
   }
 
+  /** Returns this member as one that misses no link. */
+  public ClusterMember withAllLinks() {
+    return new ClusterMember(name, id, address, self, up, replaced, startedMillis, List.of());
+  }
+
   /** Returns this member as one that is down. */
   public ClusterMember asDown(boolean isReplaced) {
     return new ClusterMember(name, id, address, self, false, isReplaced, startedMillis, List.of());

@@ -38,9 +38,16 @@ final class DataMonitor {
   private static final Duration ROUTINE = Duration.ofMinutes(1);
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(15);
 
-  /** A change of this starts a check. */
+  /** A report's size grows with the square of the members, so a large cluster collects fewer. */
+  private static final Duration PAUSE_MIN_PER_MEMBER = Duration.ofMillis(250);
+
+  /** A change of this starts a check. The links between other members do not affect a report. */
   private record View(
-      List<ClusterMember> members, List<ClusterMember> missing, boolean allowsRepair) {}
+      List<ClusterMember> members, List<ClusterMember> missing, boolean allowsRepair) {
+    View {
+      members = members.stream().map(it -> it.self() ? it : it.withAllLinks()).toList();
+    }
+  }
 
   private final ClusterNode cluster;
   private final ClusterData data;
@@ -122,6 +129,8 @@ final class DataMonitor {
       if (isReady && !isSmall(now) && !isLongestRunning(now)) {
         view = null;
         alarms.show(DataReport.EMPTY);
+      } else if (isTooSoon(now)) {
+        return;
       } else if (!now.equals(view)) {
         pause = TICK;
         check(now);
@@ -154,6 +163,12 @@ final class DataMonitor {
     } else if (hadContact || cluster.members().size() == 1) {
       mayBeCutOff = cluster.mayHaveOthers();
     }
+  }
+
+  private boolean isTooSoon(View now) {
+    Duration least =
+        Collections.min(List.of(PAUSE_MIN_PER_MEMBER.multipliedBy(now.members.size()), PAUSE_MAX));
+    return isReady && !isSmall(now) && System.nanoTime() - checkedNanos < least.toNanos();
   }
 
   private boolean isDue(View now) {
