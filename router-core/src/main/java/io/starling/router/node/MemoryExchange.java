@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  *                                  <----------  what was forgotten, and the topic to go on with
  * </pre>
  *
- * <p>One node is asked after the other, so what several have comes once.
+ * <p>All nodes get the first question at once. Events are fetched from one node after the other, so
+ * what several have comes once.
  *
  * <p>A node that was offline while a realm was deleted and created again holds the old realm's
  * events until its store catches up. So the question names the realm's incarnation, and a node with
@@ -54,8 +56,8 @@ final class MemoryExchange {
   /** How many nodes of a large cluster are asked about a newly opened realm. */
   private static final int SOURCES = 4;
 
-  /** Something to be asked of a node: about one realm, or with null about all. */
-  private record Task(RemoteNode node, @Nullable Uri realm, Consumer<Boolean> then) {}
+  /** The realms to fetch from a node. They are selected when the task has its turn. */
+  private record Task(RemoteNode node, Supplier<List<Uri>> realms, Consumer<Boolean> then) {}
 
   private final Loop loop;
   private final NodeRequests requests;
@@ -82,7 +84,18 @@ final class MemoryExchange {
    * @param then is told whether the node has answered
    */
   void meet(RemoteNode node, Consumer<Boolean> then) {
-    add(new Task(node, null, then));
+    requests.ask(
+        List.of(node),
+        new RetainedSums(),
+        replies -> {
+          Reply<RetainedSums.All> reply = replies.getFirst();
+          RetainedSums.All sums = reply.result();
+          if (reply.isSilent()) {
+            then.accept(false);
+          } else {
+            add(new Task(node, () -> others(sums), then));
+          }
+        });
   }
 
   /**
@@ -96,7 +109,7 @@ final class MemoryExchange {
     others.stream()
         .sorted(Comparator.comparingInt(node -> Math.floorMod(node.tag() - own, RemoteRoutes.TAGS)))
         .limit(RemoteRoutes.isSmallCluster(others.size()) ? others.size() : SOURCES)
-        .forEach(node -> add(new Task(node, realm, done -> {})));
+        .forEach(node -> add(new Task(node, () -> List.of(realm), done -> {})));
   }
 
   private void add(Task task) {
@@ -107,21 +120,7 @@ final class MemoryExchange {
   }
 
   private void begin(Task task) {
-    if (task.realm != null) {
-      takeOver(task, List.of(task.realm).iterator());
-      return;
-    }
-    requests.ask(
-        List.of(task.node),
-        new RetainedSums(),
-        replies -> {
-          Reply<RetainedSums.All> reply = replies.getFirst();
-          if (reply.isSilent()) {
-            end(task, false);
-          } else {
-            takeOver(task, others(reply.result()).iterator());
-          }
-        });
+    takeOver(task, task.realms.get().iterator());
   }
 
   /** Returns the realms in which this node lacks something; an older node has nothing to tell. */
