@@ -274,6 +274,7 @@
         <configuration>
           <!-- Only the simulation uses these directly. The scope "test" would remove them from the package. -->
           <ignoredUsedUndeclaredDependencies>
+            <ignored>io.starling:starling-cluster</ignored>
             <ignored>io.netty:netty-buffer</ignored>
             <ignored>io.netty:netty-common</ignored>
             <ignored>io.netty:netty-handler</ignored>
