@@ -83,6 +83,7 @@ final class SimulatedChannel extends AbstractChannel {
     SimulatedChannel accepted = listener.accept();
     accepted.attach(remote, this);
     attach(simulation.network.ephemeralAddress(), accepted);
+    simulation.connectionWatcher.connected(this, process.name(), listener.process().name());
     promise.trySuccess();
     pipeline().fireChannelActive();
   }

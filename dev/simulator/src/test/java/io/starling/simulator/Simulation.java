@@ -76,6 +76,7 @@ public final class Simulation {
 
   private final SimulatedProcess test = newProcess("test");
 
+  ConnectionWatcher connectionWatcher = (_, _, _) -> {};
   private volatile Thread carrier;
   private SimulatedProcess running;
   private long now;
@@ -220,6 +221,11 @@ public final class Simulation {
   public void watchLog(Level level, Consumer<String> watcher) {
     watchedLevel = level;
     logWatcher = watcher;
+  }
+
+  /** Passes all later connections to a watcher. */
+  public void watchConnections(ConnectionWatcher watcher) {
+    connectionWatcher = watcher;
   }
 
   boolean isWatched(Level level) {
