@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestInput {
 
+  /** An empty flag means true, but a script's unset variable must not delete anything. */
+  private static final Set<String> DESTRUCTIVE_FLAGS = Set.of("force", "prune");
+
   /** What HTTP libraries send, with any content type, when they have nothing to send. */
   private static final Set<String> EMPTY_BODIES = Set.of("", "{}", "[]", "null", "\"\"");
 
@@ -91,9 +94,8 @@ final class RequestInput {
   private List<Object> takeAll(Argument argument) {
     List<Object> values = new ArrayList<>();
     List<String> texts = query.remove(argument.name());
-    if (argument.kind() == Argument.Kind.FLAG
+    if (DESTRUCTIVE_FLAGS.contains(argument.name())
         && request.emptyParameters().contains(argument.name())) {
-      // A script's unset variable must not mean true.
       problems.add("'" + argument.name() + "' is empty, but must be true or false");
     } else if (texts != null && argument.kind() == Argument.Kind.ARRAY) {
       values.add(texts);
