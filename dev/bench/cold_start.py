@@ -24,11 +24,26 @@ from typing import Any, NamedTuple
 import logins
 from durable import HISTORIES, ORDERS, REALM, arrivals
 from durable_load import PAYLOAD_BYTES
-from harness.cpu import cpu_seconds
+from harness.cpu import compiler_seconds, cpu_seconds
 from harness.memory import resident_mebibytes
 from harness.mqtt_packets import connect, subscribe
 from harness.node import Node, run_command
-from harness.wire import CALL, INVOCATION, MSGPACK, PUBLISH, PUBLISHED, REGISTER, REGISTERED, RESULT, SUBSCRIBE, SUBSCRIBED, YIELD, RawSocket, Session, WebSocket
+from harness.wire import (
+    CALL,
+    INVOCATION,
+    MSGPACK,
+    PUBLISH,
+    PUBLISHED,
+    REGISTER,
+    REGISTERED,
+    RESULT,
+    SUBSCRIBE,
+    SUBSCRIBED,
+    YIELD,
+    RawSocket,
+    Session,
+    WebSocket,
+)
 from mqtt_restart import ACCEPTED_AND_SUBSCRIBED, realm
 
 REALMS = json.dumps([{'uri': REALM, 'security_enabled': False, 'event_history': HISTORIES}])
@@ -180,16 +195,6 @@ def token_logins(node: Node, batch: int) -> Iterator[None]:
             yield from itertools.repeat(None, CONCURRENT_LOGINS // LOGINS_PER_BATCH)
 
 
-def compiler_seconds(node: Node) -> float:
-    threads = pathlib.Path(f'/proc/{node.pid}/task').iterdir()
-    nanoseconds = 0
-    for thread in threads:
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
-            if 'CompilerThre' in (thread / 'comm').read_text(encoding='utf-8'):
-                nanoseconds += int((thread / 'schedstat').read_text(encoding='utf-8').split()[0])
-    return nanoseconds / 1e9
-
-
 def measure(nodes: Sequence[Node], load: Callable[[Node, int], Iterator[None]], batch: int) -> list[Usage]:
     with contextlib.ExitStack() as stack:
         starts = [cpu_seconds([stack.enter_context(node).pid]) for node in nodes]
@@ -200,7 +205,7 @@ def measure(nodes: Sequence[Node], load: Callable[[Node, int], Iterator[None]], 
             for each in loads:
                 next(each)
         return [
-            Usage(start, cpu_seconds([node.pid]) - start, compiler_seconds(node), resident_mebibytes(node.pid))
+            Usage(start, cpu_seconds([node.pid]) - start, compiler_seconds([node.pid]), resident_mebibytes(node.pid))
             for node, start in zip(nodes, starts, strict=True)]
 
 
