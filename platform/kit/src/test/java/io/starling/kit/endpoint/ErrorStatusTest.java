@@ -21,6 +21,9 @@ class ErrorStatusTest {
     "starling.error.limit_exceeded, 429, 429",
     "starling.error.storage_failed, 503, 500",
     "starling.error.no_such_user, 404, 500",
+    "starling.error.not_found, 404, 500",
+    "starling.error.no_kafka, 404, 500",
+    "starling.error.conflict, 409, 500",
     "com.shop.error.timeout, 504, 500",
     "com.shop.error.sold_out, 500, 500"
   })
