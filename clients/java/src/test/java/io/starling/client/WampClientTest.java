@@ -39,6 +39,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -135,6 +136,22 @@ class WampClientTest {
       client.cancel(false);
 
       peer.awaitClosed();
+    }
+  }
+
+  @Test
+  void orTimeoutEndsTheFirstAttempts() throws Exception {
+    CompletableFuture<WampClient> client =
+        WampClient.connect(
+            config().retryFirstConnection().connectTimeout(Duration.ofHours(1)).build());
+    router.accept().drop();
+    try (FakeRouter.Peer retry = router.accept()) {
+      retry.expect(MessageType.HELLO);
+
+      assertThatThrownBy(client.orTimeout(0, SECONDS)::join)
+          .hasCauseInstanceOf(TimeoutException.class);
+
+      retry.awaitClosed();
     }
   }
 
