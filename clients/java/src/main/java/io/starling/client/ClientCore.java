@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -108,8 +109,9 @@ final class ClientCore implements Link.Owner, Mailbox.Owner {
     this.random = random;
     this.mailbox = new Mailbox(loop, config.limits().requestsWaiting(), this);
     this.offline = new OfflineQueue(loop, dispatcher, config.limits().requestsWaiting());
-    this.news = new SessionNews(config.listener(), dispatcher.lane());
-    this.monitor = new ConnectionMonitor(config, LoggerFactory.getLogger(WampClient.class));
+    Logger log = LoggerFactory.getLogger(WampClient.class);
+    this.news = new SessionNews(config.listener(), dispatcher.lane(), log);
+    this.monitor = new ConnectionMonitor(config, log);
     this.deliveries = new Deliveries(this, subscriptions, registrations, news, config.limits());
     this.verbs = new Verbs(this, subscriptions, registrations);
     IntFunction<Optional<Duration>> delays = attempt -> config.reconnect().delay(attempt, random);

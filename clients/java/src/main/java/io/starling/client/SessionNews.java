@@ -3,19 +3,22 @@ package io.starling.client;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
 
 /** Tells the user's listener what happens, one thing at a time, in order, on the executor. */
 final class SessionNews {
 
   private final SessionListener listener;
   private final Lane lane;
+  private final Logger log;
 
   /** Parts of the client itself, which hear on the home loop, and before the user. */
   final Set<SessionListener> internal = ConcurrentHashMap.newKeySet();
 
-  SessionNews(SessionListener listener, Lane lane) {
+  SessionNews(SessionListener listener, Lane lane, Logger log) {
     this.listener = listener;
     this.lane = lane;
+    this.log = log;
   }
 
   void joined(SessionInfo session) {
@@ -50,11 +53,13 @@ final class SessionNews {
   }
 
   void subscriptionEnded(Subscription subscription, String reason) {
+    log.warn("the subscription to {} has ended: {}", subscription.topic(), reason);
     internal.forEach(part -> part.subscriptionEnded(subscription, reason));
     lane.add(() -> listener.subscriptionEnded(subscription, reason));
   }
 
   void registrationEnded(Registration registration, String reason) {
+    log.warn("the registration of {} has ended: {}", registration.procedure(), reason);
     lane.add(() -> listener.registrationEnded(registration, reason));
   }
 

@@ -139,6 +139,23 @@ class ConnectionStateTest extends ClientCoreFixture {
         .containsExactly(Level.WARN, Level.INFO, Level.WARN, Level.ERROR);
   }
 
+  @Test
+  void revocationsAreLogged() {
+    Queue<SubstituteLoggingEvent> lines = new ArrayDeque<>();
+    SessionNews news =
+        new SessionNews(
+            config.build().listener(),
+            new Dispatcher(Runnable::run, 1).lane(),
+            new SubstituteLogger("client", lines, false));
+    ClientCore core = joined();
+
+    news.registrationEnded(register(core, 1, invocation -> 1), "no grant");
+    news.subscriptionEnded(subscribe(core, "com.t", 2, event -> {}), "no grant");
+
+    assertThat(lines.remove().getArgumentArray()).containsExactly("com.p", "no grant");
+    assertThat(lines.remove().getArgumentArray()).containsExactly("com.t", "no grant");
+  }
+
   /** Loses the latest connection and waits for the next attempt, a number of times. */
   private void loseConnections(int count) {
     for (int i = 0; i < count; i++) {
