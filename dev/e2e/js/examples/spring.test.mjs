@@ -84,10 +84,11 @@ async function startService({ folder, start }, node, options = '') {
   const [secret] = read(folder, 'dev/passwords.yaml').match(/sds_[\w-]+/)
   const terminal = start(`trap : TERM; APP_URL='${node.url}, ${node.url}' APP_PASSWORD=${secret} java -XX:TieredStopAtLevel=1 \
     -jar service/target/service.jar --server.address=127.0.0.1 --server.port=${port} ${options}; echo "exited with $?"`)
-  const health = () => fetch(`http://127.0.0.1:${port}/actuator/health`).then(response => response.json(), () => ({}))
+  const health = group => fetch(`http://127.0.0.1:${port}/actuator/health${group}`).then(response => response.json(), () => ({}))
   return {
     terminal,
-    becomes: status => eventually(async () => (await health()).status === status, () => `not ${status}:\n${terminal.output}`),
+    becomes: (status, group = '') =>
+      eventually(async () => (await health(group)).status === status, () => `health${group} is not ${status}:\n${terminal.output}`),
   }
 }
 
@@ -152,9 +153,17 @@ test('the service waits for its node, reports an outage, and exits when its logi
   await worker.terminal.expect('The service is ready.')
   node.goOffline()
   await web.becomes('DOWN')
+  await web.becomes('DOWN', '/readiness')
+  await web.becomes('UP', '/liveness')
   node.goOnline()
   await web.becomes('UP')
   assert.doesNotMatch(worker.terminal.output, /exited with/)
+
+  project.edit('realm.yaml', 'wamp.register, ', '')
+  await node.run('apply', join(project.folder, 'realm.yaml'), '--prune')
+  await web.terminal.expect('the registration of app.post has ended')
+  await web.becomes('DOWN', '/liveness')
+  await web.becomes('DOWN')
 
   await node.run('user', 'delete', 'app', 'service')
   for (const { terminal } of [web, worker]) await terminal.expect('exited with 1')

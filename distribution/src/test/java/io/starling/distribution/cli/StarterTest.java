@@ -70,7 +70,7 @@ class StarterTest {
     Path sources = home.resolve("starter/java/service/src/main/java/app");
     String page = Files.readString(Path.of("../docs/java-client.md"));
 
-    for (String name : List.of("Application.java", "ClientLifecycle.java")) {
+    for (String name : List.of("Application.java", "ClientLifecycle.java", "Liveness.java")) {
       String source = Files.readString(sources.resolve(name));
       assertThat(page).contains(source.substring(source.indexOf("\n@")));
     }

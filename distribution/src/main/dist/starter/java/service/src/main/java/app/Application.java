@@ -25,11 +25,14 @@ public class Application {
 
   @Bean
   WampClient client(
-      @Value("${app.url}") List<String> urls, @Value("${app.password}") String secret) {
+      @Value("${app.url}") List<String> urls,
+      @Value("${app.password}") String secret,
+      Liveness liveness) {
     ClientConfig config =
         ClientConfig.recommended(urls, "app")
             .authentication(Authentication.password("service", secret))
             .retryFirstConnection()
+            .listener(liveness)
             .build();
     return WampClient.connect(config).join();
   }
