@@ -66,7 +66,7 @@ public final class ObjectDocuments {
 
   /** Reads a new group. */
   public Group group(Map<String, ?> document) {
-    return read(document, RealmDocuments.Reading::group);
+    return read(document, RealmReading::group);
   }
 
   /** Reads what shall change of a group; its name cannot. */
@@ -108,8 +108,7 @@ public final class ObjectDocuments {
 
   /** Reads sources, one for each user of the document. */
   public List<Source> sources(Map<String, ?> document) {
-    List<Source> sources =
-        read(document, section -> RealmDocuments.Reading.sources(section, names()));
+    List<Source> sources = read(document, section -> RealmReading.sources(section, names()));
     IneffectiveLogins.ofSources(realm.definition(), realm.effectiveMethods(), sources)
         .forEach(warning -> remarks.accept(new DocumentProblem("", warning)));
     return sources;

@@ -35,8 +35,7 @@ public final class StoredObjects {
    */
   public static RealmDefinition definition(Map<String, Object> form, RealmSettings routing) {
     return read(
-        form,
-        section -> RealmDocuments.Reading.definition(RoutingKeys.bind(section), section, routing));
+        form, section -> RealmReading.definition(RoutingKeys.bind(section), section, routing));
   }
 
   /** Reads a user of a realm. */
@@ -56,7 +55,7 @@ public final class StoredObjects {
 
   /** Reads a group. */
   public static Group group(Map<String, Object> form) {
-    return read(form, RealmDocuments.Reading::group);
+    return read(form, RealmReading::group);
   }
 
   /** Reads a grant. */
@@ -66,7 +65,7 @@ public final class StoredObjects {
 
   /** Reads a source. */
   public static Source source(Map<String, Object> form) {
-    return read(form, section -> RealmDocuments.Reading.sources(section, ANY).getFirst());
+    return read(form, section -> RealmReading.sources(section, ANY).getFirst());
   }
 
   private static <T> T read(Map<String, Object> form, Function<Location, @Nullable T> reader) {
