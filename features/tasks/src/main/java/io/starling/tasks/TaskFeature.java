@@ -47,7 +47,7 @@ final class TaskFeature implements Feature {
 
   @Override
   public Explainer explainer() {
-    return new OwnerExplainer(new TaskAdministration(storage));
+    return new OwnerExplainer(new TaskAdministration(storage)::ask);
   }
 
   @Override
