@@ -33,6 +33,14 @@ final class Pruning {
     if (!isOn && (keepsUsers || !groupPrefixes.isEmpty())) {
       throw AdminException.invalid("keep_users and keep_groups work only together with prune");
     }
+    for (String prefix : groupPrefixes) {
+      if (prefix.contains("*") || prefix.contains(",")) {
+        throw AdminException.invalid(
+            "keep_groups: '"
+                + prefix
+                + "' is not a prefix; give each prefix separately, and without *");
+      }
+    }
     listedUsers = names(document.get("users"), "username");
     listedGroups = names(document.get("groups"), "name");
   }

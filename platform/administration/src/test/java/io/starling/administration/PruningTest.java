@@ -129,6 +129,14 @@ class PruningTest {
         .contains("only together with prune");
   }
 
+  @Test
+  void aPatternOrListIsRefusedAsAPrefix() {
+    for (String prefix : List.of("team-*", "team-,club-")) {
+      Map<String, Object> options = Map.of("prune", true, "keep_groups", List.of(prefix));
+      assertThat(call("realm.apply", options, file).answer().toString()).contains("not a prefix");
+    }
+  }
+
   private void add(String key, Object value) {
     changes(call("realm.apply", Map.of(), Map.of("uri", "app", key, value)));
   }
