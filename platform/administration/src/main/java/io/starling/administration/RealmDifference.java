@@ -278,6 +278,30 @@ final class RealmDifference {
     return names;
   }
 
+  /** Returns the listed users who already have a password, and gain a group or their own grant. */
+  Set<String> promotedUsers() {
+    if (present == null) {
+      return Set.of();
+    }
+    Set<Grant> existing = new HashSet<>(present.rules().grants());
+    Set<Role> granted =
+        wanted.grants().stream()
+            .filter(grant -> !existing.contains(grant))
+            .map(Grant::role)
+            .collect(Collectors.toSet());
+    Set<String> names = new HashSet<>();
+    for (User user : wanted.users()) {
+      User stored = present.user(user.username());
+      if (stored != null
+          && !stored.passwords().isEmpty()
+          && (!stored.groups().containsAll(user.groups())
+              || granted.contains(new Role.OfUser(user.username())))) {
+        names.add(user.username());
+      }
+    }
+    return names;
+  }
+
   /** Call this before {@link #apply}, which ends the memberships. */
   Set<String> removedGroupsOfKeptUsers() {
     Set<String> groups = new TreeSet<>();

@@ -23,6 +23,7 @@ import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
 import io.starling.security.password.KnownPasswords;
 import io.starling.security.password.MadePasswords;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
@@ -398,11 +399,32 @@ final class RealmProcedures {
       Map<String, @Nullable Object> whole,
       PasswordMaker passwords) {
     Pruning pruning = new Pruning(call, whole);
-    return context.difference(
-        directory,
-        wanted(directory, call, sections.without(whole), pruning, passwords),
-        pruning::covers,
-        Set.of());
+    RealmDifference difference =
+        context.difference(
+            directory,
+            wanted(directory, call, sections.without(whole), pruning, passwords),
+            pruning::covers,
+            Set.of());
+    warnOfKeptPasswords(call, whole, difference.promotedUsers());
+    return difference;
+  }
+
+  /** A customer may have signed up with a name before it was added to the document. */
+  private static void warnOfKeptPasswords(
+      AdminCall call, Map<String, @Nullable Object> document, Set<String> promoted) {
+    List<String> names =
+        PartialDocument.items(document.get("users")).stream()
+            .map(Untyped::dict)
+            .filter(user -> user.get("password") == null)
+            .map(user -> String.valueOf(user.get("username")))
+            .filter(promoted::contains)
+            .toList();
+    if (!names.isEmpty()) {
+      call.warn(
+          "existing users get new groups or grants, and keep their current passwords: "
+              + PartialDocument.some(names)
+              + "; if you meant a new user, choose another name");
+    }
   }
 
   private RealmContent wanted(
