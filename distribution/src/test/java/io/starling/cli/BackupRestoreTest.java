@@ -140,6 +140,49 @@ class BackupRestoreTest {
         .anyMatch(row -> row.contains("policy"));
   }
 
+  @Test
+  void aGuardedRealmStopsTheWholeFile() throws IOException {
+    admin("group.add", Map.of("name", "team"));
+    admin("user.update", "eve", Map.of("groups", List.of("team")));
+    Path file = Files.writeString(folder.resolve("both.yaml"), "uri: first\n---\n" + SHOP);
+    String apply = "apply --prune --keep-users " + file;
+
+    assertThat(run(apply)).startsWith("1 ").contains("nothing was changed", "needs --force");
+    assertThat(done("realm list")).doesNotContain("first");
+    assertThat(done(apply + " --force")).contains("first").doesNotContain("needs --force");
+  }
+
+  @Test
+  void aRestoreThatSkipsADocumentFails() {
+    admin("history.set", Map.of("uri", "sold.", "match", "prefix", "durable", true));
+    done("consumer create shop billing sold.books bill");
+    done("backup create noon");
+    done("consumer create shop billing sold.pens bill --force");
+    node.join("shop", Authentication.password("eve", "evesecret"))
+        .publish(PublishRequest.to("sold.pens").withAcknowledge())
+        .join();
+    admin("user.delete", "ann");
+
+    assertThat(run("backup restore noon"))
+        .startsWith("1 ")
+        .contains("billing of shop was not restored", "incomplete")
+        .containsPattern("add +user +ann");
+    assertThat(done("backup restore noon --force")).contains("billing");
+  }
+
+  @Test
+  void promotingAnExistingUserWarnsThatTheirPasswordStays() throws IOException {
+    Path file = folder.resolve("shop.yaml");
+    String warning = "keep their current passwords: eve;";
+    String listed = SHOP.replace("users: [", "users: [{username: eve},");
+
+    Files.writeString(file, listed.replace("roles: ann", "roles: [bob, eve]"));
+    assertThat(run("diff " + file)).contains(warning);
+    Files.writeString(file, listed.replace("username: eve", "username: eve, groups: [staff]"));
+    assertThat(done("apply --prune --keep-users " + file)).contains(warning);
+    assertThat(done("apply --prune --keep-users " + file)).doesNotContain(warning);
+  }
+
   /** Subscribes eve to {@code sold} at QoS 1, in a persistent MQTT 3.1.1 session. */
   private void leaveMqttSession() throws IOException {
     URI server = URI.create("mqtt://" + node.node().listeners().get("mqtt").getFirst());

@@ -105,7 +105,12 @@ final class BackupCommand {
       if (!dryRun && !yes) {
         ChangeList.confirm(terminal, changes(session, backup, force, true));
       }
+      int previewed = session.refusals();
       ChangeList.print(terminal, admin, changes(session, backup, force, dryRun));
+      if (!dryRun && session.refusals() > previewed) {
+        throw new CommandFailure(
+            "starling: the restore is incomplete: the documents in the warnings were skipped");
+      }
     }
     return ExitCode.DONE;
   }

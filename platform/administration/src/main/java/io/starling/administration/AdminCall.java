@@ -35,6 +35,7 @@ public final class AdminCall {
   private final Set<String> remarks = new LinkedHashSet<>();
   private final Map<String, Object> recorded = new LinkedHashMap<>();
   private boolean isPreview;
+  private boolean hasRefusal;
   private Runnable audit = () -> {};
   private @Nullable String object;
   private @Nullable Object next;
@@ -151,6 +152,16 @@ public final class AdminCall {
   /** Adds a warning to the answer of a call that succeeds. */
   public void warn(String warning) {
     remark(List.of(warning));
+  }
+
+  /** Warns of a change that was refused, or that a preview expects to be refused. */
+  void warnOfRefusal(String warning) {
+    hasRefusal = true;
+    warn(warning);
+  }
+
+  boolean hasRefusal() {
+    return hasRefusal;
   }
 
   /** Returns what people should be told, though the call was carried out. */

@@ -479,6 +479,9 @@ public final class AdminProcedures implements Services {
     if (procedure.isReplicated() && !call.isPreview() && !awaitHolders.getAsBoolean()) {
       remarks.put("durability", "local"); // The change is on fewer nodes than it should be.
     }
+    if (call.hasRefusal()) {
+      remarks.put("refused", true);
+    }
     if (!call.remarks().isEmpty()) {
       remarks.put("warnings", call.remarks());
     }

@@ -17,20 +17,26 @@ final class LossGuard {
 
     /** Refuses a change that discards something, unless it is forced. */
     void requireForce(AdminCall call) {
-      if (!descriptions.isEmpty() && !call.flagKeyword("force")) {
+      if (refuses(call)) {
         throw AdminException.invalid("nothing was changed: " + forecast());
       }
     }
 
     /** A preview is not refused, so that it still lists the changes. */
     void warnInPreview(AdminCall call) {
-      if (!descriptions.isEmpty()) {
-        call.warn(forecast());
+      if (refuses(call)) {
+        call.warnOfRefusal(forecast());
+      } else if (!descriptions.isEmpty()) {
+        call.warn("this change would discard " + PartialDocument.some(descriptions));
       }
     }
 
     void reportDiscarded(AdminCall call) {
       descriptions.forEach(loss -> call.warn("discarded " + loss));
+    }
+
+    private boolean refuses(AdminCall call) {
+      return !descriptions.isEmpty() && !call.flagKeyword("force");
     }
 
     private String forecast() {

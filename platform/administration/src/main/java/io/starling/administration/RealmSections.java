@@ -121,7 +121,7 @@ final class RealmSections {
       }
       return difference.items().stream().map(item -> inRealm(key.realm(), item)).toList();
     } catch (IllegalArgumentException | AdminException refused) {
-      call.warn(
+      call.warnOfRefusal(
           key.id()
               + " of "
               + realm

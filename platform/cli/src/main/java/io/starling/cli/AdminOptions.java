@@ -227,6 +227,7 @@ public final class AdminOptions {
     private @Nullable String task;
     private @Nullable Object next;
     private @Nullable Consumer<String> steps;
+    private int refusals;
 
     private Session(WampClient client) {
       this.client = client;
@@ -249,6 +250,11 @@ public final class AdminOptions {
               terminal.complain("starling: " + step);
             }
           };
+    }
+
+    /** Counts the results so far that warned of a refused change, including previews. */
+    public int refusals() {
+      return refusals;
     }
 
     /** Logs what is under way, where nobody watches. */
@@ -292,6 +298,9 @@ public final class AdminOptions {
                   + " contacted, because too few other nodes are reachable");
         }
         warn(result, explanation);
+        if (result.kwargs().containsKey("refused")) {
+          refusals++;
+        }
         next = result.kwargs().get(Pages.NEXT);
         List<?> values = result.args();
         return values.isEmpty() ? null : values.getFirst();

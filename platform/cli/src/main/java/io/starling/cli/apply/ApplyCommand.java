@@ -165,6 +165,9 @@ public class ApplyCommand implements Callable<Integer> {
     } catch (CommandFailure failure) {
       ignoreIfNotAuthorized(failure);
     }
+    if (session.refusals() > 0) {
+      throw new CommandFailure("starling: nothing was changed, because a realm needs --force");
+    }
   }
 
   /** Sends the realms of a file in parts. */
