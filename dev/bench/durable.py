@@ -23,8 +23,7 @@ from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, measure, pump
 from e2e.cluster.load.cluster import Host, expect
 from harness.admin import MASTER_REALM
 from harness.cluster import Cluster
-from harness.cpu import JAVA_OPTION
-from harness.cpu import cpu_seconds
+from harness.cpu import JAVA_OPTION, cpu_seconds
 from harness.wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, RESULT, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
 
 REALM, ORDERS, DEVICES, NEWS = 'shop', 'com.example.orders', 'com.example.device.', 'com.example.news'

@@ -124,7 +124,9 @@ def main() -> None:
     with cluster() as (network, hosts):
         start = cpu_seconds(hosts) / len(hosts) / options.share
         columns = {load: column(network, hosts, options.share, load, options.seconds) for load in ('idle', 'saturated')}
-    print_table([{'nodes': load} | {row: f'{seconds:.1f} ({seconds / start:.2f} of a start)' for row, seconds in cells.items()} for load, cells in columns.items()])
+    print_table([
+        {'nodes': load} | {row: f'{seconds:.1f} ({seconds / start:.2f} of a start)' for row, seconds in cells.items()}
+        for load, cells in columns.items()])
     if any(seconds > GOAL_RATIO * start for cells in columns.values() for seconds in cells.values()):
         sys.exit(f'a partition took more than {GOAL_RATIO} of a start ({start:.1f} s) to heal')
 
