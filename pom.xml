@@ -791,6 +791,8 @@
               <excludes>
                 <exclude>**/node_modules/**</exclude>
                 <exclude>**/target/**</exclude>
+                <!-- The output of `starling generate`, unchanged. -->
+                <exclude>src/main/dist/starter/**/Api.java</exclude>
               </excludes>
               <googleJavaFormat>
                 <!-- Spotless 3.12 fails with 1.37. -->
