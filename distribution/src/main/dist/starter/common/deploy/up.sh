@@ -41,7 +41,7 @@ docker compose build
 
 if [ "${BOOTSTRAP:-true}" = true ]; then
   docker compose up --wait node1 node2 node3
-  echo '{uri: app, users: [{username: service}]}' | starling apply -
+  echo '{uri: app, groups: [{name: services}], users: [{username: service, groups: [services]}]}' | starling apply -
   echo "$SERVICE_PASSWORD" | starling user password app service --password-file /dev/stdin
   starling user add starling.master admin --group administrators --password-file /run/secrets/admin
   # From now on, commands log in as admin, and nodes with empty disks cannot form a second cluster.

@@ -46,6 +46,7 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
     await generate()
   }
   try {
+    await node.run('apply', 'realm.yaml') // Creates the sample users with their groups.
     await node.run('apply', 'dev/passwords.yaml')
     await load()
 
