@@ -68,14 +68,14 @@ class ConventionsTest {
           continue;
         }
         String target = withOnes(path);
-        Map<String, ?> misspelt = Map.of("procedure", "starling." + procedure.name(), "dry_run", 1);
+        Map<String, ?> misspelt = Map.of("procedure", "starling." + procedure.name(), "pretend", 1);
         List<String> answers = new ArrayList<>();
-        answers.add(http.tells(path.method(), target + "?dry_run=true", Map.of()));
+        answers.add(http.tells(path.method(), target + "?pretend=true", Map.of()));
         answers.add(http.tells("POST", "/services/call", misspelt));
         if (!takesDocument(procedure)) {
-          answers.add(http.tells(path.method(), target, Map.of("dry_run", true)));
+          answers.add(http.tells(path.method(), target, Map.of("pretend", true)));
         }
-        assertThat(answers).as("%s", path).allMatch(it -> it.matches("400 .*'dry_run'.*"));
+        assertThat(answers).as("%s", path).allMatch(it -> it.matches("400 .*'pretend'.*"));
       }
     }
   }
