@@ -4,6 +4,7 @@ import os
 import re
 import select
 import shutil
+import signal
 import subprocess
 
 import pytest
@@ -107,6 +108,24 @@ def test_a_child_in_another_group_that_ignores_sigterm_is_killed(execute, monkey
     monkeypatch.setattr(process, 'GRACE_SECONDS', 0.1)
     execute(Step('untidy', 'exec >pipe; set -m; trap "" TERM; sleep 100 &', 1))
     assert read_pipe() == b''
+
+
+def test_a_signal_during_the_start_of_a_step_stops_it(tmp_path, monkeypatch):
+    started, start = [], subprocess.Popen
+
+    def interrupted_start(*arguments, **options):
+        started.append(start(*arguments, **options))
+        signal.raise_signal(signal.SIGTERM)
+        return started[0]
+
+    monkeypatch.setattr(subprocess, 'Popen', interrupted_start)
+    handler = signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        with pytest.raises(KeyboardInterrupt):
+            process.run('sleep 100', tmp_path, tmp_path / 'log', DEADLINE)
+    finally:
+        signal.signal(signal.SIGTERM, handler)
+    assert started[0].poll() is not None
 
 
 def test_a_terminated_run_stops_its_step(tmp_path, read_pipe):

@@ -6,6 +6,7 @@ import pathlib
 import signal
 import subprocess
 import time
+from collections.abc import Iterator
 
 GRACE_SECONDS = 30
 POLL_SECONDS = 0.1
@@ -13,14 +14,30 @@ POLL_SECONDS = 0.1
 
 def run(command: str, directory: pathlib.Path, log: pathlib.Path, timeout_seconds: float) -> int | None:
     """Returns the exit code, or None after a timeout."""
-    with log.open('wb') as output, subprocess.Popen(
-            ['bash', '-c', command], cwd=directory, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT, start_new_session=True) as leader:
+    with log.open('wb') as output, contextlib.ExitStack() as stack:
+        with _signals_deferred():
+            leader = stack.enter_context(subprocess.Popen(
+                ['bash', '-c', command], cwd=directory, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT, start_new_session=True))
+            stack.callback(_stop, leader.pid)
         try:
             return leader.wait(timeout_seconds)
         except subprocess.TimeoutExpired:
             return None
-        finally:
-            _stop(leader.pid)
+
+
+@contextlib.contextmanager
+def _signals_deferred() -> Iterator[None]:
+    """A handler that exits while a process starts would leave it running. A signal mask is no remedy, because children inherit it."""
+    received: list[int] = []
+    handled = [number for number in (signal.SIGHUP, signal.SIGINT, signal.SIGTERM) if callable(signal.getsignal(number))]
+    handlers = {number: signal.signal(number, lambda caught, _: received.append(caught)) for number in handled}
+    try:
+        yield
+    finally:
+        for number, handler in handlers.items():
+            signal.signal(number, handler)
+        if received:
+            signal.raise_signal(received[0])
 
 
 def _stop(session: int) -> None:
