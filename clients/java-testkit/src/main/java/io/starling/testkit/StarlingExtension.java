@@ -93,7 +93,7 @@ public final class StarlingExtension implements ParameterResolver {
         // A store also gives what is under the same key in the stores around it.
         String key = at.get().getUniqueId();
         return store(at.get())
-            .computeIfAbsent(key, unused -> start(annotation.get()), Started.class);
+            .computeIfAbsent(key, absent -> start(annotation.get()), Started.class);
       }
     }
     throw new ParameterResolutionException(
