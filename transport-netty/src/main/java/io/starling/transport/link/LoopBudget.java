@@ -16,7 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoopBudget {
 
-  /** The time for input between two polls. Each limit includes the message that exceeds it. */
+  /**
+   * The time for new input between two polls, while no link waits. An ordinary batch must fit even
+   * if the thread is preempted, because waiting costs a copy and more system calls. Each limit
+   * includes the message that exceeds it.
+   */
+  static final long READ_NANOS = 10_000_000;
+
+  /** The time for waiting links between two polls. */
   static final long ROUND_NANOS = 1_000_000;
 
   /** The turn of a link that has waited. A link that uses this much at once is busy. */
@@ -39,6 +46,7 @@ final class LoopBudget {
   private final Deque<ReadingLink> waiting = new ArrayDeque<>();
   private @Nullable ReadingLink current;
   private long turnLength;
+  private long roundLength = READ_NANOS;
   private long roundNanos;
   private int octets;
   private int roundsSkipped;
@@ -83,10 +91,11 @@ final class LoopBudget {
   void endRound() {
     endTurn();
     roundNanos = 0;
+    roundLength = READ_NANOS;
   }
 
   private boolean isSpent(long nanos) {
-    return nanos >= ROUND_NANOS + loop.batchingNanos();
+    return nanos >= roundLength + loop.batchingNanos();
   }
 
   /** Counts bytes that were inflated, or taken out of a batch. */
@@ -139,6 +148,7 @@ final class LoopBudget {
     roundsSkipped = 0;
     octets = 0;
     endRound();
+    roundLength = ROUND_NANOS;
     while (!waiting.isEmpty() && !isUnpackingOver() && !isSpent(roundNanos)) {
       waiting.removeFirst().goOn();
     }

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(booleans = {false, true})
 class TurnsTest {
 
-  private static final int PER_ROUND = 10;
-  private static final int BURST = 100;
+  private static final int PER_ROUND = 100;
+  private static final int BURST = 200;
   private static final List<Integer> ALL = IntStream.rangeClosed(1, BURST).boxed().toList();
 
   private final boolean isWebSocket;
@@ -40,7 +40,7 @@ class TurnsTest {
 
   TurnsTest(boolean isWebSocket) {
     this.isWebSocket = isWebSocket;
-    node.perMessage = Duration.ofNanos(LoopBudget.ROUND_NANOS / PER_ROUND);
+    node.perMessage = Duration.ofNanos(LoopBudget.READ_NANOS / PER_ROUND);
   }
 
   @AfterEach
@@ -84,12 +84,12 @@ class TurnsTest {
     read(first, publications(BURST));
     assertThat(read(second, publications(5))).isOne();
 
-    assertThat(events(subscriber).lastIndexOf(5)).isLessThan(3 * PER_ROUND);
+    assertThat(events(subscriber).lastIndexOf(5)).isLessThan(PER_ROUND + 20);
   }
 
   @Test
   void aClientWithOneExpensiveMessageAtATimeIsNotQuiet() {
-    node.perMessage = Duration.ofNanos(2 * LoopBudget.ROUND_NANOS);
+    node.perMessage = Duration.ofNanos(2 * LoopBudget.READ_NANOS);
     EmbeddedChannel first = join();
     EmbeddedChannel second = join();
 
@@ -105,7 +105,7 @@ class TurnsTest {
       subscriber();
     }
 
-    assertThat(read(join(), publications(2 * PER_ROUND))).isEqualTo(2 * PER_ROUND);
+    assertThat(read(join(), publications(PER_ROUND + 10))).isEqualTo(PER_ROUND + 10);
   }
 
   @ParameterizedTest
