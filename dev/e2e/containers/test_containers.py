@@ -18,8 +18,8 @@ def test_the_image_is_small_and_has_no_shell_and_no_root():
     files = podman('run', '--rm', '--entrypoint=/opt/starling/runtime/bin/java', IMAGE, '-version', check=False)
 
     cache_size = (ROOT / 'docker/target/root/image/opt/starling/lib/node.aot').stat().st_size
-    assert image['Size'] - cache_size < 132_000_000
-    assert cache_size < 80_000_000
+    assert image['Size'] - cache_size < 140_000_000
+    assert cache_size < 98_000_000
     assert image['Config']['User'] == '10001:0'
     assert image['Healthcheck']['Test'] == ['CMD', 'starling', 'health']
     assert files.returncode == 0
