@@ -7,6 +7,7 @@ import io.starling.cluster.members.Member;
 import io.starling.cluster.members.MemberTable;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.Endpoint;
+import io.starling.router.port.Capability;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -48,13 +49,13 @@ final class Bypass {
         links.all().stream()
             .filter(link -> link.isUp() && link.state() == State.UP && link.carrier() == null)
             .map(NodeLink::peer)
-            .filter(peer -> peer.versions().carryLinks())
+            .filter(peer -> peer.versions().has(Capability.RELAYED_LINKS))
             .map(peer -> peer.node().id())
             .collect(Collectors.toSet());
     detours.due(members.table(), carriers, opening(), now).forEach(this::take);
     links.all().stream()
         .filter(link -> link.isUp() && link.shortcut().isDue(now))
-        .filter(link -> link.peer().versions().carryLinks())
+        .filter(link -> link.peer().versions().has(Capability.RELAYED_LINKS))
         .forEach(this::straighten);
   }
 

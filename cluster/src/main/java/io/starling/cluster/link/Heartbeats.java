@@ -5,6 +5,7 @@ import io.starling.cluster.liveness.RingMonitor;
 import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Suspects;
+import io.starling.router.port.Capability;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -112,7 +113,7 @@ final class Heartbeats implements RingMonitor.Link {
 
   @Override
   public boolean reportsSuspects() {
-    return peer.versions().reportSuspects();
+    return peer.versions().has(Capability.SUSPECT_REPORTS);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.starling.cluster.relay.Transport;
 import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
+import io.starling.router.port.Capability;
 import java.util.List;
 
 /**
@@ -56,7 +57,7 @@ final class LinkTransport implements Transport<Octets> {
         counts.get(ClusterCounter.BYTES_SENT) + counts.get(ClusterCounter.BYTES_RECEIVED);
     return lastDataBytes != before
         || link.carrier() != null
-        || !link.peer().versions().closeIdleLinks();
+        || !link.peer().versions().has(Capability.IDLE_LINKS);
   }
 
   @Override

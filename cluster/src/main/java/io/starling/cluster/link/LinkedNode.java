@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
@@ -53,7 +54,8 @@ final class LinkedNode implements RemoteNode {
     this.process = peer.process();
     this.zone = peer.node().zone();
     this.isInSameZone = !zone.isEmpty() && zone.equals(ownZone);
-    this.isCompressed = compressesBetweenZones && !isInSameZone && peer.versions().inflate();
+    this.isCompressed =
+        compressesBetweenZones && !isInSameZone && peer.versions().has(Capability.COMPRESSION);
     this.queueBytes = queueBytes;
     this.counts = counts;
     this.versions = peer.versions();
@@ -121,16 +123,6 @@ final class LinkedNode implements RemoteNode {
     return counts;
   }
 
-  /** Returns whether the node reads routes that are MQTT topic filters. */
-  boolean knowsFilters() {
-    return versions.knowMqtt();
-  }
-
-  /** Returns whether the node responds to a request to confirm routes. */
-  boolean confirmsRoutes() {
-    return versions.knowMqtt();
-  }
-
   // For the router.
 
   @Override
@@ -178,43 +170,8 @@ final class LinkedNode implements RemoteNode {
   }
 
   @Override
-  public boolean keepsEvents() {
-    return versions.keepEvents();
-  }
-
-  @Override
-  public boolean knowsHistoryGenerations() {
-    return versions.knowHistoryGenerations();
-  }
-
-  @Override
-  public boolean knowsRealmIncarnations() {
-    return versions.knowRealmIncarnations();
-  }
-
-  @Override
-  public boolean readsTestamentsInAnyFormat() {
-    return versions.knowMqtt();
-  }
-
-  @Override
-  public boolean replacesDamagedEvents() {
-    return versions.replaceDamagedEvents();
-  }
-
-  @Override
-  public boolean knowsDurableExclusions() {
-    return versions.knowDurableExclusions();
-  }
-
-  @Override
-  public boolean repairsTasks() {
-    return versions.repairTasks();
-  }
-
-  @Override
-  public boolean knowsRevisions() {
-    return versions.knowRevisions();
+  public boolean has(Capability capability) {
+    return versions.has(capability);
   }
 
   @Override
@@ -243,7 +200,7 @@ final class LinkedNode implements RemoteNode {
 
   @Override
   public void send(int loop, NodeMessage message) {
-    senders.get(loop).send(versions.knowRealmIncarnations() ? message : understood(message));
+    senders.get(loop).send(has(Capability.REALM_INCARNATIONS) ? message : understood(message));
   }
 
   /** Returns a message without what a node with an older protocol does not understand. */
@@ -256,8 +213,8 @@ final class LinkedNode implements RemoteNode {
               event.topic(),
               event.receivers(),
               event.told(),
-              versions.keepEvents() ? event.retained() : null,
-              versions.awaitSubscribers() ? event.awaited() : null,
+              has(Capability.RETAINED_EVENTS) ? event.retained() : null,
+              has(Capability.SLOW_SUBSCRIBERS) ? event.awaited() : null,
               event.payload());
       case Asked asked ->
           new Asked(asked.question(), nameOf(asked.realm()), asked.procedure(), asked.payload());
@@ -267,7 +224,7 @@ final class LinkedNode implements RemoteNode {
 
   /** Returns the name that the node knows a realm by. */
   Uri nameOf(Uri clusterName) {
-    return knowsRealmIncarnations() ? clusterName : ClusterNames.realm(clusterName);
+    return has(Capability.REALM_INCARNATIONS) ? clusterName : ClusterNames.realm(clusterName);
   }
 
   @Override

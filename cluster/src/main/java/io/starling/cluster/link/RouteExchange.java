@@ -9,6 +9,7 @@ import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
+import io.starling.router.port.Capability;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ final class RouteExchange {
 
   /** Starts with a snapshot of this node's routes. */
   void begin() {
-    feed = node.knowsFilters() ? own.feed() : own.feed().withoutFilters();
+    feed = node.has(Capability.TOPIC_FILTERS) ? own.feed() : own.feed().withoutFilters();
     feed();
   }
 
@@ -68,7 +69,7 @@ final class RouteExchange {
 
   /** Calls back when the other node has installed the present routes, or cannot confirm that. */
   void whenInstalled(Runnable then) {
-    if (feed != null && node.confirmsRoutes()) {
+    if (feed != null && node.has(Capability.ROUTE_CONFIRMATIONS)) {
       confirmations.add(then);
       feed();
     } else {
@@ -95,7 +96,7 @@ final class RouteExchange {
   void resend(Uri realm) {
     if (feed != null) {
       feed.wanted(realm);
-      if (!node.knowsRealmIncarnations()) {
+      if (!node.has(Capability.REALM_INCARNATIONS)) {
         own.namesOf(realm).forEach(feed::wanted);
       }
       feed();

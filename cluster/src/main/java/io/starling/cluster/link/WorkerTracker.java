@@ -5,6 +5,7 @@ import io.starling.cluster.port.ClusterMember;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.Workers;
+import io.starling.router.port.Capability;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,9 +50,9 @@ final class WorkerTracker {
       Peer peer =
           peers.getOrDefault(
               member.id(), new Peer(Versions.OURS, member.self() && localNode.isLeaving()));
-      if (member.self() || (member.up() && peer.versions().shareWork())) {
+      if (member.self() || (member.up() && peer.versions().has(Capability.SHARED_WORK))) {
         all.add(member.name());
-        if (!peer.versions().balanceWork()) {
+        if (!peer.versions().has(Capability.BALANCED_WORK)) {
           legacy.add(member.name());
         }
         if (peer.isLeaving()) {

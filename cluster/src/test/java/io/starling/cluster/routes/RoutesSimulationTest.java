@@ -364,11 +364,6 @@ class RoutesSimulationTest {
     }
 
     @Override
-    public boolean keepsEvents() {
-      return true;
-    }
-
-    @Override
     public boolean hasRoom(int loop, long bytes) {
       return true;
     }

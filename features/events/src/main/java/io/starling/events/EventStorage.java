@@ -11,6 +11,7 @@ import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedStorage;
+import io.starling.router.port.Capability;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.TopicPattern;
@@ -222,7 +223,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   }
 
   private boolean hasOlderPeer() {
-    return !peers().stream().allMatch(RemoteNode::knowsHistoryGenerations);
+    return !peers().stream().allMatch(node -> node.has(Capability.HISTORY_GENERATIONS));
   }
 
   private void compareClocks() {

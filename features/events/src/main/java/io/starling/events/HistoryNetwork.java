@@ -4,6 +4,7 @@ import io.starling.events.EventStorage.Name;
 import io.starling.kit.log.LogNetwork;
 import io.starling.router.history.api.HistoryStorage.Copier;
 import io.starling.router.history.api.HistoryStorage.Copy;
+import io.starling.router.port.Capability;
 import io.starling.router.port.RemoteNode;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +44,7 @@ record HistoryNetwork(
 
   @Override
   public boolean exchangesReplacements(RemoteNode node) {
-    return node.replacesDamagedEvents();
+    return node.has(Capability.EVENT_REPLACEMENTS);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications;
+import io.starling.router.port.Capability;
 import io.starling.router.port.EventLimits;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.MemoryAccount;
@@ -223,8 +224,8 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
   }
 
   @Override
-  public boolean knowsHistoryGenerations() {
-    return !isOlder;
+  public boolean has(Capability capability) {
+    return !isOlder || capability != Capability.HISTORY_GENERATIONS;
   }
 
   /** Removes the realm, and makes another one of its name. */

@@ -39,11 +39,6 @@ class StubNode implements RemoteNode {
   }
 
   @Override
-  public boolean keepsEvents() {
-    return true;
-  }
-
-  @Override
   public boolean hasRoom(int loop, long bytes) {
     return true;
   }

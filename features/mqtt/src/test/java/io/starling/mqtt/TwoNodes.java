@@ -3,6 +3,7 @@ package io.starling.mqtt;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.mqtt.session.MqttSettings;
+import io.starling.router.port.Capability;
 import io.starling.router.port.Limits;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
@@ -222,13 +223,8 @@ final class TwoNodes implements AutoCloseable {
     }
 
     @Override
-    public boolean holdsClientSessions() {
-      return !to.isOlder;
-    }
-
-    @Override
-    public boolean keepsEvents() {
-      return true;
+    public boolean has(Capability capability) {
+      return !to.isOlder || capability != Capability.CLIENT_SESSIONS;
     }
 
     @Override

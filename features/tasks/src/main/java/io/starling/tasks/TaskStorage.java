@@ -16,6 +16,7 @@ import io.starling.kit.member.Peers;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.policy.CallPolicies;
+import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.NodeChannel;
@@ -176,7 +177,7 @@ final class TaskStorage implements StoredData {
 
   synchronized void start(Router router) {
     NodeChannel channel = router.channel(CHANNEL);
-    Peers peers = new Peers(channel, RemoteNode::runsTasks, this::serve);
+    Peers peers = new Peers(channel, node -> node.has(Capability.TASKS), this::serve);
     view = new NodeView(cluster, router, peers, olderMembers);
     channel.listen(peers);
     boolean hasFiles = Files.exists(folder);

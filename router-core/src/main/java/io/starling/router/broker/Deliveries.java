@@ -7,6 +7,7 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
 import io.starling.router.memory.ValueSize;
+import io.starling.router.port.Capability;
 import io.starling.router.port.Counter;
 import io.starling.router.port.EventReceivers;
 import io.starling.router.port.Fate;
@@ -182,7 +183,7 @@ final class Deliveries {
   /** All nodes keep a retained event, whether they have subscribers or not. */
   private void sendToKeepers(Publication publication, List<RemoteNode> sent, long bytes) {
     for (RemoteNode node : loop.nodes().nodes()) {
-      if (node.keepsEvents() && !sent.contains(node)) {
+      if (node.has(Capability.RETAINED_EVENTS) && !sent.contains(node)) {
         send(node, publication.toNodes(topics.clusterName()), publication, bytes);
       }
     }

@@ -1,6 +1,7 @@
 package io.starling.router.broker;
 
 import io.starling.router.loop.SessionIds;
+import io.starling.router.port.Capability;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.message.Receivers;
@@ -38,7 +39,9 @@ record DurableExclusions(Recorder recorder) {
   static Published adapt(Published event, RemoteNode node) {
     Receivers lists = event.receivers();
     Set<Long> excluded = lists.exclude();
-    if (excluded == null || !event.isDurableExclusion() || node.knowsDurableExclusions()) {
+    if (excluded == null
+        || !event.isDurableExclusion()
+        || node.has(Capability.DURABLE_EXCLUSIONS)) {
       return event;
     }
     return new Published(

@@ -7,6 +7,7 @@ import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.NodeRequests;
+import io.starling.router.port.Capability;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.protocol.NodeRequest.StoredIds;
 import io.starling.wamp.uri.Uri;
@@ -57,7 +58,7 @@ final class IdLookup {
     if (!names.isEmpty()) {
       awaited.add(recorder.whenNamesAreKnown(topicsOf(names)));
       loop.nodes().nodes().stream()
-          .filter(RemoteNode::reportsStoredIds)
+          .filter(node -> node.has(Capability.STORED_IDS))
           .forEach(node -> awaited.add(ask(node, names)));
     }
     return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new));

@@ -9,6 +9,7 @@ import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.NodeRequests;
+import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Outlet.Failure;
@@ -112,7 +113,7 @@ public final class RetainedWrites {
   }
 
   private boolean allNodesKnowRevisions() {
-    return loop.nodes().nodes().stream().allMatch(RemoteNode::knowsRevisions);
+    return loop.nodes().nodes().stream().allMatch(node -> node.has(Capability.REVISIONS));
   }
 
   /** Adds the details of a retained event. One without a revision inherits its topic's. */
@@ -238,7 +239,7 @@ public final class RetainedWrites {
 
   private List<RemoteNode> replicas() {
     return loop.nodes().nodes().stream()
-        .filter(node -> node.keepsEvents() && node.hasRoom(loop.index(), 0))
+        .filter(node -> node.has(Capability.RETAINED_EVENTS) && node.hasRoom(loop.index(), 0))
         .sorted(
             Comparator.comparing((RemoteNode node) -> !node.takesCalls())
                 .thenComparing(RemoteNode::isInSameZone))

@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.NodeRequests;
+import io.starling.router.port.Capability;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.protocol.GuardedSession;
@@ -75,7 +76,7 @@ final class GuardedSessions {
     if (guardian == null) {
       choose();
     }
-    if (node.keepsEvents()) {
+    if (node.has(Capability.SESSION_GUARDS)) {
       requests.ask(
           List.of(node),
           new Revive(loop.index()),
@@ -114,7 +115,11 @@ final class GuardedSessions {
 
   private Stream<RemoteNode> candidates() {
     return loop.nodes().nodes().stream()
-        .filter(node -> node.isReachable() && node.keepsEvents() && !node.equals(guardian));
+        .filter(
+            node ->
+                node.isReachable()
+                    && node.has(Capability.SESSION_GUARDS)
+                    && !node.equals(guardian));
   }
 
   private boolean isCloserThanGuardian(RemoteNode node) {
@@ -144,7 +149,7 @@ final class GuardedSessions {
       if (session == null) {
         gone.add(id);
       } else {
-        GuardedSession guardedSession = describe(session, to.readsTestamentsInAnyFormat());
+        GuardedSession guardedSession = describe(session, to.has(Capability.TESTAMENT_FORMATS));
         bytes += guardedSession.bytes();
         wards.add(guardedSession);
       }

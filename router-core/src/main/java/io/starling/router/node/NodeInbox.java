@@ -11,6 +11,7 @@ import io.starling.router.meta.NodeQuestions;
 import io.starling.router.meta.NodeRequests;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.RequestTable;
+import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Accepted;
@@ -202,7 +203,7 @@ public final class NodeInbox {
       case Published published -> {
         LocalRealm realm = realm(from, published.realm());
         if (realm != null) {
-          if (!from.holdsClientSessions()) {
+          if (!from.has(Capability.CLIENT_SESSIONS)) {
             realm.broker().relay(published);
           }
           realm.broker().receive(published, intakes.of(from, published));

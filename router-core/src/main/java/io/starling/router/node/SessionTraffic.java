@@ -2,6 +2,7 @@ package io.starling.router.node;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.NodeRequests;
+import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RemoteNode;
@@ -80,7 +81,9 @@ final class SessionTraffic implements SessionPeers.Services {
   }
 
   private List<RemoteNode> peers() {
-    return loop.nodes().nodes().stream().filter(RemoteNode::holdsClientSessions).toList();
+    return loop.nodes().nodes().stream()
+        .filter(node -> node.has(Capability.CLIENT_SESSIONS))
+        .toList();
   }
 
   private void post(Runnable work) {

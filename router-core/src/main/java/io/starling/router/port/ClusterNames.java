@@ -35,6 +35,6 @@ public final class ClusterNames {
    * Older nodes send only the URI, which refers to any incarnation.
    */
   public static boolean matches(RemoteNode sender, Uri sent, Uri own) {
-    return sent.equals(own) || !sender.knowsRealmIncarnations();
+    return sent.equals(own) || !sender.has(Capability.REALM_INCARNATIONS);
   }
 }

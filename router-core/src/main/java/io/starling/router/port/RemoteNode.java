@@ -35,69 +35,14 @@ public interface RemoteNode {
   /** Returns whether the node takes new calls: not while it drains or does not answer. */
   boolean takesCalls();
 
-  /**
-   * Returns whether the node keeps retained events of others: one with an older program does not.
-   */
-  boolean keepsEvents();
+  /** Returns whether the node's version has a capability. */
+  default boolean has(Capability capability) {
+    return true;
+  }
 
   /** Returns whether this node has fetched the retained events that it missed before the link. */
   default boolean isCaughtUpWith() {
     return true;
-  }
-
-  /** Returns whether the node distinguishes a history from a deleted one of the same name. */
-  default boolean knowsHistoryGenerations() {
-    return true;
-  }
-
-  /** Returns whether the node uses {@link ClusterNames} for realms. */
-  default boolean knowsRealmIncarnations() {
-    return true;
-  }
-
-  /** Returns whether the node has {@link SessionPeers}. Nodes of cluster protocol 4 do not. */
-  default boolean holdsClientSessions() {
-    return knowsRealmIncarnations();
-  }
-
-  /** Returns whether the node reads testaments in every format, and not only in CBOR. */
-  default boolean readsTestamentsInAnyFormat() {
-    return true;
-  }
-
-  /** Returns whether the node exchanges replacements for damaged events. */
-  default boolean replacesDamagedEvents() {
-    return true;
-  }
-
-  /** Returns whether the node orders retained events by their revisions, and confirms them. */
-  default boolean knowsRevisions() {
-    return true;
-  }
-
-  /** Returns whether the node stores and runs tasks. */
-  default boolean runsTasks() {
-    return knowsRevisions();
-  }
-
-  /** Returns whether the node can delete and hold tasks, and repair many at once. */
-  default boolean repairsTasks() {
-    return runsTasks();
-  }
-
-  /** Returns whether the node can be asked which deduplication ids its histories have. */
-  default boolean reportsStoredIds() {
-    return repairsTasks();
-  }
-
-  /** Returns whether the node pushes its committed durable events on request. */
-  default boolean pushesEvents() {
-    return repairsTasks();
-  }
-
-  /** Returns whether the node expects events that exclude sessions in durable histories. */
-  default boolean knowsDurableExclusions() {
-    return pushesEvents();
   }
 
   /** Returns how many milliseconds the node's clock is ahead of this one; 0 while unknown. */
@@ -134,4 +79,61 @@ public interface RemoteNode {
    * @param loop the number of the sending loop, on whose thread this is called
    */
   void send(int loop, NodeMessage message);
+
+  // The released testkit exposes these methods. The router calls only has().
+
+  @Deprecated
+  default boolean keepsEvents() {
+    return has(Capability.RETAINED_EVENTS);
+  }
+
+  @Deprecated
+  default boolean knowsHistoryGenerations() {
+    return has(Capability.HISTORY_GENERATIONS);
+  }
+
+  @Deprecated
+  default boolean knowsRealmIncarnations() {
+    return has(Capability.REALM_INCARNATIONS);
+  }
+
+  @Deprecated
+  default boolean holdsClientSessions() {
+    return has(Capability.CLIENT_SESSIONS);
+  }
+
+  @Deprecated
+  default boolean readsTestamentsInAnyFormat() {
+    return has(Capability.TESTAMENT_FORMATS);
+  }
+
+  @Deprecated
+  default boolean replacesDamagedEvents() {
+    return has(Capability.EVENT_REPLACEMENTS);
+  }
+
+  @Deprecated
+  default boolean knowsRevisions() {
+    return has(Capability.REVISIONS);
+  }
+
+  @Deprecated
+  default boolean runsTasks() {
+    return has(Capability.TASKS);
+  }
+
+  @Deprecated
+  default boolean repairsTasks() {
+    return has(Capability.TASK_REPAIRS);
+  }
+
+  @Deprecated
+  default boolean reportsStoredIds() {
+    return has(Capability.STORED_IDS);
+  }
+
+  @Deprecated
+  default boolean pushesEvents() {
+    return has(Capability.PUSHED_EVENTS);
+  }
 }

@@ -2,6 +2,7 @@ package io.starling.router.session;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.SessionIds;
+import io.starling.router.port.Capability;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
@@ -88,7 +89,9 @@ final class Resuming {
   private void goThere(Hello hello, LocalRealm realm, int tag) {
     RemoteNode there =
         loop.nodes().nodes().stream()
-            .filter(node -> node.tag() == tag && node.isReachable() && node.keepsEvents())
+            .filter(
+                node ->
+                    node.tag() == tag && node.isReachable() && node.has(Capability.SESSION_RELAYS))
             .findFirst()
             .orElse(null);
     if (there == null || link instanceof RelayedLink) {

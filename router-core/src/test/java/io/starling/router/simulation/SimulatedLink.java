@@ -1,5 +1,6 @@
 package io.starling.router.simulation;
 
+import io.starling.router.port.Capability;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
@@ -147,18 +148,12 @@ final class SimulatedLink implements RemoteNode {
   }
 
   @Override
-  public boolean keepsEvents() {
-    return true;
-  }
-
-  @Override
-  public boolean knowsDurableExclusions() {
-    return !there.isDowngraded();
-  }
-
-  @Override
-  public boolean pushesEvents() {
-    return !here.isDowngraded() && !there.isDowngraded();
+  public boolean has(Capability capability) {
+    return switch (capability) {
+      case DURABLE_EXCLUSIONS -> !there.isDowngraded();
+      case PUSHED_EVENTS -> !here.isDowngraded() && !there.isDowngraded();
+      default -> true;
+    };
   }
 
   @Override

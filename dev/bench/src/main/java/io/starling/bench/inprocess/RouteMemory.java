@@ -67,11 +67,6 @@ public final class RouteMemory {
     }
 
     @Override
-    public boolean keepsEvents() {
-      return false;
-    }
-
-    @Override
     public boolean hasRoom(int loop, long bytes) {
       return true;
     }

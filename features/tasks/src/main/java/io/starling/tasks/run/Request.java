@@ -1,7 +1,7 @@
 package io.starling.tasks.run;
 
 import io.starling.administration.TimeRange;
-import io.starling.router.port.RemoteNode;
+import io.starling.router.port.Capability;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Fields;
 import io.starling.tasks.state.Input;
@@ -25,7 +25,7 @@ public sealed interface Request {
   }
 
   /**
-   * Returns whether only a runner that {@linkplain RemoteNode#repairsTasks repairs tasks} can
+   * Returns whether only a runner that {@linkplain Capability#TASK_REPAIRS repairs tasks} can
    * answer.
    */
   default boolean needsRepairs() {

@@ -6,6 +6,7 @@ import io.starling.kit.log.LogFiles;
 import io.starling.kit.log.LogHost;
 import io.starling.kit.log.StubPeer;
 import io.starling.kit.log.VirtualTime;
+import io.starling.router.port.Capability;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.RemoteNode;
 import io.starling.store.disk.SimulatedFolder;
@@ -97,8 +98,8 @@ final class SimulatedNode {
       RemoteNode link =
           new StubPeer(other.tag, other.process.id, "", "", 0) {
             @Override
-            public boolean repairsTasks() {
-              return other.repairsTasks;
+            public boolean has(Capability capability) {
+              return other.repairsTasks || capability != Capability.TASK_REPAIRS;
             }
           };
       process.links.put(link, other);

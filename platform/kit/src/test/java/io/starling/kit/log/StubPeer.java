@@ -67,11 +67,6 @@ public class StubPeer implements RemoteNode {
   }
 
   @Override
-  public boolean keepsEvents() {
-    return true;
-  }
-
-  @Override
   public boolean hasRoom(int loop, long bytes) {
     return true;
   }
