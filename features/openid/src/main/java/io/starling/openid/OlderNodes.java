@@ -1,10 +1,12 @@
 package io.starling.openid;
 
 import io.starling.kit.ClusterNodes;
+import io.starling.kit.MemberVersions;
 import io.starling.kit.RealmStore;
 import io.starling.kit.member.ConfirmedMembers;
 import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.NodeAnswers;
+import io.starling.router.port.Capability;
 import io.starling.wamp.text.FailureText;
 import java.util.Collection;
 import java.util.List;
@@ -33,9 +35,6 @@ import org.slf4j.LoggerFactory;
 final class OlderNodes {
 
   private static final Logger LOG = LoggerFactory.getLogger(OlderNodes.class);
-
-  /** The first cluster protocol version whose nodes keep login cookies from applications. */
-  private static final int SAFE_PROTOCOL = 6;
 
   private final ClusterNodes cluster;
   private final ClusterReport confirmation;
@@ -70,9 +69,10 @@ final class OlderNodes {
   void open(LoginTable.Listener sessions) {
     // Another node may have met an older member that this one has missed.
     confirmed.open(this::invalidate);
-    cluster.onLink(
-        (name, protocol) -> {
-          if (protocol < SAFE_PROTOCOL) {
+    MemberVersions versions = cluster.versions();
+    versions.onLink(
+        name -> {
+          if (versions.lacks(name, Capability.PRIVATE_LOGIN_COOKIES)) {
             meet(name);
             table.realms().forEach(sessions::loginsEnded);
             inBackground(this::recordMeetings);

@@ -12,6 +12,7 @@ import io.starling.kit.job.JobRunner;
 import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
+import io.starling.router.port.Capability;
 import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
@@ -29,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outboxes implements DocumentHandler<OutboxKeys> {
 
-  /** The first cluster protocol version whose nodes have this feature. */
-  private static final int PROTOCOL = 8;
-
   /** A connection's buffers, with TLS, and the relay's thread and session. */
   private static final long RELAY_BYTES = 192 << 10;
 
@@ -43,7 +41,6 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
   private final Messaging messaging;
   private final Databases databases;
   private final Map<Subject, Relay.Totals> totals = new ConcurrentHashMap<>();
-  private volatile boolean hasMetMember;
 
   Outboxes(ClusterNodes cluster, RealmStore realms, Messaging messaging, Databases databases) {
     this.cluster = cluster;
@@ -53,9 +50,8 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
     this.documents = new DocumentStore<>(new OutboxKind(), realms.documents(), this);
     this.runner =
         new JobRunner<>(cluster, realms, OutboxKind.NAME, null, (outbox, _) -> run(outbox));
-    runner.requireProtocol(PROTOCOL);
+    runner.require(Capability.POSTGRES_OUTBOXES);
     runner.includePaused(); // A paused outbox reserves its table.
-    cluster.onLink((_, _) -> hasMetMember = true);
     documents.open();
   }
 
@@ -65,15 +61,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
 
   private Relay run(Document<OutboxKeys> outbox) {
     Relay relay =
-        new Relay(
-            cluster,
-            realms,
-            messaging,
-            databases,
-            outbox,
-            documents,
-            totals(outbox),
-            () -> hasMetMember);
+        new Relay(cluster, realms, messaging, databases, outbox, documents, totals(outbox));
     relay.start();
     return relay;
   }

@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,8 +85,7 @@ final class Relay implements Job {
       Databases databases,
       Document<OutboxKeys> document,
       DocumentStore<OutboxKeys> documents,
-      Totals totals,
-      BooleanSupplier hasMetMember) {
+      Totals totals) {
     this.cluster = cluster;
     this.realms = realms;
     this.messaging = messaging;
@@ -102,7 +100,7 @@ final class Relay implements Job {
                 realms.secrets(),
                 document,
                 this::isWanted,
-                () -> !totals.hasRead && !hasMetMember.getAsBoolean()),
+                () -> !totals.hasRead && cluster.versions().known().isEmpty()),
             TableName.of(document.content().table()),
             databases.pollInterval(document.content()),
             System::nanoTime);

@@ -1,6 +1,7 @@
 package io.starling.tasks;
 
 import io.starling.documents.json.Json;
+import io.starling.router.port.Capability;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.tasks.run.TaskIds;
 import java.util.List;
@@ -24,7 +25,7 @@ final class KeyScopes {
 
   /** Returns a key's id within an endpoint and a source. Each can be empty. */
   UUID idOf(UUID plainId, String endpoint, String source) {
-    return older.exist()
+    return older.lack(Capability.TASK_KEY_SCOPES)
         ? plainId
         : within(within(plainId, "endpoint", endpoint), "source", source);
   }

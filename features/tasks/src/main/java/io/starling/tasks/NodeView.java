@@ -4,6 +4,7 @@ import io.starling.kit.ClusterNodes;
 import io.starling.kit.member.Attendance;
 import io.starling.kit.member.Peers;
 import io.starling.router.Router;
+import io.starling.router.port.Capability;
 import io.starling.router.port.RemoteNode;
 import io.starling.tasks.run.Machine;
 import io.starling.wamp.uri.Uri;
@@ -106,7 +107,7 @@ final class NodeView {
 
       @Override
       public boolean hasOlderMember() {
-        return older.exist();
+        return older.lack(Capability.TASK_REPAIRS);
       }
 
       @Override

@@ -1,36 +1,15 @@
 package io.starling.tasks;
 
-import java.util.Collections;
+import io.starling.kit.MemberVersions;
+import io.starling.router.port.Capability;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/**
- * The members that ran the first version of tasks at their latest link to this node.
- *
- * <p>Threads: safe for all.
- */
-final class OlderMembers {
+/** The members that tasks wait for in a rolling upgrade. Those without tasks do not count. */
+record OlderMembers(MemberVersions versions, Supplier<Set<String>> awaited) {
 
-  /** Nodes of earlier cluster protocols have no tasks. */
-  private static final int FIRST_PROTOCOL = 8;
-
-  private final Supplier<Set<String>> members;
-  private final Set<String> older = ConcurrentHashMap.newKeySet();
-
-  OlderMembers(Supplier<Set<String>> members) {
-    this.members = members;
-  }
-
-  void linked(String member, int protocol) {
-    if (protocol == FIRST_PROTOCOL) {
-      older.add(member);
-    } else {
-      older.remove(member);
-    }
-  }
-
-  boolean exist() {
-    return !older.isEmpty() && !Collections.disjoint(older, members.get());
+  boolean lack(Capability capability) {
+    return versions.lacking(capability).stream()
+        .anyMatch(name -> versions.has(name, Capability.TASKS) && awaited.get().contains(name));
   }
 }

@@ -6,6 +6,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
+import io.starling.router.port.Capability;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
@@ -104,7 +105,7 @@ final class TaskHolds {
   private @Nullable Object hold(AdminCall call) {
     Uri realm = call.realm().uri();
     String id = idOf(call);
-    if (older.exist()) {
+    if (older.lack(Capability.TASK_REPAIRS)) {
       throw AdminException.invalid(
           "a member runs an older version, which would ignore the hold; finish the upgrade first");
     }

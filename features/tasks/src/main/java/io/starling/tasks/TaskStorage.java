@@ -121,13 +121,12 @@ final class TaskStorage implements StoredData {
     this.features = features;
     this.folder = folder;
     this.files = new OpenFiles(folder, OPEN_FILES);
-    this.olderMembers = new OlderMembers(cluster::awaitedMembers);
+    this.olderMembers = new OlderMembers(cluster.versions(), cluster::awaitedMembers);
     this.holds =
         new TaskHolds(
             realmStore.secrets(),
             olderMembers,
             (realm, procedure) -> policies().tasks(realm, procedure) != null);
-    cluster.onLink(olderMembers::linked);
   }
 
   long lost(Uri realm) {

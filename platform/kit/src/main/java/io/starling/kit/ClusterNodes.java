@@ -5,7 +5,6 @@ import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.ClusterIdentity;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 
 /** The members of the cluster, as this node sees them. */
 public interface ClusterNodes {
@@ -60,10 +59,6 @@ public interface ClusterNodes {
   /** Passes the live nodes to a follower, now and after each change. It must not block. */
   void followNodes(Consumer<LiveNodes> follower);
 
-  /**
-   * Tells a listener of each new link, before the other node receives any state over it. The
-   * listener gets that node's name and highest cluster protocol version, and must not block. A
-   * feature that calls this while it is opened misses no link.
-   */
-  void onLink(ObjIntConsumer<String> listener);
+  /** Returns which members run an older version. */
+  MemberVersions versions();
 }

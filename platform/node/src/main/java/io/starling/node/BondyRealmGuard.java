@@ -3,9 +3,11 @@ package io.starling.node;
 import io.starling.administration.AdminException;
 import io.starling.kit.ClusterNodes;
 import io.starling.kit.Feature;
+import io.starling.kit.MemberVersions;
 import io.starling.kit.RealmStore;
-import io.starling.kit.member.MemberVersions;
+import io.starling.kit.member.StoredCapability;
 import io.starling.router.Router;
+import io.starling.router.port.Capability;
 import io.starling.router.port.Compatibility;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.Realm;
@@ -27,24 +29,20 @@ import org.slf4j.LoggerFactory;
 final class BondyRealmGuard implements Feature {
 
   private static final Logger LOG = LoggerFactory.getLogger(BondyRealmGuard.class);
-  private static final int FIRST_PROTOCOL = 9;
 
   private final SecurityDirectory directory;
-  private final MemberVersions versions;
+  private final StoredCapability versions;
 
   /** Creates a guard that waits for the store on {@code background}. */
   BondyRealmGuard(ClusterNodes cluster, RealmStore realms, Executor background) {
     this.directory = realms.directory();
     this.versions =
-        new MemberVersions(
-            cluster,
-            realms,
-            new MemberVersions.Capability("bondy_node", FIRST_PROTOCOL, this::isInUse),
-            background);
-    versions.open();
-    cluster.onLink(
-        (member, protocol) -> {
-          if (protocol < FIRST_PROTOCOL && isInUse()) {
+        new StoredCapability(
+            cluster, realms, Capability.BONDY_REALMS, "bondy_node", this::isInUse, background);
+    MemberVersions members = cluster.versions();
+    members.onLink(
+        member -> {
+          if (members.lacks(member, Capability.BONDY_REALMS) && isInUse()) {
             warn(List.of(member), realmsInUse());
           }
         });

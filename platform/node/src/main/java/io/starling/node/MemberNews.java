@@ -4,6 +4,7 @@ import io.starling.cluster.port.ClusterMember;
 import io.starling.cluster.port.Contact;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.Workers;
+import io.starling.kit.MemberVersions;
 import io.starling.kit.assignment.Fence;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.router.Router;
@@ -14,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -39,7 +38,7 @@ final class MemberNews implements MemberListener {
   private final CompletableFuture<String> excluded = new CompletableFuture<>();
 
   private final List<Consumer<LiveNodes>> followers = new ArrayList<>();
-  private final List<ObjIntConsumer<String>> linkListeners = new CopyOnWriteArrayList<>();
+  private final MemberVersions versions = new MemberVersions();
   private volatile LiveNodes live;
 
   MemberNews(Uri masterRealm, String node, Fence fence, Witness witness) {
@@ -75,13 +74,13 @@ final class MemberNews implements MemberListener {
     return fence.isClosed();
   }
 
-  void onLink(ObjIntConsumer<String> listener) {
-    linkListeners.add(listener);
+  MemberVersions versions() {
+    return versions;
   }
 
   @Override
   public void linked(String node, int protocol) {
-    linkListeners.forEach(listener -> listener.accept(node, protocol));
+    versions.linked(node, protocol);
   }
 
   /** Publishes events from now on: what a node finds when it joins is no news to the others. */

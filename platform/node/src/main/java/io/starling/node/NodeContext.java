@@ -10,6 +10,7 @@ import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
+import io.starling.kit.MemberVersions;
 import io.starling.kit.Messaging;
 import io.starling.kit.NodeCredentials;
 import io.starling.kit.NodeEndpoints;
@@ -49,7 +50,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -267,8 +267,8 @@ record NodeContext(
   }
 
   @Override
-  public void onLink(ObjIntConsumer<String> listener) {
-    members.onLink(listener);
+  public MemberVersions versions() {
+    return members.versions();
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.starling.kit.Messaging;
 import io.starling.kit.NodeEndpoints;
 import io.starling.kit.RealmStore;
 import io.starling.kit.data.ClusterContact;
-import io.starling.kit.member.MemberVersions;
+import io.starling.kit.member.StoredCapability;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.persistent.replica.Placement;
@@ -17,6 +17,7 @@ import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.Access;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.Capability;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Principal;
@@ -55,11 +56,8 @@ final class NodeHost implements Host {
   /** Sessions and queue indexes can take this fraction of the heap. */
   private static final int HEAP_DIVISOR = 3;
 
-  /** The first cluster protocol version with wide subscriptions and {@code drop-oldest}. */
-  private static final int CURRENT_PROTOCOL = 6;
-
   private final QueueLosses losses;
-  private final MemberVersions versions;
+  private final StoredCapability versions;
   private final ClusterNodes cluster;
   private final RealmStore realms;
   private final JournalKeys journalKeys;
@@ -91,17 +89,17 @@ final class NodeHost implements Host {
     this.origin = Placement.newOrigin(cluster.nodeName(), new SecureRandom());
     this.losses = new QueueLosses(realms);
     this.versions =
-        new MemberVersions(
+        new StoredCapability(
             cluster,
             realms,
-            new MemberVersions.Capability(
-                "mqtt_node", CURRENT_PROTOCOL, () -> endpoints.serves("mqtt")),
+            Capability.MQTT_QUEUE_OPTIONS,
+            "mqtt_node",
+            () -> endpoints.serves("mqtt"),
             Thread::startVirtualThread);
     this.storeThread = storeThread;
     this.folder = folder;
     NodeMemory memory = messaging.values().node();
     this.pool = memory.addPoolWithinTotal("mqtt_sessions", memory.heap() / HEAP_DIVISOR);
-    versions.open();
   }
 
   void connect(Router started, SessionPeers counterpart) {

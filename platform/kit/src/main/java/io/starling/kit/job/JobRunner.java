@@ -14,13 +14,13 @@ import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
 import io.starling.router.loop.GuardedWork;
+import io.starling.router.port.Capability;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -96,7 +96,7 @@ public final class JobRunner<T, J extends Job> {
   private final Assignments<DocumentId, Checkpoint> assignments;
   private final Map<DocumentId, Stored<T>> documents = new TreeMap<>(DocumentId.ORDER);
   private final Map<DocumentId, Claim<Checkpoint>> savedClaims = new HashMap<>();
-  private final Set<String> olderNodes = new HashSet<>();
+  private @Nullable Capability required;
   private LiveNodes liveNodes;
   private long versions;
   private boolean isStarted;
@@ -126,12 +126,10 @@ public final class JobRunner<T, J extends Job> {
     cluster.followNodes(live -> update(() -> setNodes(live)));
   }
 
-  /**
-   * Assigns no jobs to nodes below a cluster protocol version, because they lack the feature. Call
-   * it while the feature is opened.
-   */
-  public void requireProtocol(int first) {
-    cluster.onLink((member, protocol) -> update(() -> linked(member, protocol < first)));
+  /** Assigns no jobs to nodes that lack a capability. Call it while the feature is opened. */
+  public synchronized void require(Capability capability) {
+    required = capability;
+    cluster.versions().onLink(_ -> update(() -> setNodes(liveNodes)));
   }
 
   /** Runs jobs for paused documents too. Call it while the feature is opened. */
@@ -281,15 +279,10 @@ public final class JobRunner<T, J extends Job> {
     }
   }
 
-  private void linked(String member, boolean isOlder) {
-    if (isOlder ? olderNodes.add(member) : olderNodes.remove(member)) {
-      setNodes(liveNodes);
-    }
-  }
-
   private void setNodes(LiveNodes live) {
     liveNodes = live;
-    assignments.setNodes(live.without(olderNodes));
+    assignments.setNodes(
+        required == null ? live : live.without(cluster.versions().lacking(required)));
   }
 
   private void documentChanged(Change<T> change) {

@@ -1,6 +1,7 @@
 package io.starling.kit.testing;
 
 import io.starling.kit.ClusterNodes;
+import io.starling.kit.MemberVersions;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.data.ClusterContact;
 import io.starling.kit.data.ClusterIdentity;
@@ -9,14 +10,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 
 /** The view of a node that starts alone. A test adds links and live nodes. */
 public final class FakeCluster implements ClusterNodes {
 
   private final String name;
   private final List<Consumer<LiveNodes>> followers = new CopyOnWriteArrayList<>();
-  private final List<ObjIntConsumer<String>> linkListeners = new CopyOnWriteArrayList<>();
+  private final MemberVersions versions = new MemberVersions();
   private volatile Set<String> live;
 
   public FakeCluster(String name) {
@@ -32,7 +32,7 @@ public final class FakeCluster implements ClusterNodes {
 
   /** Reports a new link to a member that speaks some version of the cluster protocol. */
   public void link(String member, int protocol) {
-    linkListeners.forEach(listener -> listener.accept(member, protocol));
+    versions.linked(member, protocol);
   }
 
   @Override
@@ -92,7 +92,7 @@ public final class FakeCluster implements ClusterNodes {
   }
 
   @Override
-  public void onLink(ObjIntConsumer<String> listener) {
-    linkListeners.add(listener);
+  public MemberVersions versions() {
+    return versions;
   }
 }
