@@ -40,55 +40,55 @@ public sealed interface NodeRequest<R> {
   record Done() {}
 
   /** Reports a loop's changed sessions to their guardian. A first report replaces all others. */
-  @Declared(name = "starling.nodes.guard", since = 2)
+  @Declared("starling.nodes.guard")
   record Guard(
       long loop, long epoch, boolean isFirst, List<Long> gone, List<GuardedSession> changed)
       implements NodeRequest<Done> {}
 
   /** Asks in which epochs a dead process has reported its sessions to the receiver. */
-  @Declared(name = "starling.nodes.epochs", since = 2)
+  @Declared("starling.nodes.epochs")
   record Epochs(UUID process) implements NodeRequest<List<Epochs.OfLoop>> {
     public record OfLoop(long loop, long epoch) {}
   }
 
   /** Asks which sessions of one of the sender's loops were declared dead. */
-  @Declared(name = "starling.nodes.revive", since = 2)
+  @Declared("starling.nodes.revive")
   record Revive(long loop) implements NodeRequest<List<Long>> {}
 
   /** Carries a message between the stores of MQTT sessions. It has no reply. */
-  @Declared(name = "starling.nodes.sessions", since = 5)
+  @Declared("starling.nodes.sessions")
   record SessionMessage(byte[] message) implements NodeRequest<Done> {}
 
   /** Waits until the sender's earlier messages have reached all of the receiver's loops. */
-  @Declared(name = "starling.nodes.flush", since = 5)
+  @Declared("starling.nodes.flush")
   record Flush() implements NodeRequest<Done> {}
 
   /** Drains a session, and returns its details if the receiver has it. */
-  @Declared(name = "starling.nodes.drain", since = 6)
+  @Declared("starling.nodes.drain")
   record DrainSession(long session) implements NodeRequest<Map<?, ?>> {}
 
   /** Waits until the receiver's routes are active on the other nodes. */
-  @Declared(name = "starling.nodes.spread_routes", since = 6)
+  @Declared("starling.nodes.spread_routes")
   record SpreadRoutes() implements NodeRequest<Done> {}
 
   /** Repeats the authorizer's decisions, and returns whether all were confirmed in time. */
-  @Declared(name = "starling.nodes.reauthorize", since = 7)
+  @Declared("starling.nodes.reauthorize")
   record Reauthorize(@Keywords Map<String, ?> scope) implements NodeRequest<Boolean> {}
 
   /** Waits until a callee has room, and returns how many calls it can take. */
-  @Declared(name = "starling.nodes.vacancy", since = 6)
+  @Declared("starling.nodes.vacancy")
   record Vacancy(long registration, long session) implements NodeRequest<Long> {}
 
   /** Offers a detached callee's call back to the caller's node. It has no reply. */
-  @Declared(name = "starling.nodes.stranded", since = 7)
+  @Declared("starling.nodes.stranded")
   record Stranded(long call) implements NodeRequest<Done> {}
 
   /** Waits until the receiver's subscribers keep up with a batch of events. */
-  @Declared(name = "starling.nodes.keep_up", since = 3)
+  @Declared("starling.nodes.keep_up")
   record KeepUp(long batch) implements NodeRequest<Done> {}
 
   /** Asks which events the sender missed during an outage. Match policies are in upper case. */
-  @Declared(name = "starling.nodes.gaps", since = 5)
+  @Declared("starling.nodes.gaps")
   record Gaps() implements NodeRequest<Gaps.Page> {
     public record Page(@Spread List<Missed> gaps) {}
 
@@ -96,22 +96,22 @@ public sealed interface NodeRequest<R> {
   }
 
   /** Reports dropped events. It has no reply, and its match policy is in upper case. */
-  @Declared(name = "starling.nodes.dropped", since = 7)
+  @Declared("starling.nodes.dropped")
   record Dropped(String match, Uri uri) implements NodeRequest<Done> {}
 
   /** Announces the deduplication id of an acknowledged publication. */
-  @Declared(name = "starling.nodes.publication_name", since = 4)
+  @Declared("starling.nodes.publication_name")
   record PublicationName(@Spread Name name, long publication) implements NodeRequest<Done> {}
 
   /** Returns a publication or 0 for each deduplication id, or nothing if they are unconfirmed. */
-  @Declared(name = "starling.nodes.stored_ids", since = 9)
+  @Declared("starling.nodes.stored_ids")
   record StoredIds(List<String> publishers, List<Uri> topics, List<String> ids)
       implements NodeRequest<StoredIds.Found> {
     public record Found(@Spread List<Long> publications) {}
   }
 
   /** Asks for a checksum of each realm's retained events. */
-  @Declared(name = "starling.nodes.realms", since = 2)
+  @Declared("starling.nodes.realms")
   record RetainedSums() implements NodeRequest<RetainedSums.All> {
     public record All(@Spread List<OfRealm> realms) {}
 
@@ -119,7 +119,7 @@ public sealed interface NodeRequest<R> {
   }
 
   /** Asks for the retained events that a digest lacks. They are sent before the reply. */
-  @Declared(name = "starling.nodes.missing", since = 2)
+  @Declared("starling.nodes.missing")
   record MissingRetained(
       List<Long> digest, Optional<Uri> after, @Trailing @Nullable Long incarnation)
       implements NodeRequest<MissingRetained.Rest> {
@@ -130,7 +130,7 @@ public sealed interface NodeRequest<R> {
   }
 
   /** Clears retained events up to a stamp. With a revision, it is a writer's removal. */
-  @Declared(name = "starling.nodes.clear_retained", since = 2)
+  @Declared("starling.nodes.clear_retained")
   record ClearRetained(Uri uri, Options options, long stamp)
       implements NodeRequest<ClearRetained.Cleared> {
     /** Version 8 forwards a caller's options unchecked, so only an integer is a revision. */
@@ -142,14 +142,14 @@ public sealed interface NodeRequest<R> {
   }
 
   /** Waits until a topic's retained state is on disk. A removal has no stamp. */
-  @Declared(name = "starling.nodes.confirm_retained", since = 8)
+  @Declared("starling.nodes.confirm_retained")
   record ConfirmRetained(Uri topic, Written event) implements NodeRequest<Boolean> {
     @Dict
     public record Written(@Nullable Long stamp) {}
   }
 
   /** Detects nodes that cannot reset revisions, because they refuse it. */
-  @Declared(name = "starling.nodes.can_reset_revisions", since = 9)
+  @Declared("starling.nodes.can_reset_revisions")
   record CanResetRevisions() implements NodeRequest<Boolean> {}
 
   /** A subscription, and the session that reads its history. */
@@ -162,13 +162,13 @@ public sealed interface NodeRequest<R> {
       String authrole) {}
 
   /** Finds publications in the receiver's history. */
-  @Declared(name = "starling.nodes.positions", since = 2)
+  @Declared("starling.nodes.positions")
   record FindPositions(
       @Spread Viewer viewer, List<Long> publications, @Keywords Map<String, ?> query)
       implements NodeRequest<List<Optional<Long>>> {}
 
   /** Searches the receiver's history between two positions. */
-  @Declared(name = "starling.nodes.events", since = 2)
+  @Declared("starling.nodes.events")
   record FindEvents(@Spread Viewer viewer, Scope scope, @Keywords Map<String, ?> query)
       implements NodeRequest<List<FoundEvent>> {
     public record Scope(
@@ -180,32 +180,32 @@ public sealed interface NodeRequest<R> {
   }
 
   /** Asks what the receiver's histories contain. */
-  @Declared(name = "starling.nodes.history_contents", since = 4)
+  @Declared("starling.nodes.history_contents")
   record ListHistories() implements NodeRequest<List<HistoryContents>> {}
 
   /** Clears a history, and returns the number of its events. */
-  @Declared(name = "starling.nodes.clear_history", since = 4)
+  @Declared("starling.nodes.clear_history")
   record ClearHistory(Uri uri, String match) implements NodeRequest<Long> {}
 
   /** Stores replicas of durable events, and returns the number of the last one on disk. */
-  @Declared(name = "starling.nodes.history_copy", since = 4)
+  @Declared("starling.nodes.history_copy")
   record CopyEvents(MatchPolicy match, Uri uri, byte[] events) implements NodeRequest<Long> {}
 
   /**
    * Asks for a node's next {@code credit} commits of a history. If the horizon is positive, the
    * node also pushes where its events up to that stamp end. It has no reply.
    */
-  @Declared(name = "starling.nodes.history_push_request", since = 9)
+  @Declared("starling.nodes.history_push_request")
   record RequestPushes(MatchPolicy match, Uri uri, long credit, long horizon)
       implements NodeRequest<Done> {}
 
   /** Carries committed events. The sender has no later ones up to the horizon. It has no reply. */
-  @Declared(name = "starling.nodes.history_push", since = 9)
+  @Declared("starling.nodes.history_push")
   record PushEvents(MatchPolicy match, Uri uri, byte[] runs, long horizon)
       implements NodeRequest<Done> {}
 
   /** Reports that the sender pushes no more events until the next request. It has no reply. */
-  @Declared(name = "starling.nodes.history_push_end", since = 9)
+  @Declared("starling.nodes.history_push_end")
   record EndPushes(MatchPolicy match, Uri uri) implements NodeRequest<Done> {}
 
   /** A durable history, a position in it, and about how many bytes to read from each log. */
@@ -223,68 +223,68 @@ public sealed interface NodeRequest<R> {
   record HistoryPart(byte[] runs, @Trailing @Nullable Boolean announcesEvents) {}
 
   /** Reads the durable events after a position. */
-  @Declared(name = "starling.nodes.history_part", since = 4)
+  @Declared("starling.nodes.history_part")
   record ReadAfter(@Spread PartRange range, @Keywords PartOptions options)
       implements NodeRequest<HistoryPart> {}
 
   /** Reads a number of durable events before a position. */
-  @Declared(name = "starling.nodes.history_part_before", since = 8)
+  @Declared("starling.nodes.history_part_before")
   record ReadBefore(@Spread PartRange range, @Keywords PartOptions options)
       implements NodeRequest<HistoryPart> {}
 
   /** Finds the position after a publication in a durable history. */
-  @Declared(name = "starling.nodes.history_place", since = 4)
+  @Declared("starling.nodes.history_place")
   record FindPlace(MatchPolicy match, Uri uri, long publication)
       implements NodeRequest<Optional<Place>> {}
 
   /** Finds the end of a position's history, which was removed from its realm. */
-  @Declared(name = "starling.nodes.removed_history_end", since = 5)
+  @Declared("starling.nodes.removed_history_end")
   record FindRemovedEnd(Place position) implements NodeRequest<Place> {}
 
   /** Returns a history's version once it differs from the known one, or when the time is up. */
-  @Declared(name = "starling.nodes.history_watch", since = 5)
+  @Declared("starling.nodes.history_watch")
   record WatchHistory(MatchPolicy match, Uri uri, long known, long holdMillis)
       implements NodeRequest<Long> {}
 
   /** Lists a procedure's callees. Their last fact is the refusal; version 4 has no other. */
-  @Declared(name = "starling.nodes.callees", since = 4)
+  @Declared("starling.nodes.callees")
   record ListCallees(Uri uri) implements NodeRequest<List<ListCallees.Prospect>> {
     public record Prospect(long session, @Spread List<?> facts) {}
   }
 
   /** Lists the subscriptions of a user, session or MQTT client. */
-  @Declared(name = "starling.nodes.subscribers", since = 4)
+  @Declared("starling.nodes.subscribers")
   record ListSubscribers(Uri topic, String client) implements NodeRequest<List<?>> {}
 
   /** Lists the realms that a user, session or MQTT client has joined. */
-  @Declared(name = "starling.nodes.realms_joined", since = 5)
+  @Declared("starling.nodes.realms_joined")
   record RealmsJoined(String client) implements NodeRequest<List<String>> {}
 
   /** Returns a session's age and routes if the receiver has it. */
-  @Declared(name = "starling.nodes.session", since = 5)
+  @Declared("starling.nodes.session")
   record InspectSession(long session, @Keywords Map<String, ?> options)
       implements NodeRequest<Map<?, ?>> {}
 
   /** Ranks the traffic of one realm, or of all. */
-  @Declared(name = "starling.traffic", since = 4)
+  @Declared("starling.traffic")
   record RankTraffic(@Trailing @Nullable Uri realm, @Keywords Map<String, ?> options)
       implements NodeRequest<List<RankTraffic.Row>> {
     public record Row(@Spread Busiest.Label label, @Spread List<Long> sums) {}
   }
 
   /** Fetches the new lines of a trace, which starts with the first request. */
-  @Declared(name = "starling.nodes.trace", since = 4)
+  @Declared("starling.nodes.trace")
   record FetchTrace(@Keywords Map<String, ?> filter) implements NodeRequest<List<?>> {}
 
   /** Lists recently lost messages. */
-  @Declared(name = "starling.nodes.losses", since = 4)
+  @Declared("starling.nodes.losses")
   record ListLosses() implements NodeRequest<List<?>> {}
 
   /** Lists recently refused logins. */
-  @Declared(name = "starling.nodes.refused_logins", since = 4)
+  @Declared("starling.nodes.refused_logins")
   record ListRefusedLogins() implements NodeRequest<List<?>> {}
 
   /** Fetches the report of the node or of a feature that the keyword "name" selects. */
-  @Declared(name = "starling.nodes.report", since = 5)
+  @Declared("starling.nodes.report")
   record FetchReport(@Keywords Map<String, ?> selection) implements NodeRequest<Object> {}
 }

@@ -10,15 +10,12 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What the declaration of a {@link NodeRequest} states, apart from its components. */
-public record RequestType(Uri name, int since, Type reply) {
+public record RequestType(Uri name, Type reply) {
 
-  /** Names a request. */
+  /** Names a request. A node that does not know the name replies with an error. */
   @Retention(RetentionPolicy.RUNTIME)
   @interface Declared {
-    String name();
-
-    /** The first cluster protocol with this request. An older node replies with an error. */
-    int since();
+    String value();
   }
 
   private static final Map<Class<?>, RequestType> TYPES = new ConcurrentHashMap<>();
@@ -34,7 +31,7 @@ public record RequestType(Uri name, int since, Type reply) {
   private static RequestType declaredBy(Class<?> request) {
     Declared declared = Objects.requireNonNull(request.getAnnotation(Declared.class));
     Type reply = RecordCodec.parameter(request.getGenericInterfaces()[0]);
-    return new RequestType(Uri.of(declared.name()), declared.since(), reply);
+    return new RequestType(Uri.of(declared.value()), reply);
   }
 
   public Payload encodeReply(Object value) {

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Test;
 class RequestsPageTest {
 
   private static final Path PAGE = Path.of("../docs/internals/cluster-protocol.md");
-  private static final String HEADER =
-      "| name | record | since | arguments | reply |\n|---|---|---|---|---|\n";
+  private static final String HEADER = "| name | record | arguments | reply |\n|---|---|---|---|\n";
 
   private static final Map<Class<?>, String> SCALARS =
       Map.ofEntries(
@@ -60,9 +59,8 @@ class RequestsPageTest {
 
   private static String row(Class<?> request) {
     RequestType type = RequestType.of(request);
-    return "| `%s` | `%s` | %s |%s|%s|\n"
-        .formatted(
-            type.name(), request.getSimpleName(), type.since(), cell(request), cell(type.reply()));
+    return "| `%s` | `%s` |%s|%s|\n"
+        .formatted(type.name(), request.getSimpleName(), cell(request), cell(type.reply()));
   }
 
   private static String cell(Type type) {
