@@ -633,8 +633,8 @@ final class Core implements Closeable {
   }
 
   /** Returns what nodes share, as it is now. */
-  Contents contents() {
-    return new Contents(view, authors);
+  MerkleTree contents() {
+    return new MerkleTree(view, authors);
   }
 
   long epoch() {

@@ -237,7 +237,7 @@ public final class Store implements AutoCloseable {
   }
 
   /** Returns what nodes share, as it is now, to be compared with the same of another node. */
-  public Contents contents() {
+  public MerkleTree contents() {
     return core.contents();
   }
 
@@ -245,7 +245,7 @@ public final class Store implements AutoCloseable {
    * Mends entries that are not as on another node, though this store has seen the same writes:
    * takes what is missing here, and keeps what is missing there.
    *
-   * @param theirs what the other node has of them: see {@link Contents#writes}
+   * @param theirs what the other node has of them: see {@link MerkleTree#writes}
    * @param areRight whether a write counts as it is there, where it is otherwise here
    * @return as of {@link #commit}
    */

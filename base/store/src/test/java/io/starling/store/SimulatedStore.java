@@ -63,7 +63,7 @@ public final class SimulatedStore {
   }
 
   /** As {@link Store#contents}. */
-  public Contents contents() {
+  public MerkleTree contents() {
     return core.contents();
   }
 

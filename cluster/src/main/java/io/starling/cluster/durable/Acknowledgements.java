@@ -1,5 +1,6 @@
 package io.starling.cluster.durable;
 
+import io.starling.cluster.antientropy.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,12 @@
 package io.starling.cluster.durable;
 
-import io.starling.cluster.durable.DurableMessage.Noticed;
-import io.starling.cluster.durable.DurableMessage.Written;
+import io.starling.cluster.antientropy.DurableCodec;
+import io.starling.cluster.antientropy.DurableMessage;
+import io.starling.cluster.antientropy.DurableMessage.Noticed;
+import io.starling.cluster.antientropy.DurableMessage.Written;
+import io.starling.cluster.antientropy.Progress;
+import io.starling.cluster.antientropy.Replica;
+import io.starling.cluster.antientropy.Replication;
 import io.starling.cluster.plane.Effects;
 import io.starling.cluster.port.Alarm;
 import io.starling.cluster.port.ClusterCounter;
@@ -11,10 +16,10 @@ import io.starling.cluster.wire.WireViolation;
 import io.starling.store.Cell;
 import io.starling.store.Clock;
 import io.starling.store.Commit;
-import io.starling.store.Contents;
 import io.starling.store.Delta;
 import io.starling.store.Key;
 import io.starling.store.Listener;
+import io.starling.store.MerkleTree;
 import io.starling.store.Store;
 import io.starling.store.Write;
 import io.starling.wamp.text.FailureText;
@@ -352,7 +357,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
     }
 
     @Override
-    public Contents contents() {
+    public MerkleTree contents() {
       return store.contents();
     }
 

@@ -140,7 +140,7 @@ public sealed interface ControlMessage {
   /**
    * Something about the durable state.
    *
-   * @param content as {@code io.starling.cluster.durable.DurableCodec} writes it
+   * @param content as {@code io.starling.cluster.antientropy.DurableCodec} writes it
    */
   record Durable(Octets content) implements ControlMessage {}
 }

@@ -1,4 +1,4 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.members.Membership;

@@ -1,10 +1,10 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.cluster.durable.DurableMessage.Part;
-import io.starling.cluster.durable.DurableMessage.Seen;
-import io.starling.cluster.durable.DurableMessage.Wanted;
+import io.starling.cluster.antientropy.DurableMessage.Part;
+import io.starling.cluster.antientropy.DurableMessage.Seen;
+import io.starling.cluster.antientropy.DurableMessage.Wanted;
 import io.starling.cluster.plane.Effects;
 import io.starling.cluster.simulation.Simulation;
 import io.starling.store.Clock;

@@ -1,4 +1,4 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,10 +7,10 @@ import io.starling.cluster.plane.Plane;
 import io.starling.cluster.simulation.Program;
 import io.starling.cluster.simulation.SimulatedNode;
 import io.starling.store.Clock;
-import io.starling.store.Contents;
 import io.starling.store.Delta;
 import io.starling.store.DiskSettings;
 import io.starling.store.Key;
+import io.starling.store.MerkleTree;
 import io.starling.store.SimulatedStore;
 import io.starling.store.StoreException;
 import io.starling.store.StoreSettings;
@@ -185,7 +185,7 @@ class DurableProgram implements Program, Replica {
   }
 
   @Override
-  public Contents contents() {
+  public MerkleTree contents() {
     return store.contents();
   }
 

@@ -1,14 +1,14 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
-import io.starling.cluster.durable.DurableMessage.Compared;
-import io.starling.cluster.durable.DurableMessage.Doubted;
-import io.starling.cluster.durable.DurableMessage.Held;
-import io.starling.cluster.durable.DurableMessage.Noticed;
-import io.starling.cluster.durable.DurableMessage.Part;
-import io.starling.cluster.durable.DurableMessage.Seen;
-import io.starling.cluster.durable.DurableMessage.Summed;
-import io.starling.cluster.durable.DurableMessage.Wanted;
-import io.starling.cluster.durable.DurableMessage.Written;
+import io.starling.cluster.antientropy.DurableMessage.Compared;
+import io.starling.cluster.antientropy.DurableMessage.Doubted;
+import io.starling.cluster.antientropy.DurableMessage.Held;
+import io.starling.cluster.antientropy.DurableMessage.Noticed;
+import io.starling.cluster.antientropy.DurableMessage.Part;
+import io.starling.cluster.antientropy.DurableMessage.Seen;
+import io.starling.cluster.antientropy.DurableMessage.Summed;
+import io.starling.cluster.antientropy.DurableMessage.Wanted;
+import io.starling.cluster.antientropy.DurableMessage.Written;
 import io.starling.cluster.plane.Effects;
 import io.starling.cluster.plane.Plane;
 import io.starling.router.port.RemoteRoutes;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p>In a large cluster, a node reports a write only to its author, as long as that author is
  * linked. The other nodes learn its clock from the periodic comparison.
  */
-final class Replication implements Plane<DurableMessage> {
+public final class Replication implements Plane<DurableMessage> {
 
   /** How long a write may be under way before it counts as missing. */
   private static final long PATIENCE = Duration.ofMillis(250).toNanos();
@@ -116,7 +116,7 @@ final class Replication implements Plane<DurableMessage> {
 
   private final Turns clockTurns;
   private final Turns comparisonTurns;
-  private final Scrub scrub;
+  private final MerkleRepair repair;
   private final CausalStability causalStability = new CausalStability();
 
   /** What was settled last. */
@@ -151,7 +151,7 @@ final class Replication implements Plane<DurableMessage> {
     this.replica = replica;
     this.clockTurns = new Turns(self.node());
     this.comparisonTurns = new Turns(self.node());
-    this.scrub = new Scrub(replica);
+    this.repair = new MerkleRepair(replica);
     this.nextLook = now;
     this.nextComparison = now;
   }
@@ -159,7 +159,7 @@ final class Replication implements Plane<DurableMessage> {
   // What others want to know.
 
   /** Returns how many other nodes have all that this one has written up to a number. */
-  int holders(long written) {
+  public int holders(long written) {
     int holders = 0;
     for (Partner partner : partners.values()) {
       holders += partner.clock != null && partner.clock.head(self) >= written ? 1 : 0;
@@ -168,7 +168,7 @@ final class Replication implements Plane<DurableMessage> {
   }
 
   /** Returns how many other nodes can be reached. */
-  int linked() {
+  public int linked() {
     return partners.size();
   }
 
@@ -185,7 +185,7 @@ final class Replication implements Plane<DurableMessage> {
   }
 
   /** Returns how far other nodes have got. */
-  Map<UUID, Progress> progress() {
+  public Map<UUID, Progress> progress() {
     boolean isLarge = !RemoteRoutes.isSmallCluster(partners.size());
     Map<UUID, Progress> progress = new HashMap<>();
     clocks()
@@ -272,7 +272,7 @@ final class Replication implements Plane<DurableMessage> {
     Clock own = replica.kept();
     partners.put(node, new Partner(own));
     gone.remove(node);
-    scrub.linked(node);
+    repair.linked(node);
     out.send(node, new Seen(own));
     look(now, out);
   }
@@ -283,7 +283,7 @@ final class Replication implements Plane<DurableMessage> {
     if (partner != null && partner.clock != null) {
       gone.put(node, partner.clock);
     }
-    scrub.unlinked(node);
+    repair.unlinked(node);
     Catching present = catching;
     if (present != null && present.from.equals(node)) {
       askAnother(present, now, out);
@@ -329,12 +329,12 @@ final class Replication implements Plane<DurableMessage> {
           partner.clock = own; // What it has told meanwhile may be lost.
         }
         if (own.equals(replica.clock())) {
-          scrub.compared(from, clock, own.hash(), contents, now, out);
+          repair.compared(from, clock, own.hash(), contents, now, out);
         }
       }
-      case Doubted(Span span) -> scrub.asked(from, span, out);
-      case Summed summed -> scrub.summed(from, summed, now, out);
-      case Held held -> scrub.held(from, held, now, out);
+      case Doubted(Span span) -> repair.asked(from, span, out);
+      case Summed summed -> repair.summed(from, summed, now, out);
+      case Held held -> repair.held(from, held, now, out);
       case Wanted(Clock seen, Key after) ->
           out.send(from, new Part(seen.hash(), replica.missing(seen, after)));
       case Part part -> take(from, part, now);
@@ -384,7 +384,7 @@ final class Replication implements Plane<DurableMessage> {
         settle(own);
       }
     }
-    scrub.woken(now, out);
+    repair.woken(now, out);
     wakeAgain(now, out);
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <p>Threads: any. The hashes of what has not changed are kept.
  */
-public final class Contents {
+public final class MerkleTree {
 
   /**
    * A part of a span, which ends where the next one begins.
@@ -23,7 +23,7 @@ public final class Contents {
   private final View view;
   private final Authors authors;
 
-  Contents(View view, Authors authors) {
+  MerkleTree(View view, Authors authors) {
     this.view = view;
     this.authors = authors;
   }

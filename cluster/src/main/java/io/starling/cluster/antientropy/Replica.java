@@ -1,9 +1,9 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import io.starling.store.Clock;
-import io.starling.store.Contents;
 import io.starling.store.Delta;
 import io.starling.store.Key;
+import io.starling.store.MerkleTree;
 import io.starling.store.Write;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +34,7 @@ public interface Replica {
   void merge(Delta part, boolean replaces, Clock complete);
 
   /** Returns what nodes share, to be compared with that of another one. */
-  Contents contents();
+  MerkleTree contents();
 
   /**
    * Mends entries: see {@link io.starling.store.Store#heal}; {@link Replication#written} follows.

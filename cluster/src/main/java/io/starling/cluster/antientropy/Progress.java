@@ -1,4 +1,4 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import io.starling.store.Actor;
 import io.starling.store.Clock;
@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param onlyFor the one author whose writes the node reports promptly; null if it reports all
  */
-record Progress(Clock clock, @Nullable Actor onlyFor) {
+public record Progress(Clock clock, @Nullable Actor onlyFor) {
 
   /** Returns how many writes the node is known to lack. */
-  long behind(Clock own) {
+  public long behind(Clock own) {
     return onlyFor == null
         ? clock.lacking(own)
         : Math.max(0, own.head(onlyFor) - clock.head(onlyFor));

@@ -1,4 +1,4 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import io.starling.cluster.plane.Effects;
 import io.starling.cluster.plane.Plane;
@@ -14,9 +14,9 @@ import io.starling.security.durable.MergeRules;
 import io.starling.security.password.PasswordSettings;
 import io.starling.security.password.Passwords;
 import io.starling.store.Clock;
-import io.starling.store.Contents;
 import io.starling.store.Delta;
 import io.starling.store.Key;
+import io.starling.store.MerkleTree;
 import io.starling.store.Store;
 import io.starling.store.StoreSettings;
 import io.starling.store.Write;
@@ -207,7 +207,7 @@ final class DirectoryProgram implements Program, Replica {
   }
 
   @Override
-  public Contents contents() {
+  public MerkleTree contents() {
     return store.contents();
   }
 

@@ -1,17 +1,17 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import io.starling.cluster.wire.Octets;
 import io.starling.store.Clock;
-import io.starling.store.Contents;
 import io.starling.store.Delta;
 import io.starling.store.Key;
+import io.starling.store.MerkleTree;
 import io.starling.store.Span;
 import io.starling.store.Write;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What nodes tell each other about the durable state. */
-sealed interface DurableMessage {
+public sealed interface DurableMessage {
 
   /** What the sender has just written. */
   record Written(List<Write> writes) implements DurableMessage {
@@ -44,7 +44,7 @@ sealed interface DurableMessage {
   record Doubted(Span span) implements DurableMessage {}
 
   /** Answers {@link Doubted} with the hashes of the parts of the span. */
-  record Summed(Span span, List<Contents.Part> parts) implements DurableMessage {
+  record Summed(Span span, List<MerkleTree.Part> parts) implements DurableMessage {
 
     /** Makes an immutable copy. */
     public Summed {

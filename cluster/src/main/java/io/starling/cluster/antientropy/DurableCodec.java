@@ -1,25 +1,25 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.starling.cluster.durable.DurableMessage.Compared;
-import io.starling.cluster.durable.DurableMessage.Doubted;
-import io.starling.cluster.durable.DurableMessage.Held;
-import io.starling.cluster.durable.DurableMessage.Noticed;
-import io.starling.cluster.durable.DurableMessage.Part;
-import io.starling.cluster.durable.DurableMessage.Seen;
-import io.starling.cluster.durable.DurableMessage.Summed;
-import io.starling.cluster.durable.DurableMessage.Wanted;
-import io.starling.cluster.durable.DurableMessage.Written;
+import io.starling.cluster.antientropy.DurableMessage.Compared;
+import io.starling.cluster.antientropy.DurableMessage.Doubted;
+import io.starling.cluster.antientropy.DurableMessage.Held;
+import io.starling.cluster.antientropy.DurableMessage.Noticed;
+import io.starling.cluster.antientropy.DurableMessage.Part;
+import io.starling.cluster.antientropy.DurableMessage.Seen;
+import io.starling.cluster.antientropy.DurableMessage.Summed;
+import io.starling.cluster.antientropy.DurableMessage.Wanted;
+import io.starling.cluster.antientropy.DurableMessage.Written;
 import io.starling.cluster.wire.FieldReader;
 import io.starling.cluster.wire.FieldWriter;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.store.Clock;
-import io.starling.store.Contents;
 import io.starling.store.Delta;
 import io.starling.store.Key;
+import io.starling.store.MerkleTree;
 import io.starling.store.Span;
 import io.starling.store.WireForm;
 import io.starling.store.Write;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *   11 a notice
  * </pre>
  */
-final class DurableCodec {
+public final class DurableCodec {
 
   private static final int WRITTEN = 1;
   private static final int SEEN = 2;
@@ -53,7 +53,7 @@ final class DurableCodec {
 
   private DurableCodec() {}
 
-  static byte[] write(DurableMessage message) {
+  public static byte[] write(DurableMessage message) {
     ByteBuf out = Unpooled.buffer();
     FieldWriter fields = new FieldWriter(out);
     switch (message) {
@@ -78,10 +78,10 @@ final class DurableCodec {
         fields.integer(1, DOUBTED);
         write(span, fields);
       }
-      case Summed(Span span, List<Contents.Part> parts) -> {
+      case Summed(Span span, List<MerkleTree.Part> parts) -> {
         fields.integer(1, SUMMED);
         write(span, fields);
-        for (Contents.Part part : parts) {
+        for (MerkleTree.Part part : parts) {
           fields.fields(
               10,
               inner -> {
@@ -119,13 +119,13 @@ final class DurableCodec {
   }
 
   /** Returns whether a message is a {@link Noticed}. Every version writes the kind first. */
-  static boolean isNotice(byte[] bytes) {
+  public static boolean isNotice(byte[] bytes) {
     FieldReader in = new FieldReader(Unpooled.wrappedBuffer(bytes), 0, bytes.length);
     return in.next() && in.number() == 1 && in.integer() == NOTICED;
   }
 
   /** Reads a message; null for a kind that only later versions know. */
-  static @Nullable DurableMessage read(byte[] bytes) {
+  public static @Nullable DurableMessage read(byte[] bytes) {
     FieldReader in = new FieldReader(Unpooled.wrappedBuffer(bytes), 0, bytes.length);
     int kind = 0;
     long hash = 0;
@@ -137,7 +137,7 @@ final class DurableCodec {
     Key from = Span.ALL.from();
     Key end = null;
     Octets notice = Octets.NONE;
-    List<Contents.Part> parts = new ArrayList<>();
+    List<MerkleTree.Part> parts = new ArrayList<>();
     try {
       while (in.next()) {
         switch (in.number()) {
@@ -177,7 +177,7 @@ final class DurableCodec {
     };
   }
 
-  private static Contents.Part part(FieldReader in) throws IOException {
+  private static MerkleTree.Part part(FieldReader in) throws IOException {
     Key from = Span.ALL.from();
     long hash = 0;
     while (in.next()) {
@@ -187,6 +187,6 @@ final class DurableCodec {
         default -> {}
       }
     }
-    return new Contents.Part(from, hash);
+    return new MerkleTree.Part(from, hash);
   }
 }

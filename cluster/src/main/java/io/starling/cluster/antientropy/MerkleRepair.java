@@ -1,10 +1,10 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
-import io.starling.cluster.durable.DurableMessage.Doubted;
-import io.starling.cluster.durable.DurableMessage.Held;
-import io.starling.cluster.durable.DurableMessage.Summed;
+import io.starling.cluster.antientropy.DurableMessage.Doubted;
+import io.starling.cluster.antientropy.DurableMessage.Held;
+import io.starling.cluster.antientropy.DurableMessage.Summed;
 import io.starling.cluster.plane.Effects;
-import io.starling.store.Contents;
+import io.starling.store.MerkleTree;
 import io.starling.store.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * has changed. Hashes of spans of keys lead to it, as in a Merkle tree, whose shape is that of the
  * other node's index. Each node mends only itself.
  */
-final class Scrub {
+final class MerkleRepair {
 
   private static final long TIMEOUT = Duration.ofSeconds(5).toNanos();
 
@@ -51,7 +51,7 @@ final class Scrub {
 
   private long until;
 
-  Scrub(Replica replica) {
+  MerkleRepair(Replica replica) {
     this.replica = replica;
   }
 
@@ -115,8 +115,8 @@ final class Scrub {
 
   /** Answers another node. */
   void asked(UUID node, Span span, Effects<DurableMessage> out) {
-    Contents contents = replica.contents();
-    List<Contents.Part> parts = contents.parts(span);
+    MerkleTree contents = replica.contents();
+    List<MerkleTree.Part> parts = contents.parts(span);
     out.send(
         node, parts.isEmpty() ? new Held(span, contents.writes(span)) : new Summed(span, parts));
   }
@@ -126,9 +126,9 @@ final class Scrub {
       return;
     }
     differing.remove();
-    Contents own = replica.contents();
+    MerkleTree own = replica.contents();
     Span rest = answer.span();
-    for (Contents.Part part : answer.parts().reversed()) {
+    for (MerkleTree.Part part : answer.parts().reversed()) {
       Span span = new Span(part.from(), rest.end());
       rest = new Span(rest.from(), part.from());
       if (own.hash(span) != part.hash()) {

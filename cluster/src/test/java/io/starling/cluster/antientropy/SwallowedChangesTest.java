@@ -1,4 +1,4 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.starling.cluster.durable;
+package io.starling.cluster.antientropy;
 
 import java.util.ArrayList;
 import java.util.List;
