@@ -1,6 +1,6 @@
 package io.starling.cluster.durable;
 
-import io.starling.cluster.antientropy.Replication;
+import io.starling.cluster.antientropy.Gossip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,11 +14,11 @@ final class Acknowledgements {
 
   private record Waiting(long written, int nodes, CompletableFuture<Boolean> held) {}
 
-  private final Replication replication;
+  private final Gossip gossip;
   private final List<Waiting> waiting = new ArrayList<>();
 
-  Acknowledgements(Replication replication) {
-    this.replication = replication;
+  Acknowledgements(Gossip gossip) {
+    this.gossip = gossip;
   }
 
   /**
@@ -42,9 +42,9 @@ final class Acknowledgements {
     if (one.held.isDone()) {
       return true;
     }
-    if (replication.holders(one.written) >= one.nodes) {
+    if (gossip.holders(one.written) >= one.nodes) {
       return one.held.complete(true);
     }
-    return replication.linked() < one.nodes && one.held.complete(false);
+    return gossip.linked() < one.nodes && one.held.complete(false);
   }
 }

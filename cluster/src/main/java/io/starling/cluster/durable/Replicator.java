@@ -90,7 +90,7 @@ public final class Replicator implements Correspondent, AutoCloseable {
     this.outbox = new Outbox();
     this.noticeAlarm = new Alarm("store-replication", thread, this::sendNotices);
     this.replication = new Replication(store.self(), new StoreReplica(), System.nanoTime());
-    this.acknowledgements = new Acknowledgements(replication);
+    this.acknowledgements = new Acknowledgements(replication.gossip());
     run(this::woken);
     store.listen(listener);
   }
@@ -130,10 +130,10 @@ public final class Replicator implements Correspondent, AutoCloseable {
   private void publish() {
     isPublishQueued = false;
     try {
-      progress = replication.progress();
+      progress = replication.gossip().progress();
       caughtUp =
           lines.keySet().stream()
-              .filter(replication::hasCaughtUpWith)
+              .filter(replication.gossip()::hasCaughtUpWith)
               .collect(Collectors.toUnmodifiableSet());
       isCatchingUp = replication.isCatchingUp();
       acknowledgements.settle(); // Last, so that whoever has waited sees the rest as well.

@@ -127,7 +127,7 @@ class ClockExchangeSimulationTest {
   }
 
   private List<Long> lagsSeenBy(int node) {
-    return program(node).replication().progress().values().stream()
+    return program(node).replication().gossip().progress().values().stream()
         .map(progress -> progress.behind(program(node).clock()))
         .toList();
   }

@@ -171,8 +171,9 @@ final class DirectoryProgram implements Program, Replica {
   @Override
   public void settled() {
     if (!hasDeclared
-        && replication.linked() > 0
-        && replication.progress().keySet().stream().allMatch(replication::hasCaughtUpWith)) {
+        && replication.gossip().linked() > 0
+        && replication.gossip().progress().keySet().stream()
+            .allMatch(replication.gossip()::hasCaughtUpWith)) {
       later(_ -> declare());
     }
     tellOthers();
