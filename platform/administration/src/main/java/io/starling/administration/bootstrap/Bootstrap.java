@@ -297,13 +297,19 @@ public final class Bootstrap {
     token = next;
   }
 
-  /** Sessions that the token opened stay. */
+  /**
+   * Sessions that the token opened stay. The old hashes are read inside the change, because a login
+   * may be upgrading them.
+   */
   private void setForms(List<PasswordRecord> forms) {
-    Realm master = directory.realm(realm);
-    User user = master == null ? null : master.user(USER);
-    if (user != null) {
-      durable.run(draft -> draft.restatePasswords(realm, USER, user.passwords(), forms));
-    }
+    durable.run(
+        draft -> {
+          Realm master = draft.realm(realm);
+          User user = master == null ? null : master.user(USER);
+          if (user != null) {
+            draft.restatePasswords(realm, USER, user.passwords(), forms);
+          }
+        });
   }
 
   // ---------------------------------------------------------------------------- recovery
