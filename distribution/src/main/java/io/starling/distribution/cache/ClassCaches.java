@@ -22,7 +22,7 @@ import java.util.Set;
 /**
  * The class caches of one installation. To create them, it runs a temporary node and a script of
  * typical commands. Each JVM records the classes that it loads, and writes its cache when it exits.
- * The node also records method profiles, with which later nodes optimize their busy methods sooner.
+ * The node also records its busy methods, which later nodes compile sooner.
  */
 public final class ClassCaches {
 
@@ -32,7 +32,13 @@ public final class ClassCaches {
    */
   private static final String PORTABLE = "-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching";
 
-  /** Without the optimizing compiler, a JVM needs less CPU time, and collects no profiles. */
+  /**
+   * Records which methods are busy, but not their types and branches. With those, a node would stay
+   * optimized for the training's traffic instead of its own.
+   */
+  private static final String BUSY_METHODS_ONLY = "-XX:TieredStopAtLevel=2";
+
+  /** Without the optimizing compiler, a JVM needs less CPU time. */
   private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1";
 
   private static final String COMMAND_OPTIONS = "-XX:+UseSerialGC";
@@ -83,7 +89,9 @@ public final class ClassCaches {
     NativeCrypto.install(); // This JVM signs the tokens, and is the TLS client.
     try (Workspace workspace = new Workspace(home.resolve("bin/starling"))) {
       TrainingNode node =
-          TrainingNode.start(workspace, nodeOptions + " " + recording(Kind.NODE, kinds));
+          TrainingNode.start(
+              workspace,
+              String.join(" ", BUSY_METHODS_ONLY, nodeOptions, recording(Kind.NODE, kinds)));
       node.serveClients(COMMAND_OPTIONS + " " + recording(Kind.CLIENT, kinds));
       train(node, training);
       node.stop();

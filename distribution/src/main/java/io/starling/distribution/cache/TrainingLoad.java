@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The traffic from which the JVM records its method profiles. Each round mixes all kinds of
+ * The traffic from which the JVM learns which methods are busy. Each round mixes all kinds of
  * requests, because a method's profile stops growing once the method is optimized.
  */
 final class TrainingLoad implements AutoCloseable {
