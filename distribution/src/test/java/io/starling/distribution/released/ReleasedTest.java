@@ -93,6 +93,11 @@ class ReleasedTest {
     check("metrics", node.metrics());
   }
 
+  @Test
+  void loggers() throws IOException {
+    check("loggers", LoggerNames.promises());
+  }
+
   private static void check(String name, Promises now) throws IOException {
     if ("write".equals(System.getProperty("released"))) {
       Set<String> listed = released(name).names();
