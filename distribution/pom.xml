@@ -647,6 +647,12 @@
       <dependencies>
         <dependency>
           <groupId>io.starling</groupId>
+          <artifactId>starling-security</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.starling</groupId>
           <artifactId>starling-kit</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

@@ -118,6 +118,8 @@
             </goals>
             <configuration>
               <includes>
+                <include>io/starling/security/authentication/MemoryLogins.class</include>
+                <include>io/starling/security/token/MemorySecrets*.class</include>
                 <include>io/starling/security/token/MutableClock.class</include>
               </includes>
             </configuration>

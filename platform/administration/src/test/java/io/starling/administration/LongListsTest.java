@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.RealmSettings;
+import io.starling.security.authentication.MemoryLogins;
 import io.starling.security.directory.Changes;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.AuthMethod;
@@ -15,7 +16,6 @@ import io.starling.security.model.Resource;
 import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
-import io.starling.security.ticket.Tickets;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.net.URLEncoder;
@@ -208,7 +208,7 @@ class LongListsTest {
 
   @Test
   void listsThatAreShortComeInPartsToo() {
-    procedures.with(Tickets.inMemory(directory, Clock.systemUTC()));
+    procedures.with(MemoryLogins.tickets(directory, Clock.systemUTC()));
     for (int i = 0; i < 3; i++) {
       answer(new TestCall(MASTER, "admin", "starling.key.rotate", Map.of()));
     }

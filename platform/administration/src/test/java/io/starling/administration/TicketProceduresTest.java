@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.Services.Service;
+import io.starling.security.authentication.MemoryLogins;
 import io.starling.security.directory.Changes;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
@@ -37,7 +38,7 @@ class TicketProceduresTest {
   private final MutableClock clock = new MutableClock();
   private final List<AdminAct> acts = new ArrayList<>();
   private final SecurityDirectory directory = new SecurityDirectory();
-  private final Tickets tickets = Tickets.inMemory(directory, clock);
+  private final Tickets tickets = MemoryLogins.tickets(directory, clock);
   private final AdminProcedures procedures =
       new AdminProcedures(
               new AdminContext(

@@ -1,12 +1,8 @@
 package io.starling.security.authentication;
 
-import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.oauth.Issuers;
-import io.starling.security.oauth.OAuthSettings;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.ticket.Tickets;
-import io.starling.security.token.MemorySecrets;
-import java.time.Clock;
 
 /**
  * What logins work with besides the directory.
@@ -17,22 +13,4 @@ import java.time.Clock;
  * @param revoked access tokens that have ended early
  */
 public record LoginServices(
-    RecordUpgrade recordUpgrade, Tickets tickets, Issuers issuers, RevokedTokens revoked) {
-
-  /** Where no access token is ever revoked. */
-  public LoginServices(RecordUpgrade recordUpgrade, Tickets tickets, Issuers issuers) {
-    this(
-        recordUpgrade,
-        tickets,
-        issuers,
-        new RevokedTokens(new MemorySecrets(new SecurityDirectory()), Clock.systemUTC()));
-  }
-
-  /** All in memory, gone with the process. */
-  public static LoginServices inMemory(SecurityDirectory directory, Clock clock) {
-    return new LoginServices(
-        directory::restatePasswords,
-        Tickets.inMemory(directory, clock),
-        new Issuers(OAuthSettings.DEFAULT));
-  }
-}
+    RecordUpgrade recordUpgrade, Tickets tickets, Issuers issuers, RevokedTokens revoked) {}

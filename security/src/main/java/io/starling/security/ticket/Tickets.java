@@ -4,7 +4,6 @@ import io.starling.router.port.Principal;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.oauth.RevokedTokens;
-import io.starling.security.token.MemorySecrets;
 import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.Token;
@@ -89,18 +88,6 @@ public final class Tickets {
         new TicketRevocations(table, valid, revoked, directory, settings, secrets, clock);
     this.issuer = new TicketIssuer(table, valid, directory, keys, settings, clock);
     revocations.start(keys);
-  }
-
-  /** Tickets that are gone with the process. */
-  public static Tickets inMemory(SecurityDirectory directory, Clock clock) {
-    SecretStore secrets = new MemorySecrets(directory);
-    return new Tickets(
-        directory,
-        new RealmKeys(secrets, TicketSettings.DEFAULT.maxExpiryTime(), clock),
-        new TokenVerifier(clock, Duration.ofSeconds(30)),
-        TicketSettings.DEFAULT,
-        secrets,
-        clock);
   }
 
   /** Returns the keys that tickets are signed with. */

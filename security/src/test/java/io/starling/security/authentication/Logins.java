@@ -63,7 +63,7 @@ final class Logins implements AutoCloseable {
       Clock.fixed(Instant.parse("2030-01-02T03:04:05.600Z"), ZoneOffset.UTC);
 
   final SecurityDirectory directory = new SecurityDirectory();
-  final Tickets tickets = Tickets.inMemory(directory, CLOCK);
+  final Tickets tickets = MemoryLogins.tickets(directory, CLOCK);
   final RealmAuthenticator authenticator;
 
   /** The subject of the certificate that clients show. */
@@ -125,7 +125,7 @@ final class Logins implements AutoCloseable {
             new AuthenticationSettings(true, true, CHEAP, 1, 100, 100, room, upgrades, 9, lockout),
             CLOCK,
             LoginSecret.of(secret),
-            new LoginServices(directory::restatePasswords, tickets, issuers),
+            MemoryLogins.services(directory::restatePasswords, tickets, issuers),
             () -> nanos);
     directory.merge(RealmContent.empty(RealmDefinition.of(REALM).withAuthmethods(methods)));
     admitEverywhere(methods);

@@ -5,12 +5,15 @@ import io.starling.router.port.Authenticator.Challenge;
 import io.starling.router.port.Authenticator.Deny;
 import io.starling.router.port.Authenticator.Step;
 import io.starling.router.port.Origin;
+import io.starling.router.port.RealmSettings;
 import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.authentication.LockoutSettings;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.authentication.LoginServices;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.durable.DurableDirectory;
+import io.starling.security.durable.DurableSecrets;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.PasswordRecord;
 import io.starling.security.model.RealmContent;
@@ -18,12 +21,26 @@ import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
+import io.starling.security.oauth.Issuers;
+import io.starling.security.oauth.OAuthSettings;
+import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.password.PasswordSettings;
 import io.starling.security.password.Passwords;
+import io.starling.security.ticket.TicketSettings;
+import io.starling.security.ticket.Tickets;
+import io.starling.security.token.RealmKeys;
+import io.starling.security.token.TokenVerifier;
+import io.starling.store.Store;
+import io.starling.store.StoreSettings;
+import io.starling.store.disk.FileFolder;
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.message.PeerRoles;
 import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -47,18 +64,20 @@ public final class LoginTimes {
   private LoginTimes() {}
 
   /** Runs it. */
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws IOException {
     int slow = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 200;
     int fast = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 20_000;
     SecurityDirectory directory = users();
-    try (RealmAuthenticator authenticator =
-        new RealmAuthenticator(
-            directory,
-            AuthenticationSettings.DEFAULT.withLockout(LockoutSettings.OFF),
-            Clock.systemUTC(),
-            LoginSecret.of(new byte[32]),
-            LoginServices.inMemory(directory, Clock.systemUTC()),
-            System::nanoTime)) {
+    Path data = Files.createTempDirectory("login-times");
+    try (Store store = Store.open(data, StoreSettings.defaults());
+        RealmAuthenticator authenticator =
+            new RealmAuthenticator(
+                directory,
+                AuthenticationSettings.DEFAULT.withLockout(LockoutSettings.OFF),
+                Clock.systemUTC(),
+                LoginSecret.of(new byte[32]),
+                services(directory, store),
+                System::nanoTime)) {
       Report.line("| method | attempts | exists us | does not us | ratio |");
       Report.line("|---|--:|--:|--:|--:|");
       for (String method : List.of("password", "wampcra", "wamp-scram", "cryptosign")) {
@@ -71,7 +90,24 @@ public final class LoginTimes {
             "| %s | %,d | %.1f | %.1f | %.3f |",
             method, attempts, exists, unknown, unknown / exists);
       }
+    } finally {
+      FileFolder.delete(data);
     }
+  }
+
+  /** The store stays empty, because no login succeeds. */
+  private static LoginServices services(SecurityDirectory directory, Store store) {
+    Clock clock = Clock.systemUTC();
+    DurableSecrets secrets =
+        new DurableSecrets(
+            DurableDirectory.open(store, new SecurityDirectory(), RealmSettings::lenient));
+    RealmKeys keys = new RealmKeys(secrets, TicketSettings.DEFAULT.maxExpiryTime(), clock);
+    TokenVerifier verifier = new TokenVerifier(clock, Duration.ZERO);
+    return new LoginServices(
+        directory::restatePasswords,
+        new Tickets(directory, keys, verifier, TicketSettings.DEFAULT, secrets, clock),
+        new Issuers(OAuthSettings.DEFAULT),
+        new RevokedTokens(secrets, clock));
   }
 
   private static SecurityDirectory users() {

@@ -13,7 +13,7 @@ import io.starling.router.port.RealmSettings;
 import io.starling.router.port.Services;
 import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.authentication.LoginSecret;
-import io.starling.security.authentication.LoginServices;
+import io.starling.security.authentication.MemoryLogins;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.authorization.Enforcement;
@@ -143,7 +143,7 @@ class LiveChangesElsewhereTest {
             AuthenticationSettings.DEFAULT,
             Clock.systemUTC(),
             LoginSecret.of(new byte[LoginSecret.BYTES]),
-            new LoginServices(
+            MemoryLogins.services(
                 (realm, username, expected, improved) -> false,
                 here.tickets,
                 new Issuers(OAuthSettings.DEFAULT)),

@@ -16,7 +16,7 @@ import io.starling.router.port.Ports;
 import io.starling.router.port.RealmSettings;
 import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.authentication.LoginSecret;
-import io.starling.security.authentication.LoginServices;
+import io.starling.security.authentication.MemoryLogins;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.authorization.Enforcement;
@@ -60,14 +60,14 @@ class LiveTicketsTest {
       PasswordSettings.DEFAULT.withPbkdf2(10).withLengthMin(1);
 
   private final SecurityDirectory directory = new SecurityDirectory();
-  private final Tickets tickets = Tickets.inMemory(directory, Clock.systemUTC());
+  private final Tickets tickets = MemoryLogins.tickets(directory, Clock.systemUTC());
   private final RealmAuthenticator authenticator =
       new RealmAuthenticator(
           directory,
           AuthenticationSettings.DEFAULT,
           Clock.systemUTC(),
           LoginSecret.of(new byte[LoginSecret.BYTES]),
-          new LoginServices(
+          MemoryLogins.services(
               directory::restatePasswords, tickets, new Issuers(OAuthSettings.DEFAULT)),
           System::nanoTime);
   private final EmbeddedRouter router =

@@ -11,12 +11,14 @@ import io.starling.router.port.RealmSettings;
 import io.starling.router.port.Services;
 import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.authentication.LoginSecret;
-import io.starling.security.authentication.LoginServices;
+import io.starling.security.authentication.MemoryLogins;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.authorization.Enforcement;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
+import io.starling.security.oauth.Issuers;
+import io.starling.security.oauth.OAuthSettings;
 import io.starling.security.token.MemorySecrets;
 import io.starling.security.token.RealmKeys;
 import io.starling.testing.FullTier;
@@ -54,7 +56,10 @@ class LiveTokensTest {
           AuthenticationSettings.DEFAULT,
           Clock.systemUTC(),
           LoginSecret.of(new byte[LoginSecret.BYTES]),
-          LoginServices.inMemory(directory, Clock.systemUTC()),
+          MemoryLogins.services(
+              directory::restatePasswords,
+              MemoryLogins.tickets(directory, Clock.systemUTC()),
+              new Issuers(OAuthSettings.DEFAULT)),
           System::nanoTime);
   private final EmbeddedRouter router =
       EmbeddedRouter.start(
