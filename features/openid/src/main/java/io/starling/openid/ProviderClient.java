@@ -141,19 +141,19 @@ final class ProviderClient {
   }
 
   /** Returns the grant that follows from the response to a refresh. */
-  Grant renew(Grant before, Tokens tokens, BrowserLogin.OpenId user)
+  Grant renew(Grant before, Tokens tokens, @Nullable String tenant, String subject)
       throws IOException, LoginRefused {
-    String issuer = provider.tenants().issuerOf(user.tenant());
+    String issuer = provider.tenants().issuerOf(tenant);
     Secret idToken = tokens.id();
     Token id = idToken == null ? null : verify(idToken);
-    if (id != null && !(user.subject().equals(id.subject()) && issuer.equals(id.issuer()))) {
+    if (id != null && !(subject.equals(id.subject()) && issuer.equals(id.issuer()))) {
       throw new LoginRefused("the new ID token belongs to another user");
     }
     UserClaims claims = new UserClaims(provider, id == null ? Map.of() : id.claims());
     if (id == null) {
       claims.inherit(before, metadata().userInfo() != null);
     }
-    collect(claims, tokens, issuer, user.subject(), false);
+    collect(claims, tokens, issuer, subject, false);
     return grant(
         tokens.refresh() == null ? before.refreshToken() : tokens.refresh(),
         idToken == null ? before.idToken() : idToken,

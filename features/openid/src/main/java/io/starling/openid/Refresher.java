@@ -170,7 +170,7 @@ final class Refresher implements Job {
         // The old token is spent, so the new one must survive a failure of the next step.
         table.saveGrant(login, grant.withRefreshToken(rotated));
       }
-      table.saveGrant(login, client.renew(grant, tokens, user));
+      table.saveGrant(login, client.renew(grant, tokens, user.tenant(), user.subject()));
       if (validity.isOrphaned(login)) {
         throw new LoginRefused("role_mapping no longer gives the user any of the realm's groups");
       }

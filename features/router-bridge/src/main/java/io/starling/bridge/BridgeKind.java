@@ -93,7 +93,8 @@ final class BridgeKind implements DocumentKind<StoredBridge> {
     Map<?, ?> stored = Packed.read(value) instanceof Map<?, ?> object ? object : Map.of();
     Map<String, Map<String, String>> starts = new TreeMap<>();
     if (stored.get(STARTS) instanceof Map<?, ?> realms) {
-      realms.forEach((realm, positions) -> starts.put((String) realm, Places.strings(positions)));
+      realms.forEach(
+          (realm, positions) -> starts.put((String) realm, StoredBridge.positions(positions)));
     }
     return new Document<>(
         reading.realm(),

@@ -84,7 +84,7 @@ final class BridgeStatus {
       for (SpanDocument shared : bridge.content().bridge().realms()) {
         SpanId id = bridge.content().id(shared);
         Map<String, String> positions = bridges.positions(bridge, shared);
-        positions.putAll(Places.strings(reportOn(id).get(POSITIONS)));
+        positions.putAll(StoredBridge.positions(reportOn(id).get(POSITIONS)));
         Map<String, CompletableFuture<Pending>> counts = new TreeMap<>();
         bridges
             .backlogs(shared, positions)

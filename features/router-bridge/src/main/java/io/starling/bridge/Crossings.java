@@ -4,6 +4,7 @@ import io.starling.client.Registration;
 import io.starling.client.SessionListener;
 import io.starling.client.Subscription;
 import io.starling.kit.report.Evidence;
+import io.starling.wamp.text.FailureText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +117,7 @@ final class Crossings implements AutoCloseable {
       entry.refusal = null;
       entry.answer = null;
     } catch (ExecutionException failed) {
-      entry.refusal = Span.reason(failed);
+      entry.refusal = FailureText.of(failed);
       entry.answer = null;
     } catch (TimeoutException _) {
       entry.refusal = "the router has not answered";

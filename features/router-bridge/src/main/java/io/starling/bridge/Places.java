@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The saved positions of durable entries. They are not part of a job's checkpoint, because nodes of
@@ -33,19 +32,10 @@ final class Places {
 
   private void apply(SecretStore.Kept change) {
     if (change.after() != null) {
-      saved.put(change.after().id(), strings(Json.read(change.after().value())));
+      saved.put(change.after().id(), StoredBridge.positions(Json.read(change.after().value())));
     } else if (change.before() != null) {
       saved.remove(change.before().id());
     }
-  }
-
-  /** Returns the positions in a stored object, by {@link DurableEntry#key}. */
-  static Map<String, String> strings(@Nullable Object stored) {
-    Map<String, String> places = new TreeMap<>();
-    if (stored instanceof Map<?, ?> written) {
-      written.forEach((topics, place) -> places.put((String) topics, (String) place));
-    }
-    return places;
   }
 
   /** Returns where the entries of one realm continue, by {@link DurableEntry#key}. */

@@ -170,7 +170,7 @@ final class Span {
     try {
       join();
     } catch (ExecutionException failed) {
-      disconnected(reason(failed));
+      disconnected(FailureText.of(failed));
     } catch (RuntimeException failed) {
       disconnected(String.valueOf(failed.getMessage()));
     }
@@ -259,10 +259,6 @@ final class Span {
     } finally {
       future.cancel(false); // Without effect, unless this thread was interrupted.
     }
-  }
-
-  static String reason(ExecutionException failed) {
-    return FailureText.of(failed);
   }
 
   private void addEntries(Crossings all, End here, End there) {

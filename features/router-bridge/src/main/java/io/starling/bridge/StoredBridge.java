@@ -3,6 +3,8 @@ package io.starling.bridge;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bridge as the store holds it.
@@ -19,5 +21,14 @@ record StoredBridge(BridgeDocument bridge, Map<String, Map<String, String>> star
 
   SpanId id(SpanDocument shared) {
     return new SpanId(bridge.name(), shared.realm().text());
+  }
+
+  /** Returns the positions in a stored object, by {@link DurableEntry#key}. */
+  static Map<String, String> positions(@Nullable Object stored) {
+    Map<String, String> places = new TreeMap<>();
+    if (stored instanceof Map<?, ?> written) {
+      written.forEach((topics, place) -> places.put((String) topics, (String) place));
+    }
+    return places;
   }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
     sentAsText = "(.*/)?(action|on_result|on_error|defaults)/headers/[^/]+",
     unknown = Unknown.WARNING,
     variables = true,
-    ignored = {"meta", "ts", "description", "info", Specifications.REFUSED})
+    ignored = {"meta", "ts", "description", "info", Specification.REFUSED})
 record ApiKeys(
     @Key(unset = "`name`", doc = "Unique in the realm.") @Nullable String id,
     @Key(unset = "`realm_uri`", doc = "A name for people.") @Nullable String name,

@@ -202,7 +202,7 @@ final class ApiKind implements DocumentKind<Specification> {
 
   @Override
   public List<String> columns() {
-    return List.of("id", "name", "host", "realm_uri", Specifications.REFUSED);
+    return List.of("id", "name", "host", "realm_uri", Specification.REFUSED);
   }
 
   @Override

@@ -322,7 +322,7 @@ final class ApiRequest {
   private CompletableFuture<CallOutcome> startTask(Action.StartTask start) {
     TaskCalls calls = taskCalls(start.procedure(), timed());
     String key =
-        delivery == null ? headers.get(TaskCalls.KEY_HEADER) : delivery.id(request.get("body"));
+        delivery == null ? headers.get(TaskPaths.KEY_HEADER) : delivery.id(request.get("body"));
     String source =
         delivery != null && start.key() == null && key != null ? deliverySource() : null;
     CompletableFuture<CallOutcome> started =

@@ -130,7 +130,7 @@ final class DryRun {
         tell(start.arguments(), context, told);
         told.put(
             "options",
-            TaskCalls.keywords(start, context, request.headers.get(TaskCalls.KEY_HEADER)));
+            TaskCalls.keywords(start, context, request.headers.get(TaskPaths.KEY_HEADER)));
       }
       case Action.UseTask use -> {
         told.put("task", Arguments.uri(use.procedure(), context).text());

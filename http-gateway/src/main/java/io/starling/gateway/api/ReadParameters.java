@@ -43,12 +43,12 @@ final class ReadParameters {
         read(start.procedure(), start.key(), start.delay(), operation.timeout());
         read(start.arguments());
         if (start.key() == null) {
-          ofHeaders.putIfAbsent(TaskCalls.KEY_HEADER, new Part(TEXT, false));
+          ofHeaders.putIfAbsent(TaskPaths.KEY_HEADER, new Part(TEXT, false));
         }
       }
       case Action.UseTask use -> {
         if (use.verb() == Action.UseTask.Verb.FOLLOW) {
-          ofHeaders.put(TaskEvents.POSITION_HEADER, new Part(TEXT, false));
+          ofHeaders.put(TaskPaths.POSITION_HEADER, new Part(TEXT, false));
         }
       }
       case Action.Publish(Expression topic, Endpoint.Arguments arguments) -> {

@@ -26,6 +26,9 @@ record Specification(
     List<String> hosts,
     List<PathTable.Place> places) {
 
+  /** The key that says which paths of an API others serve. */
+  static final String REFUSED = "refused";
+
   /** What it is kept by. */
   record Key(String id, Uri realm) {}
 

@@ -117,7 +117,7 @@ final class SpecificationReader {
     document.put("id", id);
     object.forEach((name, member) -> document.put(String.valueOf(name), member));
     document.putIfAbsent("id", id); // In place of a blank.
-    document.remove(Specifications.REFUSED);
+    document.remove(Specification.REFUSED);
     if (!realm.text().equals(api.realmUri())) {
       document.put("realm_uri", realm.text());
     }

@@ -39,9 +39,6 @@ final class Specifications implements DocumentHandler<Specification> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Specifications.class);
 
-  /** The key that says which paths of an API others serve. */
-  static final String REFUSED = "refused";
-
   private record State(Map<Specification.Key, Specification> all, PathClaims claims) {
     private State(Map<Specification.Key, Specification> all) {
       this(all, PathClaims.of(all.values()));
@@ -240,7 +237,7 @@ final class Specifications implements DocumentHandler<Specification> {
     Map<String, @Nullable Object> view = new LinkedHashMap<>();
     List<String> refused = refused(api.content(), Request.of(call));
     if (!refused.isEmpty()) {
-      view.put(REFUSED, refused);
+      view.put(Specification.REFUSED, refused);
     }
     return view;
   }

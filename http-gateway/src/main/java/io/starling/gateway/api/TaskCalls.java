@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 record TaskCalls(ActingSession session, Uri procedure, CallOptions options) {
 
-  static final String KEY_HEADER = "Idempotency-Key";
-
   /** HTTP clients do not see the procedure's URI, or the advice for operators. */
   private static final List<String> FIELDS =
       List.of(

@@ -34,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskEvents {
 
-  static final String POSITION_HEADER = "Last-Event-ID";
-
   /** The last event's id. An EventSource reconnects with it, and stops when it gets 204. */
   private static final String END = "end";
 
@@ -76,7 +74,7 @@ final class TaskEvents {
   }
 
   void start() {
-    String position = exchange.headers().get(POSITION_HEADER, "");
+    String position = exchange.headers().get(TaskPaths.POSITION_HEADER, "");
     if (position.equals(END)) {
       responder.respond(new Rendered(204, headers, new byte[0]));
       return;

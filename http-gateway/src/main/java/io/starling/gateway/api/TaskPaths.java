@@ -20,6 +20,9 @@ import java.util.TreeMap;
 /** The paths that a {@code wamp_task} action adds below its own path. They share its security. */
 final class TaskPaths {
 
+  static final String KEY_HEADER = "Idempotency-Key";
+  static final String POSITION_HEADER = "Last-Event-ID";
+
   private static final String PARAMETER = "task_id";
 
   /** The id of the task that a request refers to. */
