@@ -1,12 +1,22 @@
 package io.starling.gateway.api;
 
+import io.starling.gateway.specification.TaskPaths;
+import io.starling.gateway.endpoint.Endpoint;
+import io.starling.gateway.http.Target;
+import io.starling.gateway.endpoint.Arguments;
+import io.starling.gateway.endpoint.RequestFacts;
+import io.starling.gateway.endpoint.Rendered;
+import io.starling.gateway.http.Bodies;
+import io.starling.gateway.specification.Specification;
+import io.starling.gateway.specification.Compatibility;
+import io.starling.gateway.endpoint.PathTable;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.json.Json;
-import io.starling.gateway.api.Endpoint.Action;
-import io.starling.gateway.api.Endpoint.Operation;
+import io.starling.gateway.endpoint.Endpoint.Action;
+import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.router.port.CallOutcome;

@@ -1,14 +1,21 @@
 package io.starling.gateway.api;
 
+import io.starling.gateway.endpoint.Endpoint;
+import io.starling.gateway.http.Target;
+import io.starling.gateway.endpoint.RequestFacts;
+import io.starling.gateway.http.Bodies;
+import io.starling.gateway.specification.SpecificationReader;
+import io.starling.gateway.http.Preference;
+import io.starling.gateway.endpoint.PathTable;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.expression.MemoryLimit;
-import io.starling.gateway.api.Endpoint.Action;
-import io.starling.gateway.api.Endpoint.Operation;
-import io.starling.gateway.api.Endpoint.Security;
+import io.starling.gateway.endpoint.Endpoint.Action;
+import io.starling.gateway.endpoint.Endpoint.Operation;
+import io.starling.gateway.endpoint.Endpoint.Security;
 import io.starling.gateway.oauth.TokenIssuer;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.endpoint.ApiError;

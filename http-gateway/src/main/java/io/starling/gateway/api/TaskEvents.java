@@ -1,5 +1,8 @@
 package io.starling.gateway.api;
 
+import io.starling.gateway.specification.TaskPaths;
+import io.starling.gateway.endpoint.StatusCodes;
+import io.starling.gateway.endpoint.Rendered;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.Unpooled;

@@ -1,7 +1,8 @@
 package io.starling.gateway.api;
 
+import io.starling.gateway.http.Bodies;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.starling.gateway.api.Endpoint.Action;
+import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.oauth.OAuthException;
 import io.starling.gateway.oauth.TokenIssuer;
 import io.starling.kit.endpoint.Answer;

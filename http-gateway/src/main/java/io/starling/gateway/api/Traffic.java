@@ -1,5 +1,6 @@
 package io.starling.gateway.api;
 
+import io.starling.gateway.endpoint.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.starling.gateway.api;
 
+import io.starling.gateway.endpoint.Rendered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.http.HttpHeaders;

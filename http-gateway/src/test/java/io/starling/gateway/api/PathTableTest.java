@@ -1,5 +1,9 @@
 package io.starling.gateway.api;
 
+import io.starling.gateway.specification.SpecificationReader;
+import io.starling.gateway.specification.Specification;
+import io.starling.gateway.endpoint.Endpoint;
+import io.starling.gateway.endpoint.PathTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

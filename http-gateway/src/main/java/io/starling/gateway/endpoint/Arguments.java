@@ -1,0 +1,163 @@
+package io.starling.gateway.endpoint;
+
+import io.starling.documents.expression.Context;
+import io.starling.documents.expression.Expression;
+import io.starling.documents.expression.ExpressionException;
+import io.starling.settings.Durations;
+import io.starling.wamp.message.CallOptions;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.message.ReceiverLists;
+import io.starling.wamp.message.Receivers;
+import io.starling.wamp.message.Untyped;
+import io.starling.wamp.uri.Uri;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes of expressions what a message of WAMP has. */
+public final class Arguments {
+
+  public static final String TIMEOUT = "timeout";
+
+  /** The options of calls that have a meaning here. */
+  public static final Set<String> OF_CALLS = Set.of(TIMEOUT, "disclose_me", "rkey");
+
+  /** Those of events. */
+  public static final Set<String> OF_EVENTS =
+      Stream.concat(Stream.of("exclude_me", "disclose_me", "retain"), ReceiverLists.NAMES.stream())
+          .collect(Collectors.toUnmodifiableSet());
+
+  private Arguments() {}
+
+  public static Uri uri(Expression expression, Context context) {
+    if (expression.valueIn(context) instanceof String text && !text.isEmpty()) {
+      return Uri.of(text);
+    }
+    throw new ExpressionException("the URI of the procedure or topic must be a string");
+  }
+
+  public static Payload payload(Endpoint.Arguments arguments, Context context) {
+    return Payload.of(
+        context.written(list(arguments.args(), context)),
+        context.written(map("kwargs", arguments.kwargs(), context)));
+  }
+
+  public static CallOptions callOptions(
+      Endpoint.Arguments arguments, Expression usualTimeout, Context context) {
+    Map<String, ?> options = map("options", arguments.options(), context);
+    return options.containsKey(TIMEOUT)
+        ? callOptions(options)
+        : callOptions(options).withTimeoutMillis(millis(usualTimeout.valueIn(context)));
+  }
+
+  /** Reads the options of a call, of which any may be missing. */
+  public static CallOptions callOptions(Map<String, ?> options) {
+    return CallOptions.DEFAULT
+        .withTimeoutMillis(options.containsKey(TIMEOUT) ? millis(options.get(TIMEOUT)) : 0)
+        .withDiscloseMe(flag(options, "disclose_me", false))
+        .withRoutingKey(options.get("rkey") instanceof String key ? key : null)
+        .withAttributes(attributes(options));
+  }
+
+  public static PublishOptions publishOptions(Endpoint.Arguments arguments, Context context) {
+    return publishOptions(map("options", arguments.options(), context));
+  }
+
+  /** Reads the options of an event, of which any may be missing. */
+  public static PublishOptions publishOptions(Map<String, ?> options) {
+    return PublishOptions.DEFAULT
+        .withAcknowledge(true)
+        .withExcludeMe(flag(options, "exclude_me", true))
+        .withDiscloseMe(flag(options, "disclose_me", false))
+        .withRetain(flag(options, "retain", false))
+        .withReceivers(receivers(options))
+        .withAttributes(attributes(options));
+  }
+
+  private static Receivers receivers(Map<?, ?> options) {
+    try {
+      return ReceiverLists.computed(options);
+    } catch (IllegalArgumentException invalid) {
+      throw new ExpressionException("options." + invalid.getMessage());
+    }
+  }
+
+  /** Reads a time limit. */
+  public static long millis(@Nullable Object timeout) {
+    return Durations.of(timeout, ChronoUnit.MILLIS)
+        .map(TimeUnit.MILLISECONDS::convert)
+        .orElseThrow(
+            () ->
+                new ExpressionException(
+                    "timeout must be a duration such as 5s, or a number of milliseconds without"
+                        + " quotes"));
+  }
+
+  /** Returns how often a call is made again; what is no number is none, as in Bondy. */
+  public static long retries(Expression said, Context context) {
+    return said.valueIn(context) instanceof Number number ? number.longValue() : 0;
+  }
+
+  private static boolean flag(Map<String, ?> options, String name, boolean otherwise) {
+    return switch (options.get(name)) {
+      case null -> otherwise;
+      case Boolean flag -> flag;
+      default -> throw new ExpressionException("options." + name + " must be true or false");
+    };
+  }
+
+  private static Map<String, Object> attributes(Map<String, ?> options) {
+    Map<String, Object> attributes = new LinkedHashMap<>();
+    options.forEach(
+        (name, value) -> {
+          if (value != null && (name.startsWith("_") || name.startsWith("x_"))) {
+            attributes.put(name, value);
+          }
+        });
+    return attributes.isEmpty() ? Map.of() : attributes;
+  }
+
+  public static List<?> list(Expression expression, Context context) {
+    return switch (given(expression, context)) {
+      case null -> List.of();
+      case String text when text.isEmpty() -> List.of();
+      case List<?> list -> list;
+      default -> throw new ExpressionException("args must be a list");
+    };
+  }
+
+  public static Map<String, ?> map(String name, Expression expression, Context context) {
+    return switch (given(expression, context)) {
+      case null -> Map.of();
+      case String text when text.isEmpty() -> Map.of();
+      case Map<?, ?> map -> Untyped.dict(map);
+      default -> throw new ExpressionException(name + " must be an object");
+    };
+  }
+
+  /** Returns a value; null when the request lacks it and the expression is one tag alone. */
+  private static @Nullable Object given(Expression expression, Context context) {
+    boolean isWritten =
+        expression instanceof Expression.Members || expression instanceof Expression.Elements;
+    try {
+      return expression.valueIn(context);
+    } catch (ExpressionException lacking) {
+      if (isWritten || !lacking.isMissing()) {
+        throw lacking;
+      }
+      return null;
+    }
+  }
+
+  /** Returns a value for maps that have no null. */
+  public static Object orEmpty(@Nullable Object value) {
+    return value == null ? "" : value;
+  }
+}

@@ -1,0 +1,306 @@
+package io.starling.gateway.endpoint;
+
+import io.starling.gateway.http.Bodies;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.util.AsciiString;
+import io.starling.documents.expression.Context;
+import io.starling.documents.expression.Expression;
+import io.starling.documents.expression.ExpressionException;
+import io.starling.gateway.endpoint.Endpoint.Action;
+import io.starling.gateway.endpoint.Endpoint.Operation;
+import io.starling.gateway.endpoint.Endpoint.Reply;
+import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.http.NoAnswer;
+import io.starling.kit.http.Upstreams;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the requests of services, and answers of theirs. */
+public final class Forwarding {
+
+  private static final int FIRST_OF_ERRORS = 400;
+
+  /** What belongs to one connection (RFC 9110, section 7.6.1). */
+  private static final List<AsciiString> OF_ONE_HOP =
+      Stream.of(
+              "connection",
+              "host",
+              "keep-alive",
+              "proxy-authenticate",
+              "proxy-authorization",
+              "proxy-connection",
+              "te",
+              "trailer",
+              "transfer-encoding",
+              "upgrade",
+              "expect",
+              // What Netty says of a stream of HTTP/2.
+              "x-http2-stream-id",
+              "x-http2-scheme",
+              "x-http2-path",
+              "x-http2-stream-promise-id",
+              "x-http2-stream-dependency-id",
+              "x-http2-stream-weight")
+          .map(AsciiString::cached)
+          .toList();
+
+  private static final Expression BODY_OF_REQUEST = new Expression.Path(List.of("request", "body"));
+  private static final List<String> BODY_OF_RESULT = List.of("action", "result", "body");
+  private static final List<String> BODY_OF_ERROR = List.of("action", "error", "body");
+
+  private static final Pattern METHOD = Pattern.compile("[A-Za-z]{1,20}");
+
+  private Forwarding() {}
+
+  /** Returns the body of the service as it came. */
+  public static Expression untouched() {
+    return new Expression.Path(BODY_OF_RESULT);
+  }
+
+  /** A request as it came. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  public record Came(HttpMethod method, String path, HttpHeaders headers, byte[] body) {}
+
+  /** Makes a request of one that came. */
+  public static Upstreams.Request request(Action.Forward forward, Context context, Came came) {
+    Map<?, ?> request =
+        context.names().get("request") instanceof Map<?, ?> facts ? facts : Map.of();
+    String path = uri(forward.path(), context, came.path);
+    if (!(forward.path() instanceof Expression.Constant)) {
+      UriText.checkStays(path);
+    }
+    String query = uri(forward.query(), context, String.valueOf(request.get("query_string")));
+    HttpHeaders headers = headers(forward, context, came.headers);
+    Expression other = otherBody(forward, headers, came.headers);
+    byte[] body = other == null ? came.body : said(other, context, headers);
+    if (other == null && came.headers.contains(HttpHeaderNames.CONTENT_ENCODING)) {
+      headers.set(
+          HttpHeaderNames.CONTENT_ENCODING, came.headers.getAll(HttpHeaderNames.CONTENT_ENCODING));
+    }
+    return new Upstreams.Request(
+        method(forward.method(), context, came.method),
+        (path.startsWith("/") ? path : "/" + path) + (query.isEmpty() ? "" : "?" + query),
+        headers,
+        body,
+        millis(forward.connectTimeout(), context),
+        millis(forward.timeout(), context),
+        (int) Math.min(10, retries(forward.retries(), context)));
+  }
+
+  /** Returns what a service gets in place of the body that came; null when it gets that. */
+  private static @Nullable Expression otherBody(
+      Action.Forward forward, HttpHeaders sent, HttpHeaders came) {
+    boolean isOfSameType =
+        Objects.equals(
+            sent.get(HttpHeaderNames.CONTENT_TYPE), came.get(HttpHeaderNames.CONTENT_TYPE));
+    return isOfSameType && BODY_OF_REQUEST.equals(forward.body()) ? null : forward.body();
+  }
+
+  private static HttpHeaders headers(Action.Forward forward, Context context, HttpHeaders came) {
+    HttpHeaders sent =
+        ofOneHopRemoved(
+                forward.headers() == null ? came : Rendered.headers(forward.headers(), context))
+            .remove(HttpHeaderNames.CONTENT_LENGTH);
+    forward.dropped().forEach(name -> removeIfFromClient(name, sent, came));
+    if (forward.dropsCookies()) {
+      removeIfFromClient(HttpHeaderNames.COOKIE, sent, came);
+    }
+    return sent;
+  }
+
+  /** Removes a header, unless the specification has given it a value of its own. */
+  private static void removeIfFromClient(CharSequence name, HttpHeaders sent, HttpHeaders came) {
+    if (Objects.equals(sent.get(name), came.get(name))) {
+      sent.remove(name);
+    }
+  }
+
+  private static String uri(@Nullable Expression said, Context context, String otherwise) {
+    return said == null ? otherwise : UriText.of(said, context);
+  }
+
+  public static HttpMethod method(@Nullable Expression said, Context context, HttpMethod otherwise) {
+    if (said == null) {
+      return otherwise;
+    }
+    if (said.valueIn(context) instanceof String text && METHOD.matcher(text).matches()) {
+      HttpMethod method = HttpMethod.valueOf(text.toUpperCase(Locale.ROOT));
+      if (!method.equals(HttpMethod.CONNECT)) { // Its answer is a tunnel.
+        return method;
+      }
+    }
+    throw new ExpressionException(
+        "http_method must be an HTTP method such as GET or POST; CONNECT is not allowed");
+  }
+
+  public static Duration millis(Expression said, Context context) {
+    return Duration.ofMillis(Arguments.millis(said.valueIn(context)));
+  }
+
+  public static long retries(Expression said, Context context) {
+    if (said.valueIn(context) instanceof Number number && number.longValue() >= 0) {
+      return number.longValue();
+    }
+    throw new ExpressionException("retries must be a number of at least 0");
+  }
+
+  /** Returns a body that a specification says, and has the headers fit it. */
+  private static byte[] said(Expression body, Context context, HttpHeaders headers) {
+    Object value = context.written(body.valueIn(context));
+    headers.remove(HttpHeaderNames.CONTENT_ENCODING);
+    return switch (value) {
+      case String text -> text.getBytes(StandardCharsets.UTF_8);
+      case byte[] octets -> octets;
+      case null, default -> {
+        if (!Bodies.isJson(Bodies.mediaType(headers.get(HttpHeaderNames.CONTENT_TYPE, "")))) {
+          headers.set(HttpHeaderNames.CONTENT_TYPE, Bodies.JSON);
+        }
+        yield Bodies.json(value);
+      }
+    };
+  }
+
+  private static HttpHeaders ofOneHopRemoved(HttpHeaders headers) {
+    HttpHeaders kept = headers.copy();
+    for (String value : headers.getAll(HttpHeaderNames.CONNECTION)) {
+      for (String name : value.split(",", -1)) {
+        kept.remove(name.strip());
+      }
+    }
+    OF_ONE_HOP.forEach(kept::remove);
+    return kept;
+  }
+
+  // ---------------------------------------------------------------------------- answers
+
+  /** Returns what a client is told when there is no answer of the service. */
+  public static ApiError refusal(@Nullable Throwable failure) {
+    return switch (failure) {
+      case TimeoutException _ ->
+          new ApiError(504, "timeout", "the upstream service did not respond in time");
+      case TooLongFrameException _ ->
+          bad("the service's response must be buffered, and exceeds gateway.forward.answer-size");
+      case NoAnswer broken -> bad(String.valueOf(broken.getMessage()));
+      case null, default -> bad("the service cannot be reached");
+    };
+  }
+
+  /**
+   * Returns whether the service has done what it was asked for. Who is redirected has to ask
+   * elsewhere, unless only the answer is there (RFC 9110, section 15.4.4).
+   */
+  public static boolean isDone(Upstreams.Response response) {
+    return response.status() / 100 == 2 || response.status() == 303;
+  }
+
+  public static boolean isError(int status) {
+    return status >= FIRST_OF_ERRORS;
+  }
+
+  /** Returns the response of a service without the headers that the operation drops. */
+  public static Upstreams.Response filtered(Operation operation, Upstreams.Response response) {
+    return operation.action() instanceof Action.Forward forward && forward.dropsCookies()
+        ? new Upstreams.Response(
+            response.status(),
+            response.headers().copy().remove(HttpHeaderNames.SET_COOKIE),
+            response.body())
+        : response;
+  }
+
+  /** Returns what a specification says of an answer; null for nothing. */
+  public static @Nullable Reply reply(Operation operation, int status) {
+    return isError(status) ? operation.onError() : operation.onResult();
+  }
+
+  /**
+   * Returns what a client is told of an error of the service that its specification cannot tell.
+   */
+  public static ApiError errorOf(Upstreams.Response response) {
+    return new ApiError(
+        response.status(), "bad_gateway", "the service responded with " + response.status());
+  }
+
+  private static ApiError bad(String text) {
+    return new ApiError(502, "bad_gateway", text);
+  }
+
+  /** Returns what expressions can ask of an answer. */
+  public static Map<String, Object> facts(Upstreams.Response response, LongConsumer memory) {
+    Map<String, Object> facts = new HashMap<>();
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    response
+        .headers()
+        .forEach(
+            header ->
+                headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
+    facts.put("status_code", (long) response.status());
+    facts.put("headers", headers);
+    facts.put("uri", headers.getOrDefault("location", ""));
+    facts.put("body", Bodies.readOrText(response.body(), response.headers(), memory));
+    return facts;
+  }
+
+  /**
+   * Returns whether answers of an operation ask nothing of the request or of the service's answer.
+   */
+  public static boolean isAsItComes(Operation operation) {
+    Reply onError = operation.onError();
+    return isAsItComes(operation.onResult()) && (onError == null || isAsItComes(onError));
+  }
+
+  /** Returns whether a reply asks nothing of the answer, which need not be read then. */
+  public static boolean isAsItComes(Reply reply) {
+    Expression status = reply.status();
+    return isUntouched(reply.body())
+        && reply.uri() == null
+        && reply.headers().isConstant()
+        && (status == null || status.isConstant());
+  }
+
+  private static boolean isUntouched(Expression body) {
+    return body instanceof Expression.Path path
+        && (path.names().equals(BODY_OF_RESULT) || path.names().equals(BODY_OF_ERROR));
+  }
+
+  /** Makes the answer: that of the service, but for what the specification says otherwise. */
+  public static Rendered answer(
+      @Nullable Reply reply, Context context, Upstreams.Response response, String mediaType) {
+    HttpHeaders headers = ofOneHopRemoved(response.headers());
+    if (reply == null) {
+      return new Rendered(response.status(), headers, response.body());
+    }
+    boolean isUntouched = isUntouched(reply.body());
+    Reply said =
+        isUntouched
+            ? new Reply(reply.status(), reply.headers(), new Expression.Constant(""), reply.uri())
+            : reply;
+    Rendered rendered =
+        Rendered.of(said, context, new Rendered.Manner(response.status(), false, mediaType));
+    if (!isUntouched) {
+      headers
+          .remove(HttpHeaderNames.CONTENT_TYPE)
+          .remove(HttpHeaderNames.CONTENT_ENCODING)
+          .remove(HttpHeaderNames.CONTENT_LENGTH);
+    }
+    HttpHeaders own = isUntouched ? Rendered.headers(reply.headers(), context) : rendered.headers();
+    own.forEach(header -> headers.set(header.getKey(), header.getValue()));
+    return new Rendered(
+        reply.status() == null && response.status() < 400 ? response.status() : rendered.status(),
+        headers,
+        isUntouched ? response.body() : rendered.body());
+  }
+}

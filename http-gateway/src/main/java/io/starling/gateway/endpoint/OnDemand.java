@@ -1,0 +1,62 @@
+package io.starling.gateway.endpoint;
+
+import java.util.AbstractMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An object whose members are made when an expression asks for them, because most never are.
+ *
+ * <p>Threads: one at a time.
+ */
+public final class OnDemand extends AbstractMap<String, @Nullable Object> {
+
+  private final Set<String> names;
+  private final Function<String, @Nullable Object> maker;
+
+  /** What has been asked for, or was put in. */
+  private final Map<String, @Nullable Object> made = new HashMap<>(8);
+
+  /**
+   * Makes one.
+   *
+   * @param names of the members that it has without any being put in
+   * @param maker makes one of these, at most once
+   */
+  public OnDemand(Set<String> names, Function<String, @Nullable Object> maker) {
+    this.names = names;
+    this.maker = maker;
+  }
+
+  @Override
+  public @Nullable Object get(@Nullable Object key) {
+    Object present = made.get(key);
+    if (present == null
+        && key instanceof String name
+        && names.contains(name)
+        && !made.containsKey(name)) {
+      present = maker.apply(name);
+      made.put(name, present);
+    }
+    return present;
+  }
+
+  @Override
+  public boolean containsKey(@Nullable Object key) {
+    return made.containsKey(key) || (key != null && names.contains(key));
+  }
+
+  @Override
+  public @Nullable Object put(String name, @Nullable Object value) {
+    return made.put(name, value);
+  }
+
+  @Override
+  public Set<Entry<String, @Nullable Object>> entrySet() {
+    names.forEach(this::get);
+    return made.entrySet();
+  }
+}

@@ -1,0 +1,77 @@
+package io.starling.gateway.http;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Compares media types with what a header allows (RFC 9110, section 12.5.1). */
+public final class Preference {
+
+  private static final Pattern QUALITY = Pattern.compile("[qQ]=(?=\\.?[0-9])[01]?(\\.[0-9]*)?");
+  private static final String ANY = "*/*";
+
+  private Preference() {}
+
+  /** Returns whether a type is among those of a list, in which an asterisk stands for anything. */
+  public static boolean contains(List<String> allowed, String mediaType) {
+    return allowed.stream().anyMatch(pattern -> rank(Bodies.mediaType(pattern), mediaType) >= 0);
+  }
+
+  /**
+   * Returns the one of several types that {@code Accept} likes best; null when it likes none.
+   *
+   * @param accept empty when the client does not say
+   */
+  public static @Nullable String best(String accept, List<String> provided) {
+    if (accept.isBlank() || accept.equals(ANY)) {
+      return provided.isEmpty() ? Bodies.JSON : provided.getFirst();
+    }
+    String best = null;
+    double most = 0;
+    for (String type : provided) {
+      double weight = weight(accept, Bodies.mediaType(type));
+      if (weight > most) {
+        best = type;
+        most = weight;
+      }
+    }
+    return best;
+  }
+
+  /** Returns what the most exact range says. */
+  private static double weight(String accept, String mediaType) {
+    int exactness = -1;
+    double weight = 0;
+    for (String range : accept.split(",", -1)) {
+      int rank = rank(Bodies.mediaType(range), mediaType);
+      if (rank > exactness) {
+        exactness = rank;
+        weight = quality(range);
+      }
+    }
+    return weight;
+  }
+
+  private static int rank(String pattern, String mediaType) {
+    if (pattern.equals(mediaType)) {
+      return 2;
+    }
+    if (pattern.equals(ANY) || pattern.equals("*")) { // Old clients of Java write one asterisk.
+      return 0;
+    }
+    return pattern.endsWith("/*")
+            && mediaType.startsWith(pattern.substring(0, pattern.length() - 1))
+        ? 1
+        : -1;
+  }
+
+  private static double quality(String range) {
+    for (String parameter : range.split(";", -1)) {
+      String text = parameter.strip();
+      if (QUALITY.matcher(text).matches()) {
+        return Double.parseDouble(text.substring(2));
+      }
+    }
+    return 1;
+  }
+}

@@ -1,0 +1,229 @@
+package io.starling.gateway.specification;
+
+import io.starling.gateway.endpoint.StatusCodes;
+import io.starling.gateway.endpoint.RequestFacts;
+import io.starling.documents.DocumentBinder;
+import io.starling.documents.Findings;
+import io.starling.documents.expression.Compiler;
+import io.starling.documents.expression.Compiler.Definition;
+import io.starling.documents.expression.Expression;
+import io.starling.documents.expression.MemoryLimit;
+import io.starling.settings.Schema;
+import io.starling.settings.Suggestion;
+import io.starling.settings.binding.Location;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What expressions may name at a level of a specification: that of the API, of a version or of a
+ * path. What a level defines wins over the same name of the level above it.
+ */
+final class Level {
+
+  private static final String VARIABLES = "variables";
+  private static final String DEFAULTS = "defaults";
+  private static final String STATUS_CODES = "status_codes";
+  private static final List<String> GROUPS = List.of(VARIABLES, DEFAULTS, STATUS_CODES);
+
+  private static final Set<String> SECURITY =
+      Set.of(
+          "realm_uri",
+          "session",
+          "client_id",
+          "username",
+          "authid",
+          "authmethod",
+          "groups",
+          "locale",
+          "meta");
+  private static final Map<String, Set<String>> OUTSIDE =
+      Map.of(
+          "request",
+          RequestFacts.OF_REQUEST,
+          "security",
+          SECURITY,
+          "action",
+          Set.of("result", "error"));
+
+  private final Map<String, Map<String, Definition>> definitions;
+  private final Compiler compiler;
+  private final Findings findings;
+  private final MemoryLimit memory;
+
+  /** What all paths of the level have in common: an API of thousands keeps it once. */
+  private final Map<String, Expression> readyDefaults = new HashMap<>();
+
+  private ApiKeys.@Nullable Access access;
+  private @Nullable Location defaults;
+  private @Nullable StatusCodes statusCodes;
+
+  private Level(
+      Map<String, Map<String, Definition>> definitions, Findings findings, MemoryLimit memory) {
+    this.definitions = definitions;
+    this.findings = findings;
+    this.memory = memory;
+    this.compiler = new Compiler(definitions, Level::fault, findings::fault, memory);
+  }
+
+  /**
+   * Returns the level above all, with what is built in.
+   *
+   * @param statusCodes by the URI of the error
+   * @param memory for the whole specification
+   */
+  static Level builtIn(Map<String, Long> statusCodes, Findings findings, MemoryLimit memory) {
+    Map<String, Map<String, Definition>> definitions = new HashMap<>();
+    definitions.put(VARIABLES, Map.of());
+    definitions.put(DEFAULTS, defined(Defaults.VALUES));
+    definitions.put(STATUS_CODES, defined(statusCodes));
+    return new Level(definitions, findings, memory);
+  }
+
+  private static Map<String, Definition> defined(Map<String, ?> values) {
+    Map<String, Definition> defined = new LinkedHashMap<>();
+    values.forEach((name, value) -> defined.put(name, new Definition(value, "")));
+    return defined;
+  }
+
+  /** Returns the level of an object, which defines something or does not. */
+  Level below(Location object) {
+    String pointer = DocumentBinder.pointer(object);
+    if (GROUPS.stream().noneMatch(object::names)) {
+      return this;
+    }
+    Map<String, Map<String, Definition>> merged = new HashMap<>(definitions);
+    List<Definition> own = new ArrayList<>();
+    for (String group : GROUPS) {
+      Object said = object.child(group).value();
+      String place = Compiler.pointer(pointer, group);
+      if (said instanceof Map<?, ?> map) {
+        Map<String, Definition> defined = new LinkedHashMap<>();
+        map.forEach(
+            (name, value) -> {
+              String key = String.valueOf(name);
+              String at = Compiler.pointer(place, key);
+              if (group.equals(DEFAULTS)) {
+                checkDefault(key, at);
+              }
+              defined.put(key, new Definition(value, at));
+            });
+        own.addAll(defined.values());
+        merged.put(group, new Layered<>(defined, definitions.getOrDefault(group, Map.of())));
+      } else if (said != null && group.equals(DEFAULTS)) {
+        findings.fault(place, "must be an object");
+      }
+    }
+    Level level = new Level(merged, findings, memory);
+    own.forEach(level.compiler::check);
+    return level;
+  }
+
+  /**
+   * Looks for typing errors in the name of a default, which may be any: one that was meant to be
+   * security would open all paths.
+   */
+  private void checkDefault(String name, String pointer) {
+    Set<String> known = Defaults.VALUES.keySet();
+    if (known.contains(name)) {
+      return;
+    }
+    Suggestion.of(name, Set.of("security"))
+        .ifPresentOrElse(
+            meant -> findings.mistake(pointer, "unknown key; " + meant),
+            () ->
+                Suggestion.of(name, known)
+                    .ifPresent(meant -> findings.warn(pointer, "unknown default; " + meant)));
+  }
+
+  /** Binds an object. Its definitions, and the levels below it, are not compiled here. */
+  <T extends Record> T bind(Location at, Class<T> type, String... below) {
+    String[] except = Stream.concat(GROUPS.stream(), Stream.of(below)).toArray(String[]::new);
+    return DocumentBinder.compiled(at, compiler, except).bind(type);
+  }
+
+  /** Returns a default that holds here, as it is kept. */
+  Expression defaultOf(String name) {
+    return readyDefaults.computeIfAbsent(
+        name,
+        _ ->
+            ready(
+                compiler.compile(
+                    "{{" + DEFAULTS + "." + name + "}}", "/" + DEFAULTS + "/" + name)));
+  }
+
+  private Location defaults() {
+    if (defaults == null) {
+      Expression all = compiler.compile("{{" + DEFAULTS + "}}", "");
+      defaults = new DocumentBinder(findings).locate(Map.of(DEFAULTS, all)).child(DEFAULTS);
+    }
+    return defaults;
+  }
+
+  /** Returns the default {@code security}, which is checked only if a path uses it. */
+  Location security() {
+    return defaults().child("security");
+  }
+
+  /** Returns the default schemes and media types. */
+  ApiKeys.Access access() {
+    if (access == null) {
+      Map<String, @Nullable Object> values = new HashMap<>();
+      for (String name : Schema.of(ApiKeys.Access.class).names()) {
+        values.put(name, defaults().child(name).written());
+      }
+      access = defaults().with(values).bind(ApiKeys.Access.class);
+    }
+    return access;
+  }
+
+  /** Returns the status codes that hold here, by the URI of an error. */
+  StatusCodes statusCodes() {
+    StatusCodes known = statusCodes;
+    if (known == null) {
+      known = readStatusCodes();
+      statusCodes = known;
+    }
+    return known;
+  }
+
+  private StatusCodes readStatusCodes() {
+    Expression codes = ready(compiler.compile("{{" + STATUS_CODES + "}}", "/" + STATUS_CODES));
+    if (codes instanceof Expression.Constant constant
+        && constant.value() instanceof Map<?, ?> map) {
+      map.forEach(
+          (error, status) -> {
+            if (!StatusCodes.isStatus(status)) {
+              findings.warn(
+                  Compiler.pointer("/" + STATUS_CODES, String.valueOf(error)),
+                  StatusCodes.FAULT + "; it is ignored");
+            }
+          });
+      return new StatusCodes(map);
+    }
+    findings.fault("/" + STATUS_CODES, "must map error URIs to constant HTTP status codes");
+    return new StatusCodes(Map.of());
+  }
+
+  /** Returns an expression as it is kept. */
+  Expression ready(Expression expression) {
+    return compiler.settled(expression);
+  }
+
+  private static @Nullable String fault(List<String> names) {
+    Set<String> known = OUTSIDE.get(names.getFirst());
+    if (known == null) {
+      return names.getFirst()
+          + " is not known; an expression must begin with request, action, security, variables,"
+          + " defaults or status_codes";
+    }
+    return names.size() > 1 && !known.contains(names.get(1))
+        ? names.getFirst() + "." + names.get(1) + " is not known"
+        : null;
+  }
+}

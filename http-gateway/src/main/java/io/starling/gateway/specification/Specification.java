@@ -1,0 +1,51 @@
+package io.starling.gateway.specification;
+
+import io.starling.gateway.endpoint.PathTable;
+import io.starling.wamp.uri.Uri;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An API that was read without a fault.
+ *
+ * @param id unique in its realm
+ * @param realm whose procedures it calls
+ * @param since when it was loaded first
+ * @param document gives it as it was loaded; it is seldom asked for, and not kept in this form
+ * @param hosts that it serves
+ * @param places what it serves
+ */
+public record Specification(
+    String id,
+    Uri realm,
+    Instant since,
+    Supplier<Map<String, @Nullable Object>> document,
+    List<String> hosts,
+    List<PathTable.Place> places) {
+
+  /** The key that says which paths of an API others serve. */
+  public static final String REFUSED = "refused";
+
+  /** What it is kept by. */
+  public record Key(String id, Uri realm) {}
+
+  public Key key() {
+    return new Key(id, realm);
+  }
+
+  /** Returns this API with the document as its author wrote it, whose secrets are only named. */
+  public Specification writtenAs(Map<String, @Nullable Object> written) {
+    Map<String, @Nullable Object> shown = new LinkedHashMap<>(document.get());
+    shown.replaceAll((key, value) -> value instanceof Map ? written.get(key) : value);
+    return new Specification(id, realm, since, () -> shown, hosts, places);
+  }
+
+  /** Returns the same as the store has it. */
+  public Specification keptAs(String text, Instant time) {
+    return new Specification(id, realm, time, () -> KeptApi.of(text).document(), hosts, places);
+  }
+}

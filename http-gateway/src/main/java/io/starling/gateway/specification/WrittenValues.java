@@ -1,0 +1,103 @@
+package io.starling.gateway.specification;
+
+import io.starling.gateway.endpoint.Arguments;
+import static io.starling.documents.expression.Compiler.pointer;
+
+import io.starling.documents.Findings;
+import io.starling.documents.expression.Context;
+import io.starling.documents.expression.Expression;
+import io.starling.documents.expression.Expression.Constant;
+import io.starling.documents.expression.Expression.Members;
+import io.starling.documents.expression.ExpressionException;
+import io.starling.settings.Suggestion;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what a specification says that no request can survive: values that depend on none are read
+ * when it is loaded, by the code that reads those of requests.
+ *
+ * <p>Threads: one.
+ */
+final class WrittenValues {
+
+  /** Reads a value, and throws what is wrong with it. */
+  @FunctionalInterface
+  interface Reader {
+    void read(Expression said, Context context);
+  }
+
+  private final Findings findings;
+  private final Context nowhere = Context.of(Map.of());
+
+  WrittenValues(Findings findings) {
+    this.findings = findings;
+  }
+
+  /** Looks at a value, which may be missing. */
+  void check(@Nullable Expression said, String pointer, Reader reader) {
+    if (said instanceof Constant) {
+      attempt(pointer, () -> reader.read(said, nowhere));
+    }
+  }
+
+  /**
+   * Looks at each option for itself, since others may depend on requests.
+   *
+   * @param known the options that have a meaning
+   */
+  void checkOptions(
+      Expression options, String pointer, Set<String> known, Consumer<Map<String, ?>> reader) {
+    check(options, pointer, (said, context) -> Arguments.map("options", said, context));
+    written(options)
+        .forEach(
+            (name, value) -> {
+              String place = pointer(pointer, name);
+              if (value instanceof Constant(Object constant)) {
+                attempt(place, () -> reader.accept(Collections.singletonMap(name, constant)));
+              }
+              if (!known.contains(name)) {
+                Suggestion.of(name, known)
+                    .ifPresent(meant -> findings.warn(place, "unknown option; " + meant));
+              }
+            });
+  }
+
+  private void attempt(String pointer, Runnable reading) {
+    try {
+      reading.run();
+    } catch (ExpressionException unfit) {
+      findings.unusable(pointer, unfit.text());
+    }
+  }
+
+  /** Returns whether it can be told that an object lacks a member. */
+  static boolean lacks(Expression object, String name) {
+    return (object instanceof Members || object.isConstant()) && !written(object).containsKey(name);
+  }
+
+  /** A stored specification can have a blank {@code exclude} key, which excludes no session. */
+  static Expression withoutBlankExclusions(Expression options) {
+    Map<String, Expression> rest = written(options);
+    return rest.entrySet()
+            .removeIf(
+                it -> it.getKey().startsWith("exclude") && it.getValue().equals(new Constant(null)))
+        ? new Members(rest)
+        : options;
+  }
+
+  private static Map<String, Expression> written(Expression object) {
+    Map<String, Expression> written = new LinkedHashMap<>();
+    switch (object) {
+      case Members members -> written.putAll(members.members());
+      case Constant(Map<?, ?> all) ->
+          all.forEach((name, value) -> written.put(String.valueOf(name), new Constant(value)));
+      default -> {}
+    }
+    return written;
+  }
+}
