@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.SpanId;
 import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.kit.report.Status;

@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.BridgeKind;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.DocumentCommand;
 import io.starling.cli.Terminal;

@@ -1,5 +1,9 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.Share;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.StoredBridge;
+import io.starling.bridge.document.SpanId;
 import io.starling.administration.Check;
 import io.starling.administration.Explainer;
 import io.starling.kit.document.Document;

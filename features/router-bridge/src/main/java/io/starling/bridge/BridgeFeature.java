@@ -1,5 +1,9 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.Direction;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.StoredBridge;
+import io.starling.bridge.document.DurableEntry;
 import static io.starling.administration.AdminProcedure.ofMaster;
 import static io.starling.administration.Argument.text;
 

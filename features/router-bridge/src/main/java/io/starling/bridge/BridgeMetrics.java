@@ -1,5 +1,9 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.SpanId;
+import io.starling.bridge.crossing.Traffic;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.StoredBridge;
 import io.starling.kit.Feature.Measure;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;

@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.BridgeKind;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;

@@ -1,5 +1,8 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.SpanId;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.StoredBridge;
 import io.starling.kit.document.Document;
 import io.starling.kit.history.Pending;
 import io.starling.kit.report.NodeAnswers;

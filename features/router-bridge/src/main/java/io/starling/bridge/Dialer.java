@@ -1,5 +1,7 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.BridgeDocument;
+import io.starling.bridge.document.SpanDocument;
 import io.starling.client.ClientConfig;
 import io.starling.client.ClientLimits;
 import io.starling.client.ClientLoops;

@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.bridge.crossing.OutgoingBacklog;
 import io.starling.client.ClientConfig;
 import io.starling.client.ClientLimits;
 import io.starling.client.ClientLoops;

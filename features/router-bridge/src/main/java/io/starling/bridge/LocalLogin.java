@@ -1,5 +1,7 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.BridgeDocument;
+import io.starling.bridge.document.SpanDocument;
 import io.starling.client.auth.Authentication;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.directory.Realm;

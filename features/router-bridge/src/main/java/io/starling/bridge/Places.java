@@ -1,5 +1,8 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.SpanId;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.StoredBridge;
 import io.starling.documents.json.Json;
 import io.starling.kit.RealmStore;
 import io.starling.security.token.SecretStore;
@@ -38,7 +41,7 @@ final class Places {
     }
   }
 
-  /** Returns where the entries of one realm continue, by {@link DurableEntry#key}. */
+  /** Returns where the entries of one realm continue, by {@code DurableEntry.key}. */
   Map<String, String> of(StoredBridge stored, SpanDocument shared) {
     SpanId id = stored.id(shared);
     Map<String, String> positions =

@@ -1,5 +1,9 @@
 package io.starling.bridge;
 
+import io.starling.bridge.crossing.Progress;
+import io.starling.bridge.document.Direction;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.DurableEntry;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

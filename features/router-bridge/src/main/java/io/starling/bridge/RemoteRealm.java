@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.bridge.crossing.End;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,21 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.SpanId;
+import io.starling.bridge.document.Direction;
+import io.starling.bridge.crossing.End;
+import io.starling.bridge.crossing.CallCrossing;
+import io.starling.bridge.crossing.Crossing;
+import io.starling.bridge.document.BridgeDocument;
+import io.starling.bridge.crossing.Crossings;
+import io.starling.bridge.document.Share;
+import io.starling.bridge.document.StoredBridge;
+import io.starling.bridge.crossing.EventCrossing;
+import io.starling.bridge.crossing.DeadLetters;
+import io.starling.bridge.document.Names;
+import io.starling.bridge.crossing.Way;
+import io.starling.bridge.crossing.RunIds;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.DurableEntry;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.kit.Messaging;
@@ -79,7 +95,7 @@ final class Span {
   private final Places.Writer writer;
   private final OutageCounter outage;
 
-  /** The topics that each {@link RetainedMirror} watches, by the name of its entry. */
+  /** The topics that each {@code RetainedMirror} watches, by the name of its entry. */
   private final Map<String, Set<String>> mirrored = new ConcurrentHashMap<>();
 
   private final Backoff.Retries soon = retries(Duration.ofMillis(200), Duration.ofSeconds(10));

@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.BridgeKind;
 import static io.starling.bridge.TwoSites.OPEN;
 import static io.starling.bridge.TwoSites.join;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What crosses a bridge between two routers, and what does not. */
 @Timeout(60)
 @FullTier
-class BridgeTest {
+public class BridgeTest {
 
   private static final String REALM =
       """
@@ -58,7 +58,7 @@ class BridgeTest {
   private final SmallNode centre = node();
   private final SmallNode plant = node();
 
-  static Feature feature(Section configuration, FeatureContext node) {
+  public static Feature feature(Section configuration, FeatureContext node) {
     return new BridgeFeature(configuration.section("bridges").as(BridgeSettings.class), node);
   }
 
@@ -110,7 +110,7 @@ class BridgeTest {
                         && refused.toString().contains("wamp.error")));
   }
 
-  static Map<?, ?> status(WampClient root) {
+  public static Map<?, ?> status(WampClient root) {
     List<?> rows = (List<?>) root.call("starling.bridge.status").join().value();
     return (Map<?, ?>) rows.getFirst();
   }

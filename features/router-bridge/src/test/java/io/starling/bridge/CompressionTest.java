@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.BridgeKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;

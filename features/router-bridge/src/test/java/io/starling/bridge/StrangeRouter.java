@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** A router of somebody else's: it knows no custom options, and answers as a test wants. */
-final class StrangeRouter implements AutoCloseable {
+public final class StrangeRouter implements AutoCloseable {
 
   /** What it does with a message. */
   @FunctionalInterface
-  interface Manners {
+  public interface Manners {
     void take(Message message, Consumer<Message> answer);
   }
 
@@ -39,7 +39,7 @@ final class StrangeRouter implements AutoCloseable {
       new HashMap<>(Map.of("authid", "plant", "roles", ROLES));
   private final Manners manners;
 
-  StrangeRouter(Manners manners) throws IOException {
+  public StrangeRouter(Manners manners) throws IOException {
     this(Map.of(), manners);
   }
 
@@ -54,7 +54,7 @@ final class StrangeRouter implements AutoCloseable {
     Thread.startVirtualThread(this::accept);
   }
 
-  String url() {
+  public String url() {
     return "rs://127.0.0.1:" + server.getLocalPort();
   }
 

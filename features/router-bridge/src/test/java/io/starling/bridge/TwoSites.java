@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.starling.bridge.document.SpanId;
 import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;

@@ -1,0 +1,43 @@
+package io.starling.bridge.document;
+
+import io.starling.client.ClientCertificate;
+import io.starling.client.HttpProxy;
+import io.starling.client.TlsTrust;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A document that says what crosses a bridge.
+ *
+ * @param document as it was loaded
+ * @param isEnabled false if loading it pauses the bridge
+ * @param urls where the other side is
+ * @param messageSize the largest message to send, unless the other side announces a lower limit
+ * @param isCompressed whether the connection offers WebSocket compression
+ */
+public record BridgeDocument(
+    String name,
+    Map<String, @Nullable Object> document,
+    boolean isEnabled,
+    List<String> urls,
+    Optional<HttpProxy> proxy,
+    TlsTrust trust,
+    Optional<ClientCertificate> certificate,
+    int messageSize,
+    boolean isCompressed,
+    List<SpanDocument> realms) {
+
+  /** Returns this bridge without {@code enabled: false}. */
+  public BridgeDocument enabled() {
+    if (isEnabled) {
+      return this;
+    }
+    Map<String, @Nullable Object> changed = new LinkedHashMap<>(document);
+    changed.put("enabled", true);
+    return new BridgeDocument(
+        name, changed, true, urls, proxy, trust, certificate, messageSize, isCompressed, realms);
+  }
+}

@@ -1,0 +1,33 @@
+package io.starling.bridge.document;
+
+import io.starling.client.auth.Authentication;
+import io.starling.settings.Secret;
+import io.starling.wamp.uri.Uri;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a document says of a realm.
+ *
+ * @param realm on this side
+ * @param remoteRealm on the other one
+ * @param formerRemoteRealm an earlier name of the remote realm; otherwise its current name
+ * @param logins the ways to log in there, the best one first
+ * @param secrets the ticket, password or key of these logins
+ * @param runAs the local user whose permissions the bridge has
+ */
+public record SpanDocument(
+    Uri realm,
+    String remoteRealm,
+    String formerRemoteRealm,
+    List<Authentication> logins,
+    List<Secret> secrets,
+    Optional<String> runAs,
+    List<Share> topics,
+    List<Share> procedures) {
+
+  /** Returns whether the positions that were reached with a remote realm apply to this span. */
+  public boolean continues(String remote) {
+    return remote.equals(remoteRealm) || remote.equals(formerRemoteRealm);
+  }
+}
