@@ -1,5 +1,6 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.StoredObject;
 import io.starling.documents.json.Json;
 import io.starling.security.authentication.CookieLogins;
 import io.starling.security.token.SecretStore;
@@ -27,8 +28,8 @@ record BrowserLogin(
   /**
    * A login at an OpenID provider.
    *
-   * @param fingerprint see {@link ProviderSettings#fingerprint}
-   * @param tenant null unless the provider has {@link Tenants}
+   * @param fingerprint see {@code ProviderSettings.fingerprint}
+   * @param tenant null unless the provider has {@code Tenants}
    * @param sessionId the provider's {@code sid}, or null
    * @param name what people call the user
    * @param authenticated when the user last proved their identity to the provider; null if unknown

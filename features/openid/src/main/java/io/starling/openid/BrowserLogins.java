@@ -1,5 +1,7 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.CookieScope;
+import io.starling.openid.provider.ProviderSettings;
 import io.starling.router.port.LoginCookies;
 import io.starling.router.port.Principal;
 import io.starling.security.authentication.CookieLogins;

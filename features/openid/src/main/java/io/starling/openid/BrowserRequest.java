@@ -1,5 +1,6 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.RunningProvider;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;

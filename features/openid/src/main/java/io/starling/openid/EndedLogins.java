@@ -1,5 +1,6 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.ProviderSettings;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore.Writing;

@@ -1,5 +1,8 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.Messages;
+import io.starling.openid.provider.CookieScope;
+import io.starling.openid.provider.ProviderSettings;
 import io.starling.router.port.LoginCookies;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.settings.Secret;

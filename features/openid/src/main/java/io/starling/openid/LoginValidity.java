@@ -1,5 +1,7 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.Grant;
+import io.starling.openid.provider.ProviderSettings;
 import io.starling.openid.BrowserLogin.OpenId;
 import io.starling.openid.BrowserLogin.Remembered;
 import io.starling.security.authentication.CookieLogins.Kind;

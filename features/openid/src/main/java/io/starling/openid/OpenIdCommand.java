@@ -1,5 +1,7 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.BondyProviders;
+import io.starling.openid.provider.ProviderKind;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.DocumentCommand;
 import io.starling.cli.Documents;

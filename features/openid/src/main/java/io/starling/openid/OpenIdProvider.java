@@ -1,5 +1,7 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.ProviderHealth;
+import io.starling.openid.provider.ProviderKind;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;

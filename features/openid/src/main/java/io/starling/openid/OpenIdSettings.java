@@ -1,5 +1,6 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.WebUrls;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.wamp.uri.Uri;

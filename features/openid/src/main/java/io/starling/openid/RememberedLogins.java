@@ -1,5 +1,6 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.CookieScope;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.router.port.LoginCookies;

@@ -1,5 +1,6 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.ProviderSettings;
 import io.starling.router.GoodbyeNotice;
 import io.starling.router.Router;
 import io.starling.router.port.Principal;

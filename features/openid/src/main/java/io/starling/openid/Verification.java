@@ -1,5 +1,6 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.RunningProvider;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;

@@ -1,5 +1,6 @@
 package io.starling.openid;
 
+import io.starling.openid.provider.Grant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

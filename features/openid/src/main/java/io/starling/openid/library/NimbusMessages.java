@@ -24,7 +24,7 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.Prompt;
-import io.starling.openid.Messages;
+import io.starling.openid.provider.Messages;
 import io.starling.settings.Secret;
 import java.io.IOException;
 import java.net.URI;

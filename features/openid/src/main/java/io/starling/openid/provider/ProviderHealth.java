@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.kit.Feature;
 import io.starling.kit.Metric;
@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: safe for all.
  */
-final class ProviderHealth {
+public final class ProviderHealth {
 
-  static final Metrics METRICS = new Metrics("starling.openid");
+  public static final Metrics METRICS = new Metrics("starling.openid");
 
-  private static final Logger LOG = LoggerFactory.getLogger(ProviderHealth.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.starling.openid.ProviderHealth");
   private static final Metric LOGINS =
       METRICS.counter(
           "logins",
@@ -47,7 +47,7 @@ final class ProviderHealth {
           "outcome");
 
   /** The end of a login or a refresh. */
-  enum Outcome {
+  public enum Outcome {
     ACCEPTED,
     /** The user or the request was refused. */
     REFUSED,
@@ -56,13 +56,13 @@ final class ProviderHealth {
   }
 
   /** A request that can be refused. Anyone can cause a refusal, so none raises an alarm. */
-  enum Refusal {
+  public enum Refusal {
     LOGIN,
     REFRESH,
     /** A back-channel logout. */
     LOGOUT;
 
-    String column() {
+    public String column() {
       return "refused_" + name().toLowerCase(Locale.ROOT);
     }
   }
@@ -82,20 +82,20 @@ final class ProviderHealth {
     this.contact = Contact.onDemand(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
   }
 
-  void countLogin(Outcome outcome) {
+  public void countLogin(Outcome outcome) {
     logins.merge(outcome, 1L, Long::sum);
   }
 
-  void countRefresh(Outcome outcome) {
+  public void countRefresh(Outcome outcome) {
     refreshes.merge(outcome, 1L, Long::sum);
   }
 
-  void succeeded() {
+  public void succeeded() {
     contact.succeeded();
   }
 
   /** Records a failure. Only the first one of an outage is logged. */
-  void failed(Exception cause) {
+  public void failed(Exception cause) {
     String reason = FailureText.of(cause);
     if (contact.problem() == null) {
       LOG.atWarn()
@@ -108,7 +108,7 @@ final class ProviderHealth {
   }
 
   /** Records a refusal. At most one of each kind is logged per second. */
-  void refused(Refusal kind, String reason) {
+  public void refused(Refusal kind, String reason) {
     Failure latest =
         new Failure(
             reason.replaceAll("\\p{C}", " "), clock.instant().truncatedTo(ChronoUnit.SECONDS));
@@ -125,15 +125,15 @@ final class ProviderHealth {
   /**
    * Passes on the latest refusal of each kind. It starts with its time, so the newest sorts last.
    */
-  void forEachRefusal(BiConsumer<Refusal, String> action) {
+  public void forEachRefusal(BiConsumer<Refusal, String> action) {
     refusals.forEach((kind, latest) -> action.accept(kind, latest.at + " " + latest.reason));
   }
 
-  Status status() {
+  public Status status() {
     return new Evidence().partner(contact).statusOf(subject);
   }
 
-  List<Feature.Measure> measures() {
+  public List<Feature.Measure> measures() {
     List<Feature.Measure> measures = new ArrayList<>();
     for (Outcome outcome : Outcome.values()) {
       String[] labels = {

@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.settings.binding.Location;
 import java.util.Locale;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param template the document's issuer, which can contain {@code {tenantid}}
  */
-record Tenants(String template, Set<String> allowed) {
+public record Tenants(String template, Set<String> allowed) {
 
   static final String PLACEHOLDER = "{tenantid}";
   private static final String KEY = "allowed_tenants";
@@ -42,12 +42,12 @@ record Tenants(String template, Set<String> allowed) {
   }
 
   /** Returns the issuer of a tenant. Null stands for a provider without tenants. */
-  String issuerOf(@Nullable String tenant) {
+  public String issuerOf(@Nullable String tenant) {
     return tenant == null ? template : template.replace(PLACEHOLDER, tenant);
   }
 
   /** Returns the tenant that an issuer belongs to, even if it is not allowed; otherwise null. */
-  @Nullable String tenantOf(String issuer) {
+  public @Nullable String tenantOf(String issuer) {
     int start = template.indexOf(PLACEHOLDER);
     Matcher id = ID.matcher(issuer);
     return start >= 0
@@ -58,7 +58,7 @@ record Tenants(String template, Set<String> allowed) {
         : null;
   }
 
-  boolean allows(@Nullable String tenant) {
+  public boolean allows(@Nullable String tenant) {
     return tenant == null ? allowed.isEmpty() : allowed.contains(tenant);
   }
 

@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.documents.json.Json;
 import io.starling.security.model.OAuthIssuer;

@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.security.model.OAuthIssuer;
 import io.starling.security.oauth.AccessTokens;

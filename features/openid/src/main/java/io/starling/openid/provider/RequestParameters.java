@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.kit.document.Reading;
 import io.starling.settings.Secret;

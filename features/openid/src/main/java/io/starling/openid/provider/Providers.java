@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.kit.FeatureLibrary;
 import io.starling.kit.Messaging;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all.
  */
-final class Providers implements AutoCloseable {
+public final class Providers implements AutoCloseable {
 
   private static final int THREADS = 8;
   private static final int QUEUE = 256;
@@ -33,27 +33,27 @@ final class Providers implements AutoCloseable {
   private final Map<DocumentId, RunningProvider> running = new ConcurrentHashMap<>();
   private ProviderClient.@Nullable Shared shared;
 
-  Providers(NodeCredentials credentials, Messaging messaging, InstantSource clock) {
+  public Providers(NodeCredentials credentials, Messaging messaging, InstantSource clock) {
     this.credentials = credentials;
     this.messaging = messaging;
     this.clock = clock;
   }
 
-  @Nullable RunningProvider find(Uri realm, String name) {
+  public @Nullable RunningProvider find(Uri realm, String name) {
     return running.get(new DocumentId(realm, name));
   }
 
-  @Nullable ProviderSettings settings(Uri realm, String name) {
+  public @Nullable ProviderSettings settings(Uri realm, String name) {
     RunningProvider provider = find(realm, name);
     return provider == null ? null : provider.settings();
   }
 
-  Collection<RunningProvider> all() {
+  public Collection<RunningProvider> all() {
     return running.values();
   }
 
   /** Applies a change of a document. An edit keeps the counters and the waiting requests. */
-  void take(Change<ProviderSettings> change) {
+  public void take(Change<ProviderSettings> change) {
     Document<ProviderSettings> document = change.latest();
     DocumentId id = new DocumentId(document.realm(), document.id());
     // The pool of a deleted provider answers the waiting requests, and then has no threads.
@@ -61,7 +61,7 @@ final class Providers implements AutoCloseable {
   }
 
   /** Returns a version of a document with the counters and the pool of its provider. */
-  RunningProvider running(Document<ProviderSettings> document) {
+  public RunningProvider running(Document<ProviderSettings> document) {
     RunningProvider before = find(document.realm(), document.id());
     return new RunningProvider(
         document.realm(),

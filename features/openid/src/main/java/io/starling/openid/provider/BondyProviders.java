@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.settings.Schema;
 import java.util.ArrayList;
@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param notes what the administrator must still do
  */
-record BondyProviders(List<Map<String, Object>> documents, List<String> notes) {
+public record BondyProviders(List<Map<String, Object>> documents, List<String> notes) {
 
   /**
    * Converts a realm, or a list of realms of which one has providers.
    *
    * @throws IllegalArgumentException if no realm, or more than one, has providers
    */
-  static BondyProviders of(@Nullable Object file) {
+  public static BondyProviders of(@Nullable Object file) {
     List<Map<?, ?>> found = new ArrayList<>();
     for (Object item : file instanceof List<?> realms ? realms : Collections.singletonList(file)) {
       if (item instanceof Map<?, ?> realm

@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.kit.secret.SecretMask;
 import java.util.Map;
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** An OAuth error without the secrets that it may echo. A missing value is empty. */
-record ProviderError(String code, String description) {
+public record ProviderError(String code, String description) {
 
   /** The codes that are about one user. Any other code is a fault of the client or the provider. */
   private static final Set<String> ABOUT_USER =
@@ -28,14 +28,14 @@ record ProviderError(String code, String description) {
   /** Longer than a word or a UUID, so it may be a part of a token. */
   private static final Pattern TOKEN_LIKE = Pattern.compile("[\\w+=%~-]{40,}");
 
-  static ProviderError of(Map<?, ?> fields, SecretMask mask) {
+  public static ProviderError of(Map<?, ?> fields, SecretMask mask) {
     String code = quote(fields.get("error"), mask);
     return new ProviderError(
         code.matches("[a-z_]{1,64}") ? code : "", quote(fields.get("error_description"), mask));
   }
 
   /** Returns a string from outside as one short line without secrets. */
-  static String quote(@Nullable Object value, SecretMask mask) {
+  public static String quote(@Nullable Object value, SecretMask mask) {
     if (!(value instanceof String text) || text.length() > READ_MAX) {
       return "";
     }
@@ -64,7 +64,7 @@ record ProviderError(String code, String description) {
   }
 
   /** Returns the code and the description, to be appended to a sentence. */
-  String suffix() {
+  public String suffix() {
     return (code.isEmpty() ? "" : ": " + code) + (description.isEmpty() ? "" : ": " + description);
   }
 }

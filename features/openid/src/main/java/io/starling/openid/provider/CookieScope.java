@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.netty.handler.codec.http.cookie.CookieHeaderNames.SameSite;
 import io.netty.handler.codec.http.cookie.DefaultCookie;
@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param domain null for only the host that has set the cookie
  */
-record CookieScope(@Nullable String domain, SameSite sameSite) {
+public record CookieScope(@Nullable String domain, SameSite sameSite) {
 
   /** {@code Strict} would drop a cookie on the way back from the provider. */
-  static final CookieScope HOST = new CookieScope(null, SameSite.Lax);
+  public static final CookieScope HOST = new CookieScope(null, SameSite.Lax);
 
   /** Returns the full name of a cookie. Its prefix makes browsers enforce the scope. */
-  String name(String rest) {
+  public String name(String rest) {
     return (domain == null ? LoginCookies.HOST_PREFIX : LoginCookies.DOMAIN_PREFIX) + rest;
   }
 
   /** Returns the {@code Set-Cookie} header that sets a cookie. */
-  String set(String name, String value, Duration lifetime) {
+  public String set(String name, String value, Duration lifetime) {
     DefaultCookie cookie = new DefaultCookie(name, value);
     cookie.setPath("/");
     cookie.setDomain(domain);
@@ -35,7 +35,7 @@ record CookieScope(@Nullable String domain, SameSite sameSite) {
   }
 
   /** Returns the {@code Set-Cookie} header that deletes a cookie. */
-  String delete(String name) {
+  public String delete(String name) {
     return set(name, "", Duration.ZERO);
   }
 }

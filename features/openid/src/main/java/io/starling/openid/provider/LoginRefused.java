@@ -1,13 +1,13 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 /** A login, or its refresh, has failed for good. The message is safe to show to the user. */
-final class LoginRefused extends Exception {
+public final class LoginRefused extends Exception {
 
   private static final long serialVersionUID = 1;
 
   private final String detail;
 
-  LoginRefused(String reason) {
+  public LoginRefused(String reason) {
     this(reason, "");
   }
 
@@ -17,11 +17,11 @@ final class LoginRefused extends Exception {
     this.detail = detail;
   }
 
-  String forOperator() {
+  public String forOperator() {
     return reason() + detail;
   }
 
-  String reason() {
+  public String reason() {
     return String.valueOf(getMessage());
   }
 }

@@ -1,7 +1,7 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.starling.openid.Messages.Metadata;
+import io.starling.openid.provider.Messages.Metadata;
 import io.starling.security.model.OAuthIssuer;
 import io.starling.settings.binding.Location;
 import io.starling.settings.binding.Spelling;

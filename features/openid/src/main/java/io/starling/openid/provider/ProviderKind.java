@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Declares provider documents. */
-final class ProviderKind implements DocumentKind<ProviderSettings> {
+public final class ProviderKind implements DocumentKind<ProviderSettings> {
 
   @Override
   public String name() {

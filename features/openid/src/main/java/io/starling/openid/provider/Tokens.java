@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.kit.http.TokenSource;
 import io.starling.kit.http.Upstreams;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lifetime of the access token
  */
-record Tokens(Secret access, @Nullable Secret refresh, @Nullable Secret id, Duration lifetime) {
+public record Tokens(Secret access, @Nullable Secret refresh, @Nullable Secret id, Duration lifetime) {
 
   /** Returns the tokens in a JSON or form response, or null if it has none. */
   static @Nullable Tokens in(Upstreams.Response response) {

@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.documents.json.Json;
 import java.time.Instant;
@@ -9,37 +9,37 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the JSON object in a store entry. Anything unexpected is an IllegalArgumentException. */
-record StoredObject(Map<?, ?> members) {
+public record StoredObject(Map<?, ?> members) {
 
-  static StoredObject parse(String json) {
+  public static StoredObject parse(String json) {
     if (Json.read(json) instanceof Map<?, ?> members) {
       return new StoredObject(members);
     }
     throw new IllegalArgumentException("a stored login is not an object");
   }
 
-  String text(String key) {
+  public String text(String key) {
     return get(key, String.class);
   }
 
-  @Nullable String optionalText(String key) {
+  public @Nullable String optionalText(String key) {
     return members.get(key) == null ? null : text(key);
   }
 
-  Instant time(String key) {
+  public Instant time(String key) {
     return Instant.ofEpochMilli(get(key, Long.class));
   }
 
-  @Nullable Instant optionalTime(String key) {
+  public @Nullable Instant optionalTime(String key) {
     return members.get(key) == null ? null : time(key);
   }
 
-  List<String> texts(String key) {
+  public List<String> texts(String key) {
     List<?> items = get(key, List.class);
     return items.stream().map(String::valueOf).toList();
   }
 
-  Map<String, Object> object(String key) {
+  public Map<String, Object> object(String key) {
     Map<String, Object> object = new LinkedHashMap<>();
     Map<?, ?> stored = get(key, Map.class);
     stored.forEach((name, value) -> object.put(String.valueOf(name), value));

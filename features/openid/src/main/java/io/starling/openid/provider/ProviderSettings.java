@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.security.model.OAuthIssuer;
 import io.starling.security.oauth.ClaimRules;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasStrictLogoutTokens whether a logout token must have the type {@code logout+jwt}
  * @param source the document as it was written
  */
-record ProviderSettings(
+public record ProviderSettings(
     String name,
     OAuthIssuer issuer,
     Tenants tenants,
@@ -47,10 +47,10 @@ record ProviderSettings(
    * @param idle without a request or an open session
    * @param outageGrace after its access token has expired, while it cannot be refreshed
    */
-  record Lifetimes(Duration max, Duration idle, Duration outageGrace) {}
+  public record Lifetimes(Duration max, Duration idle, Duration outageGrace) {}
 
   /** Where a logout sends the browser. */
-  enum Logout {
+  public enum Logout {
     /** Back to the application. */
     LOCAL,
     /** To the provider's logout page. */
@@ -60,24 +60,24 @@ record ProviderSettings(
   }
 
   /** Returns the authid of a subject. It is valid in a URI if the subject is. */
-  String authid(@Nullable String tenant, String subject) {
+  public String authid(@Nullable String tenant, String subject) {
     return subject + "@" + Hashes.sha256Hex(tenants.issuerOf(tenant)).substring(0, 12);
   }
 
   /** Returns the groups of a user with some values of the groups claim. */
-  Set<String> groups(List<String> claimValues) {
+  public Set<String> groups(List<String> claimValues) {
     Set<String> groups = new TreeSet<>(defaultGroups);
     groups.addAll(ClaimRules.groups(issuer, claimValues));
     return groups;
   }
 
   /** Returns whether a web page can use the cookie. Null stands for a request without a page. */
-  boolean allowsPage(@Nullable String origin) {
+  public boolean allowsPage(@Nullable String origin) {
     return origin == null || returnUrls.stream().map(WebUrls::originOf).anyMatch(origin::equals);
   }
 
   /** Returns the address that a request asks to return to, or null if it is not allowed. */
-  @Nullable URI returnUrl(@Nullable String requested) {
+  public @Nullable URI returnUrl(@Nullable String requested) {
     URI first = returnUrls.getFirst();
     if (requested == null) {
       return first;

@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.security.authentication.FairPool;
 import io.starling.wamp.uri.Uri;
@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * @param client created on first use, because that loads the library
  * @param requests runs the requests that wait for this provider. Addresses take turns
  */
-record RunningProvider(
+public record RunningProvider(
     Uri realm,
     ProviderSettings settings,
     Supplier<ProviderClient> client,

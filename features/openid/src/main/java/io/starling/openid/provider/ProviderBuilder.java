@@ -1,7 +1,7 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.kit.document.Reading;
-import io.starling.openid.ProviderSettings.Logout;
+import io.starling.openid.provider.ProviderSettings.Logout;
 import io.starling.security.model.OAuthIssuer;
 import io.starling.security.token.VerifyingKey;
 import io.starling.settings.Severity;

@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses and compares URLs the way that a browser will read them. */
-final class WebUrls {
+public final class WebUrls {
 
   private static final int LENGTH_MAX = 1024;
 
@@ -37,7 +37,7 @@ final class WebUrls {
   }
 
   /** Returns an absolute HTTP URL, or null if the string is not one or is ambiguous. */
-  static @Nullable URI parse(String text) {
+  public static @Nullable URI parse(String text) {
     if (text.length() > LENGTH_MAX || !FORM.matcher(text).matches()) {
       return null;
     }
@@ -50,7 +50,7 @@ final class WebUrls {
   }
 
   /** Returns what a browser sends as the {@code Origin} of a page at a URL. */
-  static String originOf(URI url) {
+  public static String originOf(URI url) {
     String defaultPort = url.getScheme().equals("https") ? ":443$" : ":80$";
     return url.getScheme()
         + "://"

@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.netty.handler.codec.http.cookie.CookieHeaderNames.SameSite;
 import io.starling.settings.DocumentKeys;

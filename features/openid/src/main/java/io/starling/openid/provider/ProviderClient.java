@@ -1,12 +1,12 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.netty.handler.codec.TooLongFrameException;
 import io.starling.documents.json.Json;
 import io.starling.kit.http.TokenSource;
 import io.starling.kit.http.Upstreams;
 import io.starling.kit.secret.SecretMask;
-import io.starling.openid.Messages.Binding;
-import io.starling.openid.Messages.Metadata;
+import io.starling.openid.provider.Messages.Binding;
+import io.starling.openid.provider.Messages.Metadata;
 import io.starling.security.token.Token;
 import io.starling.security.token.TokenException;
 import io.starling.security.token.TokenVerifier;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all, except event loops.
  */
-final class ProviderClient {
+public final class ProviderClient {
 
   private static final Duration METADATA_LIFETIME = Duration.ofMinutes(15);
   private static final Pattern SIGNED = Pattern.compile("[\\w-]++\\.([\\w-]++)\\.[\\w-]++");
@@ -48,7 +48,7 @@ final class ProviderClient {
       Messages messages, ProviderHttp http, TokenVerifier verifier, InstantSource clock) {}
 
   /** A user who has just logged in. */
-  record User(
+  public record User(
       @Nullable String tenant,
       String subject,
       @Nullable String sessionId,
@@ -72,25 +72,25 @@ final class ProviderClient {
     this.clock = shared.clock;
   }
 
-  URI loginUrl(Binding binding, @Nullable Duration maxAge) throws IOException {
+  public URI loginUrl(Binding binding, @Nullable Duration maxAge) throws IOException {
     return messages.loginUrl(
         metadata(), provider.client(), binding, maxAge, provider.parameters().authorization());
   }
 
-  @Nullable URI logoutUrl(URI returnUrl, @Nullable Secret idToken) throws IOException {
+  public @Nullable URI logoutUrl(URI returnUrl, @Nullable Secret idToken) throws IOException {
     return messages.logoutUrl(
         metadata(), provider.client(), idToken, provider.parameters().logoutTo(returnUrl));
   }
 
   /** Returns whether a callback's parameter {@code iss} is as it must be (RFC 9207). */
-  boolean isOwnCallback(@Nullable String issuer) throws IOException {
+  public boolean isOwnCallback(@Nullable String issuer) throws IOException {
     return issuer == null
         ? !metadata().sendsIssuer()
         : issuer.equals(provider.issuer().name()) || provider.tenants().tenantOf(issuer) != null;
   }
 
   /** Returns a mask for the document's secrets and the secrets of one request. */
-  SecretMask mask(Secret... sent) {
+  public SecretMask mask(Secret... sent) {
     List<Secret> secrets = new ArrayList<>(List.of(sent));
     secrets.addAll(provider.parameters().token().values());
     secrets.removeIf(secret -> secret.reveal().length() < 8); // It would match ordinary words.
@@ -101,7 +101,7 @@ final class ProviderClient {
   }
 
   /** Redeems an authorization code. */
-  User logIn(String code, Binding binding) throws IOException, LoginRefused {
+  public User logIn(String code, Binding binding) throws IOException, LoginRefused {
     Tokens tokens =
         request(
             messages.redeem(
@@ -131,7 +131,7 @@ final class ProviderClient {
   }
 
   /** Redeems a refresh token. The provider may refuse that token from then on. */
-  Tokens refresh(Secret refreshToken) throws IOException, LoginRefused {
+  public Tokens refresh(Secret refreshToken) throws IOException, LoginRefused {
     Map<String, Secret> extra = provider.parameters().refresh(provider.client().scopes());
     return request(
         messages.refresh(metadata(), provider.client(), refreshToken, extra),
@@ -141,7 +141,7 @@ final class ProviderClient {
   }
 
   /** Returns the grant that follows from the response to a refresh. */
-  Grant renew(Grant before, Tokens tokens, @Nullable String tenant, String subject)
+  public Grant renew(Grant before, Tokens tokens, @Nullable String tenant, String subject)
       throws IOException, LoginRefused {
     String issuer = provider.tenants().issuerOf(tenant);
     Secret idToken = tokens.id();
@@ -178,14 +178,14 @@ final class ProviderClient {
         lifetime);
   }
 
-  void revoke(Secret refreshToken) throws IOException {
+  public void revoke(Secret refreshToken) throws IOException {
     Messages.Post request = messages.revoke(metadata(), provider.client(), refreshToken);
     if (request != null) {
       Upstreams.Response _ = http.post(request, http.timeout());
     }
   }
 
-  Token verifyLogout(String token) throws TokenException {
+  public Token verifyLogout(String token) throws TokenException {
     return signed.logout(token);
   }
 

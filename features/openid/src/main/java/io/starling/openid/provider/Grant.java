@@ -1,4 +1,4 @@
-package io.starling.openid;
+package io.starling.openid.provider;
 
 import io.starling.documents.json.Json;
 import io.starling.settings.Secret;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param idTokenRules see {@link UserClaims#idTokenRules}; null if an older release wrote the grant
  * @param expires when the access token expires
  */
-record Grant(
+public record Grant(
     @Nullable Secret refreshToken,
     @Nullable Secret idToken,
     List<String> claimValues,
@@ -27,18 +27,18 @@ record Grant(
     Instant expires) {
 
   /** The part of a grant that nodes keep in memory. The tokens stay in the store. */
-  record Terms(
+  public record Terms(
       boolean isRefreshable, List<String> claimValues, Instant refreshAt, Instant expires) {
 
     /** Returns the time of the next refresh, which is at most an interval after the last one. */
-    Instant dueAt(Duration interval) {
+    public Instant dueAt(Duration interval) {
       Instant issued = expires.minus(Duration.between(refreshAt, expires).multipliedBy(4));
       return issued.plus(interval).isBefore(refreshAt) ? issued.plus(interval) : refreshAt;
     }
   }
 
   /** Interns the claim values, because most logins have the same ones. */
-  Terms terms() {
+  public Terms terms() {
     return new Terms(
         refreshToken != null,
         claimValues.stream().map(String::intern).toList(),
@@ -63,7 +63,7 @@ record Grant(
         now.plus(lifetime));
   }
 
-  static Grant read(String json) {
+  public static Grant read(String json) {
     StoredObject stored = StoredObject.parse(json);
     return new Grant(
         secret(stored.optionalText("refresh_token")),
@@ -78,11 +78,11 @@ record Grant(
     return token == null ? null : Secret.of(token);
   }
 
-  Grant withRefreshToken(Secret other) {
+  public Grant withRefreshToken(Secret other) {
     return new Grant(other, idToken, claimValues, idTokenRules, refreshAt, expires);
   }
 
-  String write() {
+  public String write() {
     Map<String, @Nullable Object> stored = new LinkedHashMap<>();
     stored.put("refresh_token", refreshToken == null ? null : refreshToken.reveal());
     stored.put("id_token", idToken == null ? null : idToken.reveal());
