@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { defineConfig, type Plugin } from 'vite'
 
-/** What to do about each alarm, from the manual's table: a module that maps names to texts. */
+/** What the manual's table says after each alarm's summary: a module that maps names to texts. */
 function advice(): Plugin {
   const page = new URL('../../docs/alarms.md', import.meta.url)
-  const row = /^\| `([a-z_]+)` \| [^|]* \| ([^|]*) \|$/gm
+  const row = /^\| `([a-z_]+)` \| [^|]* \| \*\*.*?\*\* ([^|]+) \|$/gm
   const text = (markdown: string) => markdown.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
   return {
     name: 'advice',

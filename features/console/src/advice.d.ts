@@ -1,5 +1,5 @@
 declare module 'virtual:advice' {
-  /** What to do about an alarm, by its name. */
+  /** The manual's advice that follows an alarm's summary, by its name. */
   const advice: Record<string, string | undefined>
   export default advice
 }

@@ -284,6 +284,7 @@ export type Alarm = {
   raised_at: number
   severity: string
   subject: string
+  summary?: string
   text: string
 }
 
@@ -1704,6 +1705,7 @@ export type NodeStatus = {
   sessions: number
   started_at: number
   state: string
+  summaries: { [key: string]: string }
   time_ms: number
   version: string
   warnings: string[]
@@ -1849,6 +1851,7 @@ export type PastAlarm = {
   raised_at: number
   severity: string
   subject: string
+  summary?: string
   text: string
 }
 
@@ -2070,6 +2073,7 @@ export type RaisedAlarm = {
   raised_at: number
   severity: string
   subject: string
+  summary?: string
   text: string
 }
 

@@ -25,6 +25,7 @@ export async function seeAnotherNodesAlarm(night) {
   await until('c has the alarm', async () => (await administer('alarm.list')).some(isSuspended));
   await night.choose('Alarms');
   await night.sees(/listener_suspended · raw-tcp · on node c/);
+  await night.sees('A listener is suspended. Open Listeners to accept clients again.', night.main.getByRole('strong'));
   await night.page.getByRole('link', { name: /^\d+ alarms?$/ }).waitFor();
   await until('the title counts the alarms', async () => (await night.page.title()) === `(${await night.main.getByRole('listitem').count()}) Alarms · Starling`);
   await inspect(night, 'alarms');

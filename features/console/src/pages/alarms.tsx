@@ -85,6 +85,23 @@ function Origin({ alarm: { name, subject, nodes, severity, raised_at } }: { alar
   )
 }
 
+function Description({ alarm: { summary, text } }: { alarm: Alarm }) {
+  return (
+    <>
+      {summary && (
+        <p>
+          <strong>
+            <Advice text={summary} />
+          </strong>
+        </p>
+      )}
+      <p>
+        <Advice text={sentence(text)} />
+      </p>
+    </>
+  )
+}
+
 function Consequences({ alarms }: { alarms: Alarm[] }) {
   const names = new Set(alarms.map(({ name }) => name))
   return (
@@ -95,9 +112,7 @@ function Consequences({ alarms }: { alarms: Alarm[] }) {
       <ul class="alarms" aria-label="Consequences">
         {alarms.map((alarm) => (
           <li key={keyOf(alarm)} class="note">
-            <p>
-              <Advice text={sentence(alarm.text)} />
-            </p>
+            <Description alarm={alarm} />
             <Origin alarm={alarm} />
           </li>
         ))}
@@ -106,19 +121,15 @@ function Consequences({ alarms }: { alarms: Alarm[] }) {
   )
 }
 
-/** A brief list leaves out the remedies. */
+/** A brief list leaves out the manual's advice. */
 export function AlarmList({ alarms, isBrief = false }: { alarms: RootAlarm[]; isBrief?: boolean }) {
   return (
     alarms.length > 0 && (
       <ul class="alarms" aria-label="Alarms">
         {alarms.map((alarm) => (
           <li key={keyOf(alarm)} class={`note ${moodOf(alarm.severity)}`}>
-            <p>
-              <strong>
-                <Advice text={sentence(alarm.text)} />
-              </strong>
-            </p>
-            {!isBrief && (
+            <Description alarm={alarm} />
+            {!isBrief && alarm.name in advice && (
               <p>
                 <Advice text={advice[alarm.name] ?? ''} />
               </p>

@@ -9,6 +9,7 @@ import io.starling.node.Node;
 import io.starling.node.NodeInternals;
 import io.starling.node.config.ConfigurationSources;
 import io.starling.node.config.Configurations;
+import io.starling.node.monitoring.AlarmSummaries;
 import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -38,6 +39,11 @@ class AlarmsPageTest {
   private static final Pattern RULE = Pattern.compile("- alert: (\\w+)\\n(?: {8}.*\\n)+");
   private static final Pattern ALARM = Pattern.compile("starling_alarm\\{name=\"(\\w+)\"");
   private static final Pattern REMEDY = Pattern.compile("(?m)^(\\w+): (\\S+)(?:\\.|::)(\\w+)$");
+
+  private static final Pattern LINK = Pattern.compile("\\[(.*?)]\\(.*?\\)");
+  private static final String IMPERATIVE =
+      "(Apply|Check|Correct|Enlarge|Fix|Free|Give|Let|Load|Raise|Rebuild|Reduce|Remove|Repair"
+          + "|Replace|Replay|Report|Restart|Restore|Retry|Run|Start|Stop|Synchronize|Upgrade)";
 
   private static final Pattern EXPRESSION = Pattern.compile("expr: (.*(?:\\n {10}.*)*)");
 
@@ -81,6 +87,28 @@ class AlarmsPageTest {
 
     assertThat(ROW.matcher(page).results().map(row -> row.group(1)))
         .containsExactlyInAnyOrderElementsOf(conditions.keySet());
+  }
+
+  @Test
+  void eachAlarmLeadsWithOneSentenceAndOneAction() {
+    String page = LINK.matcher(Sources.read(PAGE)).replaceAll("$1");
+    for (String name : conditions.keySet()) {
+      String summary = AlarmSummaries.of(name).orElse("");
+      String[] sentences = summary.split("(?<=\\.) ", -1);
+
+      assertThat(sentences).as(name + " in alarm-summaries.properties").hasSize(2);
+      assertThat(sentences[0]).matches("[A-Z][^;:]{1,80}\\.");
+      assertThat(sentences[1])
+          .matches(IMPERATIVE + " [^,;:]{1,60}\\.")
+          .doesNotContain(" and ", " or ");
+      assertThat(conditions.keySet())
+          .as("alarms that " + name + " names")
+          .noneMatch(summary::contains);
+      assertThat(page.lines().filter(line -> line.startsWith("| `" + name + "` |")))
+          .singleElement()
+          .asString()
+          .contains("| **" + summary + "**");
+    }
   }
 
   @Test

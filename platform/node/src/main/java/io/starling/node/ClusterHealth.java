@@ -33,6 +33,7 @@ final class ClusterHealth {
       """
       NodeStatus {
         ...NodeNumbers, nodes: string[], features: {*: {*: integer}}, critical: string[],
+        summaries: {*: string},
         lost: {realm: string, subject: string, cause: string, messages: integer}[],
         memory_budget: {size_bytes: integer, used_bytes: integer,
           holders: {realm: string, holder: string, bytes: integer, waiting: integer}[]}
@@ -93,8 +94,12 @@ final class ClusterHealth {
     NodeAnswers answers = reports.ask(REPORT);
     List<Object> warnings = new ArrayList<>();
     List<Object> critical = new ArrayList<>();
+    Map<Object, String> summaries = new LinkedHashMap<>();
     for (Map<Object, Object> alarm : alarms(answers)) {
       warnings.add(where(list(alarm, "nodes")) + alarm.get("text"));
+      if (alarm.get("summary") instanceof String summary) {
+        summaries.put(warnings.getLast(), summary);
+      }
       if ("critical".equals(alarm.get("severity"))) {
         critical.add(warnings.getLast());
       }
@@ -112,6 +117,7 @@ final class ClusterHealth {
     status.put("lost", lost());
     status.put("warnings", warnings);
     status.put("critical", critical); // Also among the warnings, where older clients look.
+    status.put("summaries", summaries);
     return status;
   }
 

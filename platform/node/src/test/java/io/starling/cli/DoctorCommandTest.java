@@ -23,7 +23,9 @@ class DoctorCommandTest extends NodeCommands {
     CommandRun json = run("doctor", "--json");
     assertThat(json.code()).isEqualTo(ExitCode.DONE);
     assertThat(json.out()).isEqualToIgnoringNewLines("[]");
-    assertThat(json.err()).contains("warning: listener_suspended: ");
+    assertThat(json.err()).contains("warning: listener_suspended: A listener is suspended. Run ");
+    assertThat(done("status"))
+        .containsPattern("warning: A listener is suspended. Run .* Details: the listener raw-tcp");
   }
 
   @Test

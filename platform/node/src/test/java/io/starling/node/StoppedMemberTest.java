@@ -38,7 +38,7 @@ class StoppedMemberTest extends ClusterFixture {
       await().until(() -> raised.contains(List.of("node_down", "b")));
       assertThat(String.valueOf(administrator.call("starling.alarm.list").join().value()))
           .contains("name=node_down, subject=b, severity=critical")
-          .contains("b is down: start it");
+          .contains("b is down: start it. If it will not return, run: starling cluster forget b");
       assertThat(String.valueOf(administrator.call("starling.alarm.list").join().kwargs()))
           .contains("node b did not answer");
     }

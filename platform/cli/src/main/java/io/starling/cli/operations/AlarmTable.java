@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The result of {@code starling.alarm.list} as a table, with consequences under their cause. */
 final class AlarmTable {
@@ -49,7 +50,7 @@ final class AlarmTable {
               .<Map<?, ?>>map(next -> (Map<?, ?>) next)
               .takeWhile(next -> Objects.equals(next.get("caused_by"), alarm.get("name")))
               .toList();
-      rows.add(alarm);
+      rows.add(row(alarm));
       consequences.stream()
           .collect(groupingBy(next -> "  " + next.get("name"), LinkedHashMap::new, toList()))
           .forEach((label, same) -> rows.addAll(shortened(label, same)));
@@ -58,10 +59,21 @@ final class AlarmTable {
     return rows;
   }
 
+  /** Puts an alarm's summary before its text. Older nodes send no summary. */
+  static String describe(@Nullable Object summary, @Nullable Object text) {
+    return (summary == null ? "" : summary + " Details: ") + text;
+  }
+
+  private static Map<Object, Object> row(Map<?, ?> alarm) {
+    Map<Object, Object> row = new LinkedHashMap<>(alarm);
+    row.computeIfPresent("text", (_, text) -> describe(alarm.get("summary"), text));
+    return row;
+  }
+
   private static List<Map<Object, Object>> shortened(String label, List<Map<?, ?>> same) {
     List<Map<Object, Object>> rows = new ArrayList<>();
     for (Map<?, ?> alarm : same.size() > SAME_CONSEQUENCES_MAX ? same.subList(0, 1) : same) {
-      rows.add(new LinkedHashMap<>(alarm));
+      rows.add(row(alarm));
       rows.getLast().put("name", label);
     }
     if (rows.size() < same.size()) {

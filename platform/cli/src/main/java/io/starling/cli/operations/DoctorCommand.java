@@ -63,6 +63,7 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private void warn(Map<?, ?> alarm) {
-    terminal.complain("starling: warning: " + alarm.get("name") + ": " + alarm.get("text"));
+    String text = AlarmTable.describe(alarm.get("summary"), alarm.get("text"));
+    terminal.complain("starling: warning: " + alarm.get("name") + ": " + text);
   }
 }

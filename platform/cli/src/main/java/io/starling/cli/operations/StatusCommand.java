@@ -109,8 +109,11 @@ public final class StatusCommand implements Callable<Integer> {
     lines.addAll(Table.aligned(cells));
     if (after.get("warnings") instanceof List<?> warnings) {
       List<?> critical = after.get("critical") instanceof List<?> alarms ? alarms : List.of();
-      warnings.forEach(
-          text -> lines.add((critical.contains(text) ? "critical: " : "warning: ") + text));
+      Map<?, ?> summaries = after.get("summaries") instanceof Map<?, ?> byText ? byText : Map.of();
+      for (Object text : warnings) {
+        String severity = critical.contains(text) ? "critical: " : "warning: ";
+        lines.add(severity + AlarmTable.describe(summaries.get(text), text));
+      }
     }
     return lines;
   }

@@ -29,6 +29,19 @@ class AlarmTableTest {
   }
 
   @Test
+  void causesAndConsequencesLeadWithTheirSummaries() {
+    List<?> alarms =
+        List.of(
+            Map.of("name", "full", "summary", "It is full. Free it.", "text", "/data"),
+            Map.of(
+                "name", "late", "summary", "It lags. Wait.", "text", "9 s", "caused_by", "full"));
+
+    assertThat(AlarmTable.rows(alarms))
+        .map(row -> "" + row.get("text"))
+        .containsExactly("It is full. Free it. Details: /data", "It lags. Wait. Details: 9 s");
+  }
+
+  @Test
   void aPageShowsAConsequenceWithoutItsCause() {
     Map<String, String> orphan = Map.of("name", "tasks_refused", "caused_by", "disk_full");
     List<?> page = List.of(orphan, Map.of("name", "other"), orphan);

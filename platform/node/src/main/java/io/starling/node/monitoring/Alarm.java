@@ -22,6 +22,7 @@ public record Alarm(Condition condition, String subject, Instant raisedAt, Strin
     view.put("subject", subject);
     view.put("severity", condition.severity().name().toLowerCase(Locale.ROOT));
     view.put("raised_at", raisedAt.getEpochSecond());
+    AlarmSummaries.of(condition.name()).ifPresent(summary -> view.put("summary", summary));
     view.put("text", text);
     return view;
   }

@@ -27,7 +27,7 @@ public final class ClusterAlarms {
       Alarm {
         nodes: string[], caused_by?: string,
         ...RaisedAlarm {name: string, subject: string, severity: string, raised_at: integer,
-          text: string}
+          summary?: string, text: string}
       }
       """;
 
@@ -100,6 +100,7 @@ public final class ClusterAlarms {
 
   private static Map<Object, Object> row(List<Raised> same) {
     Map<Object, Object> row = new LinkedHashMap<>(same.getFirst().view());
+    AlarmSummaries.of(same.getFirst().key().name()).ifPresent(it -> row.putIfAbsent("summary", it));
     row.put("nodes", same.stream().map(Raised::node).toList());
     return row;
   }

@@ -61,8 +61,7 @@ public final class ClusterConditions {
         down.put(
             name,
             name
-                + " is down: start it. While the alarm data_unreachable is raised, removing it"
-                + " needs --force and can lose data. If it will not return, run: "
+                + " is down: start it. If it will not return, run: "
                 + member.forgetCommand(cluster.members()));
       }
     }

@@ -68,6 +68,14 @@ class ClusterAlarmsTest {
         .containsExactly("disk_full [a]", "disk_full [b]", "data_under_replicated [a, b]");
   }
 
+  @Test
+  void theAlarmOfAnOlderNodeGetsItsSummary() {
+    byNode.put("old", List.of(Map.of("name", "disk_full", "subject", "/data", "text", "full")));
+
+    assertThat(ClusterAlarms.list(List.of(FULL), byNode).getFirst())
+        .containsEntry("summary", "The disk is full. Free some space.");
+  }
+
   private void raise(String node, Condition... conditions) {
     byNode.put(
         node,
