@@ -83,7 +83,6 @@
     <jackson3.version>3.3.0</jackson3.version>
     <jctools.version>4.0.7</jctools.version>
     <jcstress.version>0.16</jcstress.version>
-    <jmh.version>1.37</jmh.version>
     <graphql-java.version>26.2</graphql-java.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -620,16 +619,6 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-generator-annprocess</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jcstress</groupId>

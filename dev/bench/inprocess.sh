@@ -1,15 +1,11 @@
 #!/usr/bin/env bash
 # Runs a program of the bench module that needs no sockets, with the jars of the packaged node.
 #
-#   dev/bench/inprocess.sh Scaling [ROUNDS SECONDS]
 #   dev/bench/inprocess.sh Million [SESSIONS MESSAGES/S SESSIONS/S SECONDS]
 #   dev/bench/inprocess.sh RouteMemory [NODES SUBSCRIPTIONS]
-#   dev/bench/inprocess.sh FanOut [LOOPS SUBSCRIBES/S]
-#   dev/bench/inprocess.sh Tables registrations|sessions [MOST SECONDS]
 #   dev/bench/inprocess.sh Rights [ROUNDS SECONDS]
 #   dev/bench/inprocess.sh Quotas [ROUNDS SECONDS]
 #   dev/bench/inprocess.sh Watching [ROUNDS SECONDS]
-#   dev/bench/inprocess.sh DurableEvents FOLDER [EVENTS OPEN]
 #   dev/bench/inprocess.sh LoginTimes [ATTEMPTS_BY_PASSWORD ATTEMPTS_BY_OTHERS]
 #
 # STARLING_JAVA_OPTS  options for the JVM, such as -Xmx8g

@@ -15,7 +15,7 @@
   <description>Benchmarks, their load generator, and concurrency stress tests; never shipped</description>
 
   <properties>
-    <!-- How dev/scripts/jmh and dev/scripts/jcstress run: as the product does. -->
+    <!-- How dev/bench/store.sh and dev/scripts/jcstress run: as the product does. -->
     <bench.jvm-flags>--enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders</bench.jvm-flags>
     <bench.arguments/>
   </properties>
@@ -106,19 +106,8 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.openjdk.jcstress</groupId>
       <artifactId>jcstress-core</artifactId>
-      <exclusions>
-        <exclusion>
-          <!-- JMH brings a newer one, which serves both. -->
-          <groupId>net.sf.jopt-simple</groupId>
-          <artifactId>jopt-simple</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -165,20 +154,14 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Both tools generate what measures around each method, and a list of what there is. -->
+            <!-- jcstress generates a runner for each test, and the list of all tests. -->
             <id>default-compile</id>
             <configuration>
               <proc>full</proc>
               <annotationProcessors>
-                <annotationProcessor>org.openjdk.jmh.generators.BenchmarkProcessor</annotationProcessor>
                 <annotationProcessor>org.openjdk.jcstress.infra.processors.JCStressTestProcessor</annotationProcessor>
               </annotationProcessors>
               <annotationProcessorPaths>
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                  <version>${jmh.version}</version>
-                </path>
                 <path>
                   <groupId>org.openjdk.jcstress</groupId>
                   <artifactId>jcstress-core</artifactId>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds this module and runs a program of it: dev/bench/run.sh MAIN-CLASS ARGUMENTS. Used by dev/scripts/jmh and dev/scripts/jcstress.
+# Builds this module and runs a program of it: dev/bench/run.sh MAIN-CLASS ARGUMENTS. Used by dev/bench/store.sh and dev/scripts/jcstress.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 main=$1

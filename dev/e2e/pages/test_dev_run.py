@@ -20,12 +20,11 @@ JAVA_TESTS = [tool for tool in TOOLS.values() if isinstance(tool, JavaTests)]
 # Only other scripts use these files.
 SUPPORTING = {
     'bench': {
-        'README.md', 'pom.xml', 'allocations.py', 'cluster_table.py', 'durable_load.py', 'durable_nats.py', 'drift_table.py', 'flags_table.py',
-        'http2-sessions.mjs', 'jmh_table.py', 'load_result.py', 'local_cluster.py', 'logins.py', 'node.sh',
-        'plots.py', 'run.sh', 'sessions_table.py', 'table.py', 'tasks.mjs'},
+        'README.md', 'cluster_table.py', 'drift_table.py', 'durable_load.py', 'durable_nats.py', 'flags_table.py', 'http2-sessions.mjs',
+        'load_result.py', 'local_cluster.py', 'logins.py', 'node.sh', 'pom.xml', 'run.sh', 'sessions_table.py', 'table.py', 'tasks.mjs'},
     'scripts': {
-        'AgentLoad.java', 'BrokerAndNodes.java', 'ConsumerTrial.java', 'KafkaTrial.java', 'SteadyLoad.java', 'Strangers.java', 'Tenants.java',
-        'RawSession.java', 'library_models.py', 'limited-node.sh', 'linters.sh'},
+        'AgentLoad.java', 'BrokerAndNodes.java', 'ConsumerTrial.java', 'KafkaTrial.java', 'RawSession.java', 'SteadyLoad.java', 'Strangers.java',
+        'Tenants.java', 'library_models.py', 'limited-node.sh', 'linters.sh'},
 }
 
 
@@ -72,14 +71,14 @@ def test_an_unknown_name_gets_a_suggestion(name, suggestion):
     assert f"unknown name '{name}'. Did you mean {suggestion}?" in refused.stderr
 
 
-@pytest.mark.parametrize('name,usage', [('kill-daemon', 'dev/run kill-daemon ['), ('jmh', '[JMH OPTIONS]'), ('start', '[RUNS [JVM_OPTIONS...]]')])
+@pytest.mark.parametrize('name,usage', [('kill-daemon', 'dev/run kill-daemon ['), ('jcstress', '[JCSTRESS OPTIONS]'), ('start', '[RUNS [JVM_OPTIONS...]]')])
 def test_help_describes_a_script(name, usage):
     assert usage in run(name, '--help').stdout
 
 
 def test_a_script_gets_the_arguments_and_directory_and_returns_its_exit_code(copy, tmp_path):
-    write_script(tmp_path / 'dev/scripts/jmh', 'printf "%s\\n" "$(pwd -P)" "$@"; exit 7')
-    finished = run('jmh', 'two words', '-f', program=copy, cwd=tmp_path / 'dev')
+    write_script(tmp_path / 'dev/scripts/jcstress', 'printf "%s\\n" "$(pwd -P)" "$@"; exit 7')
+    finished = run('jcstress', 'two words', '-f', program=copy, cwd=tmp_path / 'dev')
     assert finished.stdout.splitlines() == [str((tmp_path / 'dev').resolve()), 'two words', '-f']
     assert finished.returncode == 7
 

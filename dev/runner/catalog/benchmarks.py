@@ -63,15 +63,6 @@ TOOLS: list[Tool] = [
         Smallest('routing-benchmarks', '{work}/results.jsonl', minutes=2,
                  variables='REPETITIONS=1 SESSIONS=500 TRANSPORTS=ws', needs=[NODE, GENERATOR, NATS]), needs_jdk=True),
     Script(
-        'bench/registrations.sh', 'Cost of calls with 120,000 registrations',
-        Smallest('routing-benchmarks', '100 10 10', minutes=1, variables='REPETITIONS=1 DURATION=1', needs=[NODE, GENERATOR])),
-    Script(
-        'bench/plots.sh', 'Plots of cost by payload size, sessions and registrations',
-        Smallest('routing-benchmarks', '{work} payload', minutes=2, variables='DURATION=1', needs=[NODE, GENERATOR, NATS])),
-    Script(
-        'bench/garbage.sh', 'Allocations per message, and their sources',
-        Smallest('routing-benchmarks', 'rpc', minutes=1, variables='DURATION=1', needs=[NODE, GENERATOR]), needs_jdk=True),
-    Script(
         'bench/inprocess.sh', 'Scaling, fan-out, permissions and limits, without sockets',
         Smallest('routing-benchmarks', 'Rights 1 0.5', minutes=1, needs=[NODE, GENERATOR])),
     Script(
@@ -169,7 +160,4 @@ TOOLS: list[Tool] = [
         Smallest('java-trials', '4000', minutes=3),
         module='distribution', tests='ClusterRoutesIT',
         arguments=[Parameter('ROUTES', 'routes', 100_000)], reports='cluster-routes-*.txt'),
-    Script(
-        'scripts/jmh', 'Microbenchmarks of the parts of the router',
-        Smallest('java-tools', 'RoutingBenchmark.rpc -p format=JSON -p loops=1 -wi 0 -i 1 -foe true', minutes=2)),
 ]

@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Compares the allocated bytes and the executed bytecodes per call and per publication with
  * recorded budgets. Unlike CPU time, these counts are the same on a busy machine.
  *
- * <p>If a change saves work, lower the budget. If it needs more, {@code dev/run garbage} shows the
- * allocations, and the files in {@code target/message-costs} list the bytecodes by method. Raise a
- * budget only for something that every message needs, and say why in the commit.
+ * <p>If a change saves work, lower the budget. If it needs more, the files in {@code
+ * target/message-costs} list the bytecodes by method. Raise a budget only for something that every
+ * message needs, and say why in the commit.
  */
 @FullTier
 class MessageBudgetTest {

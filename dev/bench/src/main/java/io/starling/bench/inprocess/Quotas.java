@@ -1,7 +1,6 @@
 package io.starling.bench.inprocess;
 
 import io.netty.channel.EventLoop;
-import io.starling.bench.Payloads;
 import io.starling.router.port.Authenticator;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.Limits;
@@ -32,7 +31,7 @@ import java.util.stream.Stream;
  */
 public final class Quotas {
 
-  private static final Payload PAYLOAD = Payloads.TEXT.payload();
+  private static final Payload PAYLOAD = Payload.of("starling".repeat(32));
   private static final int WINDOW = 32;
   private static final int PAIRS = 2;
 

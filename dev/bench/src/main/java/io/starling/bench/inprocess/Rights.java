@@ -1,7 +1,6 @@
 package io.starling.bench.inprocess;
 
 import io.netty.buffer.ByteBuf;
-import io.starling.bench.Payloads;
 import io.starling.router.port.AnonymousAuthenticator;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
@@ -37,7 +36,7 @@ import java.util.Set;
  */
 public final class Rights {
 
-  private static final Payload PAYLOAD = Payloads.TEXT.payload();
+  private static final Payload PAYLOAD = Payload.of("starling".repeat(32));
   private static final int WINDOW = 64;
   private static final int PROCEDURES = 1_000;
   private static final int BY_ONE_GRANT_EACH = 900;

@@ -2,7 +2,6 @@ package io.starling.bench.inprocess;
 
 import com.sun.net.httpserver.HttpServer;
 import io.netty.channel.EventLoop;
-import io.starling.bench.Payloads;
 import io.starling.kit.Feature;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.router.port.CallOutcome;
@@ -48,7 +47,7 @@ import java.util.stream.IntStream;
  */
 public final class Watching {
 
-  private static final Payload PAYLOAD = Payloads.TEXT.payload();
+  private static final Payload PAYLOAD = Payload.of("starling".repeat(32));
   private static final Uri PROCEDURE = Uri.of("com.example.procedure");
   private static final int WINDOW = 32;
   private static final int OTHERS = 1_000;

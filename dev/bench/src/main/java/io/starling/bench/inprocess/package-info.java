@@ -1,11 +1,10 @@
 /**
- * Programs that run a whole node in one process, without sockets, and answer what micro benchmarks
- * and a load generator cannot: whether two loops do twice the work of one, what a million sessions
- * take, how long a loop is held up by a fan-out to a hundred thousand. {@code dev/bench/README.md}
- * says how to run them, {@code docs/internals/benchmarks.md} what they found.
+ * Programs that run a whole node in one process, without sockets. They measure what a load
+ * generator cannot, such as the memory of a million sessions. {@code dev/bench/README.md} says how
+ * to run them.
  *
  * <p>Start here: {@link io.starling.transport.MemoryNode}, {@link
- * io.starling.bench.inprocess.Scaling}.
+ * io.starling.bench.inprocess.Million}.
  *
  * <p>Threads: clients live on the event loop of their channel; the main thread starts and measures.
  */
