@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
-# Measures Starling beside nats-server and the bare wire, alternating, and prints a table of medians and ratios.
+# Measures Starling beside nats-server, alternating, and prints a table of medians and ratios.
 #
 #   dev/bench/compare.sh RESULTS.jsonl
 #
 # REPETITIONS   runs of each case and peer after the warm-up (5)
 # DURATION      seconds of each run (3), and WARMUP before it (2), which lasts until the JIT compiler is quiet
-# FLOOR         "no" leaves both relays out, "wamp" the one that only copies bytes
 # CASES         names of cases, all by default: see the list below
 # TRANSPORTS    such as "rs:msgpack": only these, of those that a case has
 # LOOPS         event loops of the node (the default of the node)
@@ -22,29 +21,10 @@ repetitions=${REPETITIONS:-5}
 duration=${DURATION:-3}
 warmup=${WARMUP:-2}
 
-free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
-
 loops=()
 [ -z "${LOOPS:-}" ] || loops=(--set "transport.loops=$LOOPS")
 start_node "${loops[@]}"
 start_nats
-
-relay_pid=
-floor_pid=
-if [ "${FLOOR:-yes}" = yes ]; then
-  relay_port=$(free_port)
-  "$generator" relay-server --port "$relay_port" > "$work/relay.log" 2>&1 &
-  relay_pid=$!
-  pids+=("$relay_pid")
-  await listens "$relay_port"
-fi
-if [ "${FLOOR:-yes}" != no ]; then
-  floor_port=$(free_port)
-  "$generator" relay-server --port "$floor_port" --mode wamp > "$work/floor.log" 2>&1 &
-  floor_pid=$!
-  pids+=("$floor_pid")
-  await listens "$floor_port"
-fi
 
 run() { # run LABEL PID ARGUMENTS
   local label=$1 pid=$2
@@ -91,8 +71,6 @@ measure() { # measure NAME OPTIONS TRANSPORTS
   done
   read -ra options <<< "$(sed -E 's/--(ser2|mix) [^ ]+//' <<< "$2")"
   [ -z "$nats_pid" ] || peer "$name|nats|" "$nats_pid" "$nats" json "${options[@]}"
-  [ -z "$relay_pid" ] || peer "$name|relay|" "$relay_pid" "raw://127.0.0.1:$relay_port" json "${options[@]}"
-  [ -z "$floor_pid" ] || peer "$name|wampfloor|" "$floor_pid" "rs://127.0.0.1:$floor_port" msgpack "${options[@]}"
 }
 
 warm() { # warm PID URL SERIALIZER
@@ -105,7 +83,6 @@ warm() { # warm PID URL SERIALIZER
 for transport in ${TRANSPORTS:-rs:msgpack rs:json ws:msgpack ws:json}; do
   warm "$starling_pid" "$(url_of "$transport")" "${transport#*:}"
 done
-[ -z "$floor_pid" ] || warm "$floor_pid" "rs://127.0.0.1:$floor_port" msgpack
 for ((i = 1; i <= repetitions; i++)); do
   for entry in "${cases[@]}"; do
     IFS='|' read -r name options transports <<< "$entry"

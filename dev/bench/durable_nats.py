@@ -27,7 +27,7 @@ def free_port() -> int:
 
 
 @contextlib.contextmanager
-def servers(count: int, settings: dict[str, str], **sections: object) -> Iterator[tuple[int, list[int]]]:
+def servers(count: int, settings: dict[str, str]) -> Iterator[tuple[int, list[int]]]:
     """Yields the first server's client port, and the process ids."""
     ports, routes = [free_port() for _ in range(count)], [f'127.0.0.1:{free_port()}' for _ in range(count)]
     with tempfile.TemporaryDirectory(prefix='starling-nats-') as folder, contextlib.ExitStack() as stack:
@@ -37,7 +37,7 @@ def servers(count: int, settings: dict[str, str], **sections: object) -> Iterato
             if count > 1:
                 config['cluster'] = {'name': 'bench', 'listen': routes[number], 'routes': [f'nats://{route}' for route in routes]}
             file = pathlib.Path(folder, f'{number}.conf')
-            file.write_text(json.dumps(config | sections, indent=1), encoding='utf-8')
+            file.write_text(json.dumps(config, indent=1), encoding='utf-8')
             process = stack.enter_context(subprocess.Popen([COMMAND, '-c', str(file)], stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
             stack.callback(process.kill)
             pids.append(process.pid)
@@ -68,14 +68,14 @@ def replies(connection: socket.socket) -> Iterator[int]:
     raise ConnectionError('the server has closed the connection')
 
 
-def create_stream(port: int, replicas: int, name: str = 'ORDERS', subject: str = 'orders') -> None:
+def create_stream(port: int, replicas: int) -> None:
     """Retries until the servers have elected a leader."""
-    stream = json.dumps({'name': name, 'subjects': [subject], 'num_replicas': replicas, 'storage': 'file'})
+    stream = json.dumps({'name': 'ORDERS', 'subjects': ['orders'], 'num_replicas': replicas, 'storage': 'file'})
     deadline = time.monotonic() + STARTUP_SECONDS
     while True:
         try:
             with connect(port, 2) as connection:
-                pump(connection, lambda _: request(f'$JS.API.STREAM.CREATE.{name}', stream), replies(connection), events=1)
+                pump(connection, lambda _: request('$JS.API.STREAM.CREATE.ORDERS', stream), replies(connection), events=1)
                 return
         except OSError:
             if time.monotonic() > deadline:

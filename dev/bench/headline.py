@@ -50,7 +50,7 @@ def median(runs: Runs, label: str, figure: str, count: int = 1) -> float:
 def print_cost_per_message() -> None:
     version = durable_nats.version()
     repetitions = os.environ.get('REPETITIONS') or '5'
-    runs = measure('compare.sh', CASES=' '.join(CASES), TRANSPORTS='rs:msgpack rs:json', FLOOR='no', REPETITIONS=repetitions)
+    runs = measure('compare.sh', CASES=' '.join(CASES), TRANSPORTS='rs:msgpack rs:json', REPETITIONS=repetitions)
     print('CPU time per message in microseconds, over raw sockets, without the JIT compiler:\n')
     print(f'| case | MessagePack | JSON | nats-server {version} | MessagePack / NATS | JSON / NATS |')
     print('|---|--:|--:|--:|--:|--:|')

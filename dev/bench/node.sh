@@ -2,7 +2,7 @@
 # STARLING_HOME names another packaged tree, and NATS_SERVER another binary. All that was started is stopped when the script ends.
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 generator=$here/dev/bench/load.sh
-[ -n "${WAMPLOAD_JAR:-}" ] || "$generator" help > /dev/null # Fails before a node starts if the generator is not built.
+"$generator" help > /dev/null # Fails before a node starts if the generator is not built.
 node=${STARLING_HOME:-$here/distribution/target/starling}
 java=$node/runtime/bin/java
 nats_server=${NATS_SERVER:-nats-server}

@@ -1,4 +1,4 @@
-"""Prints the medians of dev/bench/compare.sh as a table: CPU of the router per routed message, and the ratios to NATS and the WAMP relay."""
+"""Prints the medians of dev/bench/compare.sh as a table: CPU of the router per routed message, and the ratio to NATS."""
 
 import json
 import statistics
@@ -25,11 +25,10 @@ def median(runs, key):
 
 
 def main(path):
-    print("| case | peer | CPU us per message | JIT besides | x NATS | x WAMP relay | messages/s | p50 / p99 / p99.9 us | lost, errors | runs |")
-    print("|---|---|---|---|---|---|---|---|---|---|")
+    print("| case | peer | CPU us per message | JIT besides | x NATS | messages/s | p50 / p99 / p99.9 us | lost, errors | runs |")
+    print("|---|---|---|---|---|---|---|---|---|")
     for case, variants in read(path).items():
         nats = median(variants.get("nats", []), "cpu_us_per_msg")
-        floor = median(variants.get("wampfloor", []), "cpu_us_per_msg")
         for variant, runs in variants.items():
             cpu = median(runs, "cpu_us_per_msg")
             jit = median(runs, "jit_us_per_msg") or 0
@@ -37,9 +36,9 @@ def main(path):
             p99 = statistics.median(run["lat_us"]["p99"] for run in runs)
             p999 = statistics.median(run["lat_us"]["p999"] for run in runs)
             bad = sum(run.get("lost", 0) + run.get("errors", 0) + run.get("failures", 0) for run in runs)
-            ratios = " | ".join(f"{cpu / other:.2f}" if other and cpu else "-" for other in (nats, floor))
+            ratio = f"{cpu / nats:.2f}" if nats and cpu else "-"
             print(
-                f"| {case} | {variant} | {cpu:.2f} | {jit:.2f} | {ratios} | "
+                f"| {case} | {variant} | {cpu:.2f} | {jit:.2f} | {ratio} | "
                 f"{median(runs, 'msgs_s'):,.0f} | {p50:.0f} / {p99:.0f} / {p999:.0f} | {bad} | {len(runs)} |"
             )
 

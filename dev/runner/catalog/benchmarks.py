@@ -25,15 +25,8 @@ TOOLS: list[Tool] = [
         Smallest('routing-benchmarks', '', minutes=3, variables='REPETITIONS=1 DURATION=1 WARMUP=1 SESSIONS=500', needs=[NODE, GENERATOR, NATS]),
         needs_jdk=True),
     Script(
-        'bench/applications.py', "CPU time of the clients' defaults over TLS, compared with NATS and Socket.IO",
-        Smallest('routing-benchmarks', '--cases calls --rounds 1 --warm-up 1 --seconds 1', minutes=2, needs=[NODE, LIBRARIES, GENERATOR, NATS, NPM]),
-        has_help=True),
-    Script(
         'bench/connections.py', '250,000 logged-in WebSockets with presence on 16 nodes, compared with 25,000',
         Smallest('cluster-benchmarks', '60 --nodes 3 --idle 1', minutes=2, needs=[NODE, LIBRARIES, GENERATOR, NAMESPACES]), needs_jdk=True, has_help=True),
-    Script(
-        'bench/load.sh', 'One run of the load generator against a running server',
-        Smallest('routing-benchmarks', 'help rpc', minutes=0.5, needs=[NODE, GENERATOR])),
     Script(
         'bench/compare.sh', 'CPU time per routed message, compared with NATS',
         Smallest('routing-benchmarks', '{work}/results.jsonl', minutes=2,

@@ -33,7 +33,7 @@ final class Driver implements AutoCloseable {
   private static final int CONCURRENT_HANDSHAKES = 64;
   private static final int REQUESTS_PER_TIMEOUT = 256;
 
-  private final Loop loop = Loop.forClients();
+  private final Loop loop = new Loop();
   private final List<Client> opened = new ArrayList<>();
   private final int sources;
   private final Duration timeout;

@@ -7,16 +7,12 @@ import picocli.CommandLine.TypeConversionException;
 /** A server's URL. */
 record Endpoint(Protocol protocol, boolean tls, InetSocketAddress address, String path) {
 
-  static final String SYNTAX =
-      "SCHEME://HOST:PORT[/PATH] with rs, rss, ws, wss, nats, nats+wss, socketio+wss or raw";
+  static final String SYNTAX = "SCHEME://HOST:PORT[/PATH] with rs, rss, ws, wss or nats";
 
   enum Protocol {
     RAW_SOCKET,
     WEBSOCKET,
-    NATS,
-    NATS_WEBSOCKET,
-    SOCKET_IO,
-    BARE_RELAY
+    NATS
   }
 
   static Endpoint parse(String url) {
@@ -29,12 +25,9 @@ record Endpoint(Protocol protocol, boolean tls, InetSocketAddress address, Strin
           case "rs", "rss" -> Protocol.RAW_SOCKET;
           case "ws", "wss" -> Protocol.WEBSOCKET;
           case "nats" -> Protocol.NATS;
-          case "nats+wss" -> Protocol.NATS_WEBSOCKET;
-          case "socketio+wss" -> Protocol.SOCKET_IO;
-          case "raw" -> Protocol.BARE_RELAY;
           default -> throw new TypeConversionException("expected " + SYNTAX);
         };
-    boolean tls = uri.getScheme().equals("rss") || uri.getScheme().endsWith("wss");
+    boolean tls = uri.getScheme().equals("rss") || uri.getScheme().equals("wss");
     String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
     return new Endpoint(protocol, tls, new InetSocketAddress(uri.getHost(), uri.getPort()), path);
   }

@@ -7,14 +7,13 @@ import picocli.CommandLine.Command;
 /** The command line. Each scenario prints its result as one line of JSON. */
 @Command(
     name = "load-generator",
-    description = "Measures a WAMP router, NATS, Socket.IO or a relay under load.",
+    description = "Measures a WAMP router or NATS under load.",
     subcommands = {
       Calls.class,
       Events.class,
       IdleSessions.class,
       Churn.class,
       Crowd.class,
-      RelayServer.class,
       CommandLine.HelpCommand.class
     })
 public final class LoadGenerator {

@@ -14,30 +14,15 @@ import org.jspecify.annotations.Nullable;
 /** One event loop, with a read buffer that its connections share, and their batched output. */
 final class Loop implements AutoCloseable {
 
+  private static final int OUTPUT_BYTES_MIN = 256;
+
   /** An output buffer starts with the size of its predecessor, up to this limit. */
   private static final int OUTPUT_BYTES_MAX = 8192;
 
   final EventLoop executor = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory()).next();
 
   private final List<Output> unflushed = new ArrayList<>();
-  private final boolean schedulesFlush;
-  private final int outputBytes;
   private byte[] readBuffer = new byte[1 << 20];
-
-  private Loop(boolean schedulesFlush, int outputBytes) {
-    this.schedulesFlush = schedulesFlush;
-    this.outputBytes = outputBytes;
-  }
-
-  /** Returns a loop that flushes by itself, after it has read all ready sockets. */
-  static Loop forClients() {
-    return new Loop(true, 256);
-  }
-
-  /** Returns a loop whose handlers call {@link #flush} after each read. */
-  static Loop forRelay() {
-    return new Loop(false, OUTPUT_BYTES_MAX);
-  }
 
   byte[] readBuffer(int capacity) {
     if (readBuffer.length < capacity) {
@@ -46,7 +31,8 @@ final class Loop implements AutoCloseable {
     return readBuffer;
   }
 
-  void flush() {
+  /** Runs after the loop has read all ready sockets. */
+  private void flush() {
     // A failed write can add to the list.
     for (int i = 0; i < unflushed.size(); i++) {
       unflushed.get(i).flush();
@@ -63,7 +49,7 @@ final class Loop implements AutoCloseable {
   final class Output {
     private final Channel channel;
     private @Nullable ByteBuf buffer;
-    private int capacity = outputBytes;
+    private int capacity = OUTPUT_BYTES_MIN;
 
     Output(Channel channel) {
       this.channel = channel;
@@ -72,7 +58,7 @@ final class Loop implements AutoCloseable {
     ByteBuf buffer() {
       if (buffer == null) {
         buffer = channel.alloc().directBuffer(capacity);
-        if (schedulesFlush && unflushed.isEmpty()) {
+        if (unflushed.isEmpty()) {
           executor.execute(Loop.this::flush);
         }
         unflushed.add(this);
@@ -83,7 +69,7 @@ final class Loop implements AutoCloseable {
     private void flush() {
       ByteBuf messages = Objects.requireNonNull(buffer);
       buffer = null;
-      capacity = Math.clamp(messages.readableBytes(), outputBytes, OUTPUT_BYTES_MAX);
+      capacity = Math.clamp(messages.readableBytes(), OUTPUT_BYTES_MIN, OUTPUT_BYTES_MAX);
       if (channel.isActive()) {
         var _ = channel.writeAndFlush(messages, channel.voidPromise());
       } else {

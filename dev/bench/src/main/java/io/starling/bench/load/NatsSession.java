@@ -1,18 +1,15 @@
 package io.starling.bench.load;
 
 import io.netty.channel.Channel;
-import io.starling.bench.load.SessionOptions.Login;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
 /**
  * A client of NATS. A call is a message with a reply subject. NATS confirms no subscription, so
- * each setup request is followed by a PING, and its PONG is the confirmation. Acknowledgements and
- * positions come from JetStream.
+ * each setup request is followed by a PING, and its PONG is the confirmation.
  */
 final class NatsSession extends Client {
 
@@ -28,35 +25,16 @@ final class NatsSession extends Client {
     final List<byte[]> call;
     final List<byte[]> publish;
     final byte[] lengthAndPayload;
-    final int payloadBytes;
-    final byte[] publication;
     final int[] stampDistances;
-    final SessionOptions options;
 
-    Messages(Workload workload, SessionOptions options) {
-      this.options = options;
+    Messages(Workload workload) {
       procedures = workload.procedures().toList();
       topics = workload.topics().toList();
       call = workload.procedures().map(subject -> Bytes.of("PUB " + subject + " ")).toList();
-      publish =
-          workload
-              .topics()
-              .map(
-                  subject ->
-                      Bytes.of(options.acknowledge ? "HPUB " + subject + " " : "PUB " + subject))
-              .toList();
+      publish = workload.topics().map(subject -> Bytes.of("PUB " + subject)).toList();
       lengthAndPayload =
           Bytes.of(" " + workload.payloadBytes() + "\r\n" + workload.payload() + "\r\n");
-      payloadBytes = workload.payloadBytes();
-      publication =
-          options.acknowledge ? withDeduplicationId(workload.payload()) : lengthAndPayload;
-      stampDistances = Stamp.distancesIn(publication);
-    }
-
-    private static byte[] withDeduplicationId(String payload) {
-      String headers = "NATS/1.0\r\nNats-Msg-Id: " + Workload.newPublicationId() + "\r\n\r\n";
-      String body = headers + payload;
-      return Bytes.of(" " + headers.length() + " " + body.length() + "\r\n" + body + "\r\n");
+      stampDistances = Stamp.distancesIn(lengthAndPayload);
     }
   }
 
@@ -73,8 +51,8 @@ final class NatsSession extends Client {
     this.messages = messages;
   }
 
-  static BiFunction<Loop, Channel, Client> factory(Workload workload, SessionOptions options) {
-    Messages messages = new Messages(workload, options);
+  static BiFunction<Loop, Channel, Client> factory(Workload workload) {
+    Messages messages = new Messages(workload);
     return (loop, channel) -> new NatsSession(loop, channel, messages);
   }
 
@@ -92,29 +70,7 @@ final class NatsSession extends Client {
 
   @Override
   CompletableFuture<Long> subscribe(int topic) {
-    String subject = messages.topics.get(topic);
-    if (!messages.options.positions) {
-      return subscribeTo(subject);
-    }
-    String deliverTo = inbox + "events." + ProcessHandle.current().pid();
-    return subscribeTo(deliverTo).thenCompose(_ -> createConsumer(subject, deliverTo));
-  }
-
-  /** Creates an ordered consumer, which is the cheapest kind, without its flow control. */
-  private CompletableFuture<Long> createConsumer(String subject, String deliverTo) {
-    String body =
-        String.format(
-            Locale.ROOT,
-            """
-            {"stream_name": "BENCH", "config": {"filter_subject": "%s", "deliver_subject": "%s",
-            "deliver_policy": "new", "ack_policy": "none", "max_deliver": 1, "mem_storage": true}}
-            """,
-            subject,
-            deliverTo);
-    return replyTo(
-        request(
-            Bytes.of("PUB $JS.API.CONSUMER.CREATE.BENCH "),
-            Bytes.of(" " + body.length() + "\r\n" + body + "\r\n")));
+    return subscribeTo(messages.topics.get(topic));
   }
 
   /** The request id is also the subscription's id. */
@@ -126,28 +82,22 @@ final class NatsSession extends Client {
 
   @Override
   long call(int procedure) {
-    return request(messages.call.get(procedure), messages.lengthAndPayload);
-  }
-
-  /** Sends a message with a new reply subject between its two parts. */
-  private long request(byte[] start, byte[] rest) {
     if (!inboxSubscribed) {
       inboxSubscribed = true;
       send("SUB " + inbox + "* " + INBOX_SUBSCRIPTION);
     }
     long request = nextRequest();
     int length = Bytes.putDecimal(replySubject, inbox.length(), request);
-    out().writeBytes(start).writeBytes(replySubject, 0, length).writeBytes(rest);
+    out()
+        .writeBytes(messages.call.get(procedure))
+        .writeBytes(replySubject, 0, length)
+        .writeBytes(messages.lengthAndPayload);
     return request;
   }
 
   @Override
   void publish(int topic, long stamp) {
-    if (messages.options.acknowledge) {
-      request(messages.publish.get(topic), messages.publication);
-    } else {
-      out().writeBytes(messages.publish.get(topic)).writeBytes(messages.publication);
-    }
+    out().writeBytes(messages.publish.get(topic)).writeBytes(messages.lengthAndPayload);
     for (int distance : messages.stampDistances) {
       Stamp.write(stamp, out(), distance);
     }
@@ -163,7 +113,7 @@ final class NatsSession extends Client {
     if (lineEnd + CRLF_BYTES > to) {
       return from;
     }
-    if (bytes[from] == 'M' || bytes[from] == 'H') {
+    if (bytes[from] == 'M') {
       return readMessage(bytes, from, lineEnd, to);
     }
     String line = Bytes.text(bytes, from, lineEnd);
@@ -175,17 +125,12 @@ final class NatsSession extends Client {
       throw new IllegalStateException("the server sent " + line);
     } else if (!connectSent) {
       connectSent = true;
-      Login login = messages.options.nextLogin();
-      String auth = login == null ? "" : ",\"auth_token\":\"" + login.secret() + "\"";
-      send(
-          "CONNECT {\"verbose\":false,\"pedantic\":false,\"protocol\":1,\"headers\":true"
-              + auth
-              + "}\r\nPING");
+      send("CONNECT {\"verbose\":false,\"pedantic\":false,\"protocol\":1}\r\nPING");
     }
     return lineEnd + CRLF_BYTES;
   }
 
-  /** Reads {@code [H]MSG subject subscription [reply] [headers] length} and its payload. */
+  /** Reads {@code MSG subject subscription [reply] length} and its payload. */
   private int readMessage(byte[] bytes, int from, int lineEnd, int to) {
     int payload = lineEnd + CRLF_BYTES;
     int payloadEnd = payload + (int) Bytes.decimalBefore(bytes, lineEnd);
@@ -202,14 +147,9 @@ final class NatsSession extends Client {
           .writeBytes(bytes, reply, replyEnd - reply)
           .writeBytes(messages.lengthAndPayload);
     } else if (bytes[subject] == '_') { // Only the inbox starts with an underscore.
-      if (bytes[payload] == '{' && Bytes.text(bytes, payload, payloadEnd).contains("\"error\"")) {
-        throw new IllegalStateException("JetStream sent " + Bytes.text(bytes, payload, payloadEnd));
-      }
       answered(Bytes.decimalBefore(bytes, subjectEnd));
     } else {
-      listener()
-          .event(
-              Stamp.read(bytes, Math.max(payload, payloadEnd - messages.payloadBytes), payloadEnd));
+      listener().event(Stamp.read(bytes, payload, payloadEnd));
     }
     return payloadEnd + CRLF_BYTES;
   }

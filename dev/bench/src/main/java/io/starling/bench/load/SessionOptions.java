@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The behavior of real clients that sessions can add to the bare protocol. */
+/** The behavior of real clients that WAMP sessions can add to the bare protocol. */
 final class SessionOptions {
 
   /** A user, and their password or token. Neither needs escapes in JSON. */
@@ -30,12 +30,10 @@ final class SessionOptions {
 
   @Option(
       names = "--acknowledge",
-      description = "Publishes with acknowledgements and deduplication ids. NATS needs a stream.")
+      description = "Publishes with acknowledgements and deduplication ids.")
   boolean acknowledge;
 
-  @Option(
-      names = "--positions",
-      description = "Subscribes with x_after, or with a consumer of the NATS stream BENCH.")
+  @Option(names = "--positions", description = "Subscribes with x_after.")
   boolean positions;
 
   @Option(names = "--passthru", description = "Sends WAMP calls and results as passthru payloads.")

@@ -19,13 +19,7 @@ record Target(Endpoint endpoint, BiFunction<Loop, Channel, Client> clients) {
               WampSession.factory(
                   WebSocketFraming.forWamp(endpoint, serializer),
                   new WampMessages(serializer, workload, options));
-          case NATS -> NatsSession.factory(workload, options);
-          case NATS_WEBSOCKET -> {
-            var clients = NatsSession.factory(workload, options);
-            yield (loop, channel) -> clients.apply(loop, WebSocketStream.addTo(channel, endpoint));
-          }
-          case SOCKET_IO -> SocketIoSession.factory(endpoint, workload, options);
-          case BARE_RELAY -> BareSession.factory(workload);
+          case NATS -> NatsSession.factory(workload);
         });
   }
 }

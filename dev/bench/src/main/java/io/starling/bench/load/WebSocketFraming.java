@@ -5,11 +5,9 @@ import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
-import org.jspecify.annotations.Nullable;
 
 /** A WebSocket client without compression or fragmented messages. */
-record WebSocketFraming(
-    InetSocketAddress address, String path, @Nullable String subprotocol, boolean isText)
+record WebSocketFraming(InetSocketAddress address, String path, String subprotocol, boolean isText)
     implements Framing {
 
   // A frame's first byte: the FIN bit and the opcode.
@@ -42,11 +40,12 @@ record WebSocketFraming(
             Connection: Upgrade\r
             Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r
             Sec-WebSocket-Version: 13\r
-            %s\r
+            Sec-WebSocket-Protocol: %s\r
+            \r
             """,
             path,
             host,
-            subprotocol == null ? "" : "Sec-WebSocket-Protocol: " + subprotocol + "\r\n");
+            subprotocol);
     out.writeBytes(Bytes.of(request));
   }
 

@@ -1,8 +1,7 @@
 /**
- * The load generator of the benchmark scripts. It drives WAMP routers, NATS, Socket.IO and two
- * reference relays in the same way. It uses none of the product's code, so a change to the product
- * cannot change the load. Messages are encoded before the run, and only the necessary fields of
- * replies are read.
+ * The load generator of the benchmark scripts. It drives WAMP routers and NATS in the same way. It
+ * uses none of the product's code, so a change to the product cannot change the load. Messages are
+ * encoded before the run, and only the necessary fields of replies are read.
  *
  * <p>Start here: {@code Scenario} for a kind of load, {@code Client} for a protocol, and {@code
  * Driver}, which connects them.

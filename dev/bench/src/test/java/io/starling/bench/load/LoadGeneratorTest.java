@@ -10,7 +10,6 @@ import io.starling.testing.LongTier;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -126,18 +125,6 @@ class LoadGeneratorTest {
   private static String logins(String password) throws IOException {
     String lines = "ann " + password + "\nbob " + password;
     return " --logins " + Files.writeString(directory.resolve(password), lines);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"FRAME, raw", "WAMP, rs"})
-  void measuresARelay(RelayServer.Mode mode, String scheme) {
-    try (Loop loop = Loop.forRelay()) {
-      int port = ((InetSocketAddress) RelayServer.listen(loop, mode, 0).localAddress()).getPort();
-      String options =
-          " --ser msgpack --window 8 --payload 4096 --url " + scheme + "://127.0.0.1:" + port;
-      assertMeasures("rpc --callers 2 --callees 2 --procs 3" + options);
-      assertMeasures("pubsub --publishers 2 --subscribers 3" + options);
-    }
   }
 
   @Test
