@@ -44,7 +44,6 @@ from harness.wire import (
     Session,
     WebSocket,
 )
-from mqtt_restart import ACCEPTED_AND_SUBSCRIBED, realm
 
 REALMS = json.dumps([{'uri': REALM, 'security_enabled': False, 'event_history': HISTORIES}])
 BATCHES_PER_SECOND = 100
@@ -55,6 +54,7 @@ SUBSCRIPTIONS = 5
 CONCURRENT_LOGINS = 60
 PAYLOAD = ['x' * PAYLOAD_BYTES]
 PROCEDURE = 'com.example.echo'
+ACCEPTED_AND_SUBSCRIBED = bytes([0x20, 2, 0, 0, 0x90, 3, 0, 1, 1])
 DEADLINE = 120
 
 
@@ -125,6 +125,16 @@ def durable(node: Node, batch: int) -> Iterator[None]:
             yield
 
 
+def fleet_realm(secrets: list[str]) -> dict[str, object]:
+    return {
+        'uri': 'fleet',
+        'authmethods': ['password'],
+        'users': [{'username': f'device{number}', 'password': secret} for number, secret in enumerate(secrets)],
+        'sources': [{'usernames': 'all', 'authmethod': 'password'}],
+        'grants': [{'permissions': ['wamp.subscribe'], 'roles': ['all'], 'resources': [{'uri': 'devices.{authid}.', 'match': 'prefix'}]}],
+    }
+
+
 def device_logins(node: Node, secrets: Sequence[str], batch: int) -> Iterator[None]:
     """Logs in and subscribes one batch of MQTT devices at each step. They stay connected until the last step."""
     host, _, port = node.ready['listeners']['mqtt'].rpartition(':')
@@ -147,7 +157,7 @@ class Fleet:
         node = stack.enter_context(VariantNode(variant))
         self.secrets = run_command('user', 'secret', '--count', DEVICES, command=node.command, check=True).stdout.split()
         file = node.directory / 'fleet.json'
-        file.write_text(json.dumps([realm(self.secrets)]), encoding='utf-8')
+        file.write_text(json.dumps([fleet_realm(self.secrets)]), encoding='utf-8')
         node.administer('apply', file)
         node.stop()
         self.data = node.data

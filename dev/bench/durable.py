@@ -6,8 +6,6 @@ sum for all servers. The data is in TMPDIR. The nodes come from STARLING_HOME or
 
 import argparse
 import contextlib
-import functools
-import itertools
 import json
 import math
 import os
@@ -15,24 +13,21 @@ import statistics
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 import durable_nats
 from durable_load import IN_FLIGHT, PAYLOAD_BYTES, Cost, measure, pump
-from e2e.cluster.load.cluster import Host, expect
+from e2e.cluster.load.cluster import Host
 from harness.admin import MASTER_REALM
 from harness.cluster import Cluster
-from harness.cpu import JAVA_OPTION, cpu_seconds
-from harness.wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, RESULT, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
+from harness.cpu import JAVA_OPTION
+from harness.wire import EVENT, MSGPACK, PUBLISH, PUBLISHED, SUBSCRIBE, SUBSCRIBED, RawSocket, Session
 
-REALM, ORDERS, DEVICES, NEWS = 'shop', 'com.example.orders', 'com.example.device.', 'com.example.news'
+REALM, ORDERS, DEVICES = 'shop', 'com.example.orders', 'com.example.device.'
 HISTORIES = [{'uri': ORDERS, 'durable': True, 'size': '64GiB'}, {'uri': DEVICES, 'match': 'prefix', 'durable': True, 'size': '64GiB'}]
 REALMS = json.dumps([MASTER_REALM, {'uri': REALM, 'security_enabled': False, 'event_history': HISTORIES}])
 READ_BACK_MAX = 500_000
-TOPIC_READS = 200
-CONSUMERS_PER_LIST = 1_000
-CONSUMER_START_SECONDS = 3
 DEADLINE = 120
 
 
@@ -118,86 +113,6 @@ def replication(options: argparse.Namespace) -> None:
     print(f'=> reading back in a cluster against one node: {read_two.cpu / read_one.cpu:.2f} times the CPU, {read_two.rate / read_one.rate:.2f} times the rate')
 
 
-def topic_index(options: argparse.Namespace) -> None:
-    """Each rare topic has one event, at the end of a history with 1,000 busy topics."""
-    def read_each(topics: list[str]) -> int:
-        return sum(read_back(hosts[0], topic, 1) for topic in topics)
-
-    rare = [f'{DEVICES}rare{number}' for number in range(options.topic_reads)]
-    with cluster(1) as hosts:
-        stored = 0
-        for events in options.events // 10, options.events:
-            stored += publish(hosts[0], [f'{DEVICES}{number}' for number in range(1_000)], events=events - stored, in_flight=1_000)
-            topics = [f'{topic}.of{events}' for topic in rare]
-            publish(hosts[0], topics, events=len(topics))
-            cost = measure(f'read one topic among {stored:,} events', pids(hosts), functools.partial(read_each, topics), options.rounds, 1)
-            print(f'=> one event of one topic among {stored:,}: {cost.cpu * 1e3:.1f} ms of CPU')
-
-
-def consumers(options: argparse.Namespace) -> None:
-    """Creates consumers in three ways, each on a fresh node. Each call waits for the previous one."""
-    def cost(title: str, per_call: int, procedure: str, arguments: Callable[[list[dict[str, str]]], list[Any]]) -> None:
-        names = (f'consumer{number}' for number in range(options.consumers))
-
-        def create(count: int) -> int:
-            for done in range(0, count, per_call):
-                batch = itertools.islice(names, min(per_call, count - done))
-                root.call(procedure, arguments([{'name': name, 'topic': DEVICES + name, 'procedure': 'com.example.' + name} for name in batch]))
-                expect(root, RESULT)
-            return count
-
-        size = max(per_call, options.consumers // 10)
-        counts = [min(size, options.consumers - done) for done in range(0, options.consumers, size)]
-        with cluster(1) as hosts, hosts[0].join('starling.master', 'root') as root:
-            root.connection.socket.settimeout(DEADLINE)
-            used, seconds = cpu_seconds(pids(hosts)), 0.0
-            for number, count in enumerate(counts, 1):
-                seconds += count / measure(f'create consumers {title}, part {number}', pids(hosts), functools.partial(create, count), 1, 0).rate
-            time.sleep(CONSUMER_START_SECONDS)
-            cpu = (cpu_seconds(pids(hosts)) - used) / options.consumers
-        print(f'=> {options.consumers:,} consumers {title}: {seconds:.1f} s, and {cpu * 1e3:.2f} ms of CPU each until they run')
-
-    cost('in one apply', options.consumers, 'starling.realm.apply', lambda documents: [{'uri': REALM, 'consumers': documents}])
-    cost(f'in lists of {CONSUMERS_PER_LIST:,}', CONSUMERS_PER_LIST, 'starling.consumer.load', lambda documents: [REALM, documents])
-    cost('one by one', 1, 'starling.consumer.create', lambda documents: [REALM, *documents])
-
-
-def histories(options: argparse.Namespace) -> None:
-    """Creates a realm's maximum number of histories, and compares the last tenth with the first. A first realm warms the node up."""
-    def create(realm: str, count: int) -> int:
-        for _ in range(count):
-            root.call('starling.history.set', [realm, {'uri': f'com.example.topic{root.request}', 'durable': True}])
-            expect(root, RESULT)
-        return count
-
-    tenth = options.histories // 10
-    with cluster(1) as hosts, hosts[0].join('starling.master', 'root') as root:
-        for realm in 'warm', 'measured':
-            hosts[0].call('realm.create', {'uri': realm, 'security_enabled': False})
-            with join(hosts[0], realm):
-                first = measure(f'create histories, {realm}, first tenth', pids(hosts), functools.partial(create, realm, tenth), 1, 0)
-                create(realm, 8 * tenth)
-                last = measure(f'create histories, {realm}, last tenth', pids(hosts), functools.partial(create, realm, tenth), 1, 0)
-        print(f'=> {options.histories:,} histories: the last tenth takes {last.cpu / first.cpu:.2f} times the CPU of the first')
-
-
-def bridge(options: argparse.Namespace) -> None:
-    """Compares the CPU time of the publisher's node, with a subscriber there and with one across a bridge."""
-    def cost(title: str, host: Host, topic: str) -> Cost:
-        with join(host) as subscriber:
-            subscriber.subscribe(topic)
-
-            def one_round() -> int:
-                return sum(receive(subscriber, publish(site[0], [topic], events=1_000, in_flight=1_000)) for _ in range(options.events // 10_000))
-
-            return measure(title, pids(site), one_round, options.rounds, options.warm_up)
-
-    with cluster(1) as site, cluster(1) as centre:
-        site[0].call('bridge.load', {'name': 'centre', 'urls': [centre[0].node.url], 'realms': [{'uri': REALM, 'topics': [{'uri': NEWS}]}]})
-        local = cost('live event, local', site[0], f'{NEWS}-local')
-        print(f'=> a live event over a bridge against a local one: {cost("live event, bridged", centre[0], NEWS).cpu / local.cpu:.2f} times the CPU')
-
-
 def jetstream(options: argparse.Namespace) -> None:
     durable_nats.compare(options.seconds, options.rounds)
 
@@ -213,15 +128,11 @@ def sync_seconds() -> float:
 
 
 def main() -> None:
-    parts = {part.__name__: part for part in (replication, jetstream, topic_index, consumers, histories, bridge)}
+    parts = {part.__name__: part for part in (replication, jetstream)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('seconds', type=float, nargs='?', default=3, help='length of a round')
     parser.add_argument('rounds', type=int, nargs='?', default=3, help='number of measured rounds')
     parser.add_argument('--warm-up', type=int, default=30, help='maximum number of rounds before them, until the JIT compiler is quiet')
-    parser.add_argument('--events', type=int, default=1_000_000, help='size of the history with many topics')
-    parser.add_argument('--topic-reads', type=int, default=TOPIC_READS, help='number of topics read in a round')
-    parser.add_argument('--consumers', type=int, default=10_000, help='number of consumers to create')
-    parser.add_argument('--histories', type=int, default=1_000, help='number of histories to create')
     parser.add_argument('--only', choices=parts, action='append', help='run only this part')
     options = parser.parse_args()
     print(f'the disk writes and syncs {IN_FLIGHT} events in {sync_seconds() * 1e3:.2f} ms', flush=True)

@@ -2,9 +2,8 @@
 
     dev/run gateway cost          CPU time per request: files, calls, forwarded requests
     dev/run gateway paths         the same with 10 and with 10,000 paths, and requests while these are replaced
-    dev/run gateway million       memory over a million calls by 1,000 users
 
-Needs wrk and nginx, and for `million` a JDK. The CPU time is that of the server's process, divided by the answers that wrk
+Needs wrk and nginx. The CPU time is that of the server's process, divided by the answers that wrk
 has counted. REPETITIONS (5) runs of DURATION (5) seconds with 64 connections take turns; medians are printed.
 """
 
@@ -21,7 +20,6 @@ import threading
 import time
 
 from harness.cpu import cpu_seconds
-from harness.memory import live_heap, resident_mebibytes
 from harness.node import COMMAND, Node
 from harness.polling import until
 from harness.terminal import free_ports
@@ -29,7 +27,6 @@ from harness.terminal import free_ports
 REPETITIONS = int(os.environ.get("REPETITIONS", "5"))
 DURATION = int(os.environ.get("DURATION", "5"))
 BODY = "x" * 254  # 256 bytes as a text in JSON
-USERS = 1_000
 
 NGINX = """
 worker_processes 1;
@@ -76,7 +73,7 @@ class Machine(contextlib.ExitStack):
     def starling(self, realms):
         """Starts a node; returns the URLs of its listeners and its process."""
         node = self.enter_context(Node(
-            data=self.work / "data", security__pbkdf_iterations=5000, gateway__forward__allow="127.0.0.0/8", realms=json.dumps(realms)))
+            data=self.work / "data", gateway__forward__allow="127.0.0.0/8", realms=json.dumps(realms)))
         return {name: f"http://{address}" for name, address in node.ready["listeners"].items()}, node.pid
 
     def load(self, urls, document):
@@ -92,10 +89,10 @@ class Machine(contextlib.ExitStack):
             raise SystemExit(done.stdout + done.stderr)
         return time.monotonic() - begun
 
-    def callee(self, urls, *login):
+    def callee(self, urls):
         """Answers calls of com.example.get with their arguments."""
         url = urls["raw-tcp"].replace("http", "rs")
-        options = ["--url", url, "--echo", "--concurrency", "256", *login]
+        options = ["--url", url, "--echo", "--concurrency", "256"]
         process = self._begin([COMMAND, "register", "com.example.get", *options], stdout=subprocess.PIPE, text=True)
         while "registered" not in process.stdout.readline():
             if process.poll() is not None:
@@ -211,48 +208,8 @@ def paths():
     print(f"the 99th percentile is {replaced:.1f} ms, and {quiet:.1f} ms without.")
 
 
-def million():
-    """Prints the memory of a node over a million calls."""
-    users = [{"username": f"user{i}", "password": f"secret {i}", "groups": ["users"]} for i in range(USERS)]
-    realm = {
-        "uri": "realm1",
-        "authmethods": ["password", "wampcra"],
-        "groups": [{"name": "users"}],
-        "users": users,
-        "sources": [{"usernames": "all", "authmethod": method} for method in ("password", "wampcra")],
-        "grants": [{"permissions": ["wamp.call", "wamp.register"], "roles": ["users"], "uri": "com.example.", "match": "prefix"}],
-    }
-    with Machine() as machine:
-        urls, pid = machine.starling([realm])
-        secret = machine.work / "secret"
-        secret.write_text("secret 0\n")
-        machine.callee(urls, "--authid", "user0", "--secret-file", secret)
-        call = {"type": "wamp_call", "procedure": "com.example.get", "args": ["{{security.username}}", BODY]}
-        machine.load(urls, api("bench", {"/call": path(call, "{{action.result.args |> head}}")}, defaults={"security": {"type": "basic"}}))
-        script = machine.work / "users.lua"
-        import base64
-
-        headers = [base64.b64encode(f"user{i}:secret {i}".encode()).decode() for i in range(USERS)]
-        script.write_text(
-            "local users = {" + ",".join(f'"Basic {header}"' for header in headers) + "}\n"
-            "local next = 0\n"
-            "function request()\n  next = next % #users + 1\n"
-            '  return wrk.format("GET", nil, {Authorization = users[next]})\nend\n')
-        url = f"{urls['http']}/bench/call"
-        print("| requests | live heap, MiB | RSS, MiB |")
-        print("|---|--:|--:|")
-        total = failed = shown = 0
-        while total < 1_000_000:
-            answers, failures, _ = wrk(url, script=script)
-            total, failed = total + answers, failed + failures
-            if total >= shown:
-                print(f"| {total:,} | {live_heap(pid) / 2**20:.1f} | {resident_mebibytes(pid):.0f} |", flush=True)
-                shown = total + 200_000
-        print(f"\n{failed} requests have failed.")
-
-
 if __name__ == "__main__":
-    programs = {"cost": cost, "paths": paths, "million": million}
+    programs = {"cost": cost, "paths": paths}
     if len(sys.argv) != 2 or sys.argv[1] not in programs:
         raise SystemExit(__doc__)
     if not COMMAND.exists():

@@ -23,13 +23,12 @@ import uuid
 from collections.abc import Callable, Iterator
 
 import durable_nats
-from cold_start import device_logins
+from cold_start import device_logins, fleet_realm
 from durable import HISTORIES, ORDERS, REALM, publish, read_back
 from durable_load import PAYLOAD_BYTES
 from e2e.cluster.load.cluster import Host
 from harness.node import COMMAND
 from harness.wire import CALL, EVENT, INVOCATION, MSGPACK, PUBLISH, RESULT, YIELD, RawSocket, Session
-from mqtt_restart import realm
 
 PROBED_REALM, URI = 'probe', 'com.example.probe'
 PAYLOAD = 'x' * PAYLOAD_BYTES
@@ -135,7 +134,7 @@ class OtherWork:
         self.host = host
         self.secrets = self.run('user', 'secret', '--count', DEVICES).split()
         file = host.node.directory / 'fleet.json'
-        file.write_text(json.dumps([realm(self.secrets)]), encoding='utf-8')
+        file.write_text(json.dumps([fleet_realm(self.secrets)]), encoding='utf-8')
         self.host.node.administer('apply', file)
         publish(host, [ORDERS], events=STORED_EVENTS)
 

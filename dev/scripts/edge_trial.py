@@ -4,7 +4,6 @@
     takeover 5    times that the node with the bridge is killed, on the same line
     crowd 1000    bridges, on four nodes, to a centre that restarts
     ring 30       seconds of events in a ring of three clusters
-    cost 200000   events a round, with the processor's time for each
 
 Ends with 1 when an event is lost, out of order or there twice. Needs root, what dev/e2e/setup.sh installs for Debian's Python, and a packaged
 tree: STARLING_HOME, or that of ./mvnw package.
@@ -15,7 +14,7 @@ import sys
 
 from e2e.network import edge
 
-TRIALS = {trial.__name__: trial for trial in (edge.cut, edge.takeover, edge.crowd, edge.ring, edge.cost)}
+TRIALS = {trial.__name__: trial for trial in (edge.cut, edge.takeover, edge.crowd, edge.ring)}
 # Told to stop, it stops the nodes as well.
 signal.signal(signal.SIGTERM, signal.default_int_handler)
 

@@ -1,4 +1,4 @@
-"""Nodes with a topic on disk, and their clients, for ``trial``. ``jetstream`` has the same for NATS."""
+"""Nodes with a topic on disk, and their clients, for ``trial``."""
 
 import concurrent.futures
 import contextlib
@@ -40,9 +40,6 @@ class Server(Node):
 
     def _metrics(self):
         return self.machine.within(lambda: http_get(self.address('admin-http'), '/metrics'))[2]
-
-    def has_room_again(self):
-        """It goes on by itself after its disk was full."""
 
     def files(self):
         """Those that events are in."""

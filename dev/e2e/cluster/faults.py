@@ -39,7 +39,6 @@ def split(server, servers):
 def fill(server, _):
     with server.machine.disk.full():
         _last()
-    server.has_room_again()
     return f'the disk of {server.name} was full'
 
 

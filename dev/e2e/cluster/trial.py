@@ -14,11 +14,9 @@ import time
 
 from e2e.cluster import durability
 from e2e.cluster import faults
-from e2e.cluster import jetstream
 from e2e.cluster.machines import Machine, Switch
 from e2e.cluster.traffic import BROKEN, Follower, Publisher, Reading
 
-SYSTEMS = {'starling': durability, 'nats': jetstream}
 RECOVERY = 90  # seconds that servers have to work again
 AUDIT = 25  # faults after which all is read again
 
@@ -26,16 +24,12 @@ AUDIT = 25  # faults after which all is read again
 def arguments():
     parser = argparse.ArgumentParser('dev/run durability', description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
     parser.add_argument('times', nargs='?', type=int, default=200, help='how many faults')
-    parser.add_argument('system', nargs='?', choices=SYSTEMS, default='starling', help='nats runs NATS_SERVER, or the command nats-server')
     parser.add_argument('--faults', nargs='+', choices=faults.ALL, default=faults.USUAL, help='their kinds, which take turns')
     parser.add_argument('--rate', type=int, default=150, help='publications a second; more come just before a fault')
     parser.add_argument('--bad-disks', type=int, choices=(1, 2, 3), default=1, help='how many of the servers get damaged files')
     parser.add_argument('--seed', type=int, default=int(time.time()), help='fixes the faults and their victims, but not their timing')
     parser.add_argument('--logs', type=pathlib.Path, help='a folder for the logs of the servers')
-    options = parser.parse_args()
-    if 'wipe' in options.faults and options.system != 'starling':
-        parser.error('wipe is a fault for starling only')
-    return options
+    return parser.parse_args()
 
 
 def await_(condition, complaint):
@@ -124,7 +118,7 @@ class Trial:
 
 
 @contextlib.contextmanager
-def three(system, logs):
+def three(logs):
     """Servers that run, on machines of their own."""
     with contextlib.ExitStack() as made:
         folder = pathlib.Path(made.enter_context(tempfile.TemporaryDirectory(prefix='starling-trial-')))
@@ -137,10 +131,10 @@ def three(system, logs):
         assert machines[0].disk.forgets(), 'a power cut would show nothing here: disks keep what was not synced'
         if logs:
             made.callback(shutil.copytree, folder, logs, ignore=lambda _, names: [name for name in names if not name.endswith('.log')], dirs_exist_ok=True)
-        servers = [system.Server(machine, machines) for machine in machines]
+        servers = [durability.Server(machine, machines) for machine in machines]
         for server in servers:
             made.push(server)
-        system.start(servers)
+        durability.start(servers)
         yield servers
 
 
@@ -154,7 +148,7 @@ def main(options):
     print(f'seed {options.seed}', flush=True)
     random.seed(options.seed)
     schedule = random.Random(options.seed)  # Separate, because file sizes change how many numbers a fault draws.
-    with three(SYSTEMS[options.system], options.logs) as servers, Trial(servers, options.rate) as trial:
+    with three(options.logs) as servers, Trial(servers, options.rate) as trial:
         trial.settle()
         for number, fault in zip(range(1, options.times + 1), in_turns(options.faults, schedule)):
             what = trial.strike(fault, schedule.choice(servers[:options.bad_disks] if fault in faults.OF_BAD_DISKS else servers))

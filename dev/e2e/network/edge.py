@@ -4,12 +4,12 @@ import contextlib
 import statistics
 import time
 
-from e2e.network.sites import DURABLE, SHARED_REALM, ask, ask_each, heap_megabytes, processor_seconds, sites, until
+from e2e.network.sites import DURABLE, SHARED_REALM, ask, ask_each, heap_megabytes, sites, until
 from e2e.network.hosts import REALM
 from e2e.network.line import Line
 from nacl.signing import SigningKey
-from e2e.network.streams import BURST, Stream, client, publish
-from harness.wire import ERROR, EVENT, INVOCATION, RESULT, YIELD
+from e2e.network.streams import Stream, client
+from harness.wire import ERROR, INVOCATION, RESULT, YIELD
 
 ROUND_TRIP, LOSS = 0.08, 0.002
 RATE = 1000
@@ -172,26 +172,3 @@ def _edge(name, key, urls):
         'uri': REALM, 'authid': name, 'cryptosign': {'privkey': bytes(key).hex()},
         'topics': [{'uri': f'{UP}.{name}', 'durable': True}, {'uri': f'live.{name}', 'direction': 'in'}],
         'procedures': [{'uri': f'{name}.', 'match': 'prefix'}]}]}
-
-
-def cost(events=200_000):
-    """The processor time of the edge's node for an event: medians of five rounds, after two that warm up."""
-    with sites(edge=1, centre=1) as (_, edge, centre):
-        here, there = edge.hosts[0], centre.hosts[0]
-        edge.bridge_to(centre.urls, topics=[{'uri': UP, 'durable': True}, {'uri': 'live.up'}])
-        ways = {'live, to a local subscriber': ('live.local', here), 'live, over the bridge': ('live.up', there),
-                'durable, to a local subscriber': (f'{DURABLE}local', here), 'durable, over the bridge': (UP, there)}
-        rounds = [[_microseconds(topic, here, destination, int(events)) for topic, destination in ways.values()] for _ in range(7)][2:]
-        for way, figures in zip(ways, zip(*rounds)):
-            yield f'{way}: {statistics.median(figures):.1f} µs, from {min(figures):.1f} to {max(figures):.1f}'
-
-
-def _microseconds(topic, source, destination, events):
-    with client(source) as publisher, client(destination) as subscriber:
-        subscriber.subscribe(topic)
-        bursts, before = events // BURST, processor_seconds(source)
-        for _ in range(bursts):
-            publish(publisher, topic, range(BURST))
-            for number in range(BURST):
-                assert subscriber.expect(EVENT)[4][0] == number
-        return (processor_seconds(source) - before) / (bursts * BURST) * 1e6

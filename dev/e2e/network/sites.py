@@ -3,8 +3,6 @@
 import concurrent.futures
 import contextlib
 import json
-import os
-import pathlib
 import time
 
 from e2e.network.work import LOST, administration, answer, make_operator  # before anything else of Autobahn: it chooses the framework
@@ -54,11 +52,6 @@ def _answers(host, procedure, calls):
                 results.extend((await answer(administrator, f'starling.{procedure}', *args)).results)
     run(call())
     return results
-
-
-def processor_seconds(host):
-    user, system = pathlib.Path(f'/proc/{host.process.pid}/stat').read_text(encoding='utf-8').rsplit(')', 1)[1].split()[11:13]
-    return (int(user) + int(system)) / os.sysconf('SC_CLK_TCK')
 
 
 def heap_megabytes(host):

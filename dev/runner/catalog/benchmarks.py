@@ -60,23 +60,13 @@ TOOLS: list[Tool] = [
         Smallest('routing-benchmarks', 'Rights 1 0.5', minutes=1, needs=[NODE, GENERATOR])),
     Script(
         'bench/gateway.py', 'Cost of HTTP API gateway requests, compared with nginx',
-        Smallest('feature-benchmarks', 'cost', minutes=4, variables='REPETITIONS=1 DURATION=1', needs=[NODE, program('nginx'), program('wrk')]),
-        needs_jdk=True),
-    Script(
-        'bench/connector.py', 'CPU time of a connector call, compared with a forwarded HTTP request',
-        Smallest('feature-benchmarks', '6400', minutes=1, needs=[NODE])),
-    Script(
-        'bench/graphql.py', 'CPU time of a GraphQL query, compared with an HTTP API gateway request',
-        Smallest('feature-benchmarks', '10000', minutes=2, needs=[NODE, program('wrk')])),
+        Smallest('feature-benchmarks', 'cost', minutes=4, variables='REPETITIONS=1 DURATION=1', needs=[NODE, program('nginx'), program('wrk')])),
     Script(
         'bench/validation.py', 'CPU time of an event that is validated against a contract, compared with an unchecked one',
         Smallest('feature-benchmarks', '500', minutes=0.5, needs=[NODE, LIBRARIES])),
     Script(
         'bench/mqtt.py', 'CPU time per MQTT message, compared with Mosquitto, and heap per connection',
         Smallest('feature-benchmarks', '1', minutes=2, needs=[NODE, LIBRARIES, MOSQUITTO]), needs_jdk=True),
-    Script(
-        'bench/mqtt_restart.py', 'Time until 15,000 MQTT devices are back after a restart',
-        Smallest('feature-benchmarks', '200', minutes=1, needs=[NODE, LIBRARIES])),
     Script(
         'bench/mqtt_sessions.py', 'Throughput of persistent MQTT sessions, and the cost of sleeping ones',
         Smallest('feature-benchmarks', '100', minutes=1, needs=[NODE, LIBRARIES]), needs_jdk=True),
@@ -97,9 +87,6 @@ TOOLS: list[Tool] = [
         'bench/js-clients.sh', "The TypeScript client's CPU time per message, compared with wampy and Autobahn|JS",
         Smallest('feature-benchmarks', '1000 1', minutes=1, needs=[NODE, NPM])),
     Script(
-        'bench/realms.py', 'Startup time and memory with many realms',
-        Smallest('routing-benchmarks', '1 10', minutes=0.5, needs=[NODE]), needs_jdk=True),
-    Script(
         'bench/start.py', 'Startup time and initial memory of a node',
         Smallest('routing-benchmarks', '1', minutes=0.5, needs=[NODE])),
     Script(
@@ -118,15 +105,11 @@ TOOLS: list[Tool] = [
         arguments=[Parameter('REGEX', 'loads', '.*')],
         details="REGEX selects loads, such as 'task .*'. -Dstarling.home=TREE measures another packaged node."),
     Script(
-        'bench/stop.sh', 'Shutdown time of a node with many sessions',
-        Smallest('routing-benchmarks', '200', minutes=0.5, needs=[NODE])),
-    Script(
         'bench/rebuild.py', 'Replacement of every disk on real nodes: speed compared with cp, and call latency',
         Smallest('cluster-benchmarks', '--megabytes 10 --disks 1', minutes=1, needs=[NODE, LIBRARIES])),
     Script(
-        'bench/durable.py', 'Replication, read-back, topic index, consumer and bridge costs, compared with JetStream',
-        Smallest('cluster-benchmarks', '1 1 --warm-up 0 --events 100000 --topic-reads 5 --consumers 20 --histories 200', minutes=3,
-                 needs=[NODE, LIBRARIES, NATS])),
+        'bench/durable.py', 'Throughput and CPU time of durable events, compared with JetStream',
+        Smallest('cluster-benchmarks', '1 1 --warm-up 0', minutes=2, needs=[NODE, LIBRARIES, NATS])),
     Script(
         'bench/durable_rooms.py', 'CPU time of chat rooms on ordinary, durable and followed topics, on three nodes',
         Smallest('cluster-benchmarks', '--seconds 1 --warm-up 1 --subscribers 200', minutes=2, needs=[NODE, LIBRARIES, GENERATOR])),
@@ -139,9 +122,6 @@ TOOLS: list[Tool] = [
     Script(
         'bench/console.py', "Cost of the console's overview and long lists",
         Smallest('feature-benchmarks', 'lists 1000 10', minutes=1, needs=[NODE, LIBRARIES])),
-    Script(
-        'bench/console_load.py', "Cost of the console's overview at full load",
-        Smallest('feature-benchmarks', '2 10', minutes=1, needs=[NODE, LIBRARIES])),
     Script(
         'scripts/consumer-trial', 'Consumer throughput, and the cost of idle consumers',
         Smallest('cluster-benchmarks', '1000 10 1', minutes=1, needs=[NODE]), needs_jdk=True),

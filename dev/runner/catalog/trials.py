@@ -84,11 +84,8 @@ TOOLS: list[Tool] = [
         'scripts/kafka-trial', 'The Kafka bridge under load, outages and takeovers',
         Smallest('protocol-trials', 'load 10000', minutes=4, needs=[NODE, KAFKA]), needs_jdk=True),
     Script(
-        'scripts/rabbitmq_trial.py', 'The RabbitMQ bridge through failures, and its CPU time',
-        Smallest('protocol-trials', 'faults 4000', minutes=4, needs=[NODE, LIBRARIES, RABBITMQ]), needs_jdk=True),
-    Script(
-        'scripts/postgres_drain.py', 'A PostgreSQL outbox with a million rows, and its delay',
-        Smallest('protocol-trials', '100000', minutes=3, needs=[NODE, LIBRARIES, program('pgbench')])),
+        'scripts/rabbitmq_trial.py', 'The RabbitMQ bridge through failures',
+        Smallest('protocol-trials', '4000', minutes=4, needs=[NODE, LIBRARIES, RABBITMQ])),
     Script(
         'scripts/webhook_outage.py', 'A webhook whose receiver is offline while a node is killed',
         Smallest('node-trials', '4', minutes=2, needs=[NODE, LIBRARIES])),
