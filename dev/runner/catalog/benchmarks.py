@@ -114,8 +114,8 @@ TOOLS: list[Tool] = [
         'bench/durable_rooms.py', 'CPU time of chat rooms on ordinary, durable and followed topics, on three nodes',
         Smallest('cluster-benchmarks', '--seconds 1 --warm-up 1 --subscribers 200', minutes=2, needs=[NODE, LIBRARIES, GENERATOR])),
     Script(
-        'bench/scaling.py', 'Cost of ten times the histories, consumers, followers and traces, and of a large backup',
-        Smallest('cluster-benchmarks', '--only traces --only backup --mebibytes 4', minutes=2, needs=[NODE, LIBRARIES]), needs_jdk=True),
+        'bench/large_backup.py', 'A backup and a restore of more events than the heap holds',
+        Smallest('node-trials', '256', minutes=1, needs=[NODE, LIBRARIES])),
     Script(
         'bench/store.sh', 'Open time and commit rate of the store',
         Smallest('java-tools', '{work}/store 1000 256 1', minutes=2)),
