@@ -23,8 +23,7 @@ SUPPORTING = {
         'README.md', 'cluster_table.py', 'drift_table.py', 'durable_load.py', 'durable_nats.py', 'flags_table.py', 'load.sh', 'load_result.py',
         'local_cluster.py', 'logins.py', 'node.sh', 'pom.xml', 'run.sh', 'sessions_table.py', 'table.py', 'tasks.mjs'},
     'scripts': {
-        'AgentLoad.java', 'BrokerAndNodes.java', 'ConsumerTrial.java', 'KafkaTrial.java', 'RawSession.java', 'SteadyLoad.java', 'Strangers.java',
-        'Tenants.java', 'library_models.py', 'limited-node.sh', 'linters.sh'},
+        'AgentLoad.java', 'BrokerAndNodes.java', 'ConsumerTrial.java', 'KafkaTrial.java', 'library_models.py', 'limited-node.sh', 'linters.sh'},
 }
 
 
@@ -85,15 +84,15 @@ def test_a_script_gets_the_arguments_and_directory_and_returns_its_exit_code(cop
 
 def test_a_script_that_needs_a_jdk_gets_one(copy, tmp_path):
     write_script(tmp_path / '.mvn/find-jdk.sh', 'echo /opt/jdk')
-    write_script(tmp_path / 'dev/scripts/strangers', 'echo "$JAVA_HOME" "${PATH%%:*}"')
-    assert run('strangers', program=copy).stdout == '/opt/jdk /opt/jdk/bin\n'
+    write_script(tmp_path / 'dev/scripts/fuzz', 'echo "$JAVA_HOME" "${PATH%%:*}"')
+    assert run('fuzz', program=copy).stdout == '/opt/jdk /opt/jdk/bin\n'
 
 
 def test_a_missing_jdk_is_reported(copy, tmp_path):
     write_script(tmp_path / '.mvn/find-jdk.sh', 'true')
-    refused = run('strangers', program=copy)
+    refused = run('fuzz', program=copy)
     assert refused.returncode == 2
-    assert 'strangers needs a JDK 25' in refused.stderr
+    assert 'fuzz needs a JDK 25' in refused.stderr
 
 
 def test_every_named_module_class_and_method_exists():

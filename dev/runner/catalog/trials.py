@@ -60,9 +60,6 @@ TOOLS: list[Tool] = [
         'scripts/mqtt-fleet', 'Persistent MQTT sessions under kills, partitions and wiped disks (needs root)',
         Smallest('network-trials', '1', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES]), has_help=True),
     Script(
-        'scripts/network-trouble', 'A cluster with packet loss, partitions and lost disks (needs root)',
-        Smallest('network-trials', '3', minutes=11, needs=[NODE, LIBRARIES, NAMESPACES])),
-    Script(
         'scripts/regions_trial.py', 'Nodes in three zones with delay, jitter and packet loss (needs root)',
         Smallest('network-trials', '0.5', minutes=3, needs=[NODE, LIBRARIES, NAMESPACES]), has_help=True),
     Script(
@@ -87,14 +84,8 @@ TOOLS: list[Tool] = [
         'scripts/rabbitmq_trial.py', 'The RabbitMQ bridge through failures',
         Smallest('protocol-trials', '4000', minutes=4, needs=[NODE, LIBRARIES, RABBITMQ])),
     Script(
-        'scripts/webhook_outage.py', 'A webhook whose receiver is offline while a node is killed',
-        Smallest('node-trials', '4', minutes=2, needs=[NODE, LIBRARIES])),
-    Script(
         'scripts/deploy-trial', 'Deployments, node restarts and call policies under constant load',
         Smallest('node-trials', 'restart', minutes=2, needs=[NODE, NPM, PYTHON_CLIENT]), needs_jdk=True),
-    Script(
-        'scripts/strangers', 'A small node under abusive clients and tenants',
-        Smallest('node-trials', f'{TREE} "subscriptions without end"', minutes=2, needs=[NODE]), needs_jdk=True),
     JavaTests(
         'traffic-contract', 'The traffic rules of the feature contract, for every protocol',
         Smallest('java-trials', '"wamp_msgpack stalled_receiver"', minutes=3, variables='LONGEST_WAIT=30'),
@@ -121,9 +112,6 @@ TOOLS: list[Tool] = [
             It compares the live heap with the charged memory, for every field of every input. REGEX selects loads, such as 'routed CALL.*'.
             -Dheap=128m, -Dnodes=3 and -Drepetitions=N change the size. -Dstarling.home=TREE tests another packaged node."""),
     Script(
-        'scripts/steady-load', 'Memory and latency under sustained load with client churn',
-        Smallest('node-trials', f'10 {{work}}/load {TREE} 100', minutes=2, needs=[NODE, program('gnuplot')]), needs_jdk=True),
-    Script(
         'scripts/upgrade.py', 'An upgrade of one node, and a rollback from a backup',
         Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=3, needs=[NODE, LIBRARIES, RELEASE])),
     Script(
@@ -138,9 +126,6 @@ TOOLS: list[Tool] = [
     Script(
         'scripts/frameworks', 'The packaged clients in projects of real frameworks',
         Smallest('client-trials', '-m slow', minutes=15, needs=[NODE, NPM, PYTHON_CLIENT])),
-    Script(
-        'scripts/node_red.py', 'The MQTT listener against Node-RED',
-        Smallest('protocol-trials', '', minutes=2, needs=[NODE, NPM, program('mosquitto_pub')])),
     Script(
         'scripts/agent-conformance', 'The agent endpoint against the MCP conformance suite',
         Smallest('protocol-trials', '2025-11-25', minutes=2, variables='PATH="$PWD/dev/e2e/target/node24/bin:$PATH"', needs=[NODE, NPM, NODEJS_24])),
