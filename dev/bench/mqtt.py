@@ -7,7 +7,6 @@ again for the measurement. Starling's figure includes the JIT compiler. If its s
 It needs Debian's mosquitto. Both brokers listen on loopback.
 """
 
-import collections
 import contextlib
 import json
 import pathlib
@@ -16,6 +15,7 @@ import socket
 import subprocess
 import sys
 
+from harness.cpu import JAVA_OPTION, compiler_seconds, cpu_seconds
 from harness.memory import live_heap
 from harness.mqtt_packets import connect, subscribe
 from harness.node import Node, run_command
@@ -30,15 +30,6 @@ def cpu_ns(address: str, pid: int, case: tuple[int, int], seconds: int) -> int:
         'bench', 'mqtt', '--json', '--url', f'mqtt://{address}', '--pid', pid, '--qos', qos, '--subscribers', subscribers,
         '--warmup', 'off', '--duration', f'{seconds}s', deadline=seconds + 60, check=True)
     return int(json.loads(measured.stdout)['router_cpu_ns_per_message'])
-
-
-def ticks_by_thread(pid: int) -> collections.Counter[str]:
-    ticks: collections.Counter[str] = collections.Counter()
-    for stat in pathlib.Path(f'/proc/{pid}/task').glob('*/stat'):
-        with contextlib.suppress(OSError):
-            name, _, rest = stat.read_text(encoding='utf-8').rpartition(')')
-            ticks[name] += sum(map(int, rest.split()[11:13]))
-    return ticks
 
 
 def start_mosquitto(stack: contextlib.ExitStack, folder: pathlib.Path, more_settings: str = '') -> tuple[str, int]:
@@ -70,17 +61,18 @@ def heap_per_idle_connection(node: Node) -> int:
 def main(seconds: int) -> None:
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
-    with Node(listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='realm1') as node, contextlib.ExitStack() as stack:
+    node = Node(listeners__mqtt__bind='127.0.0.1:0', listeners__mqtt__realm='realm1')
+    node.java_options += f' {JAVA_OPTION}'
+    with node, contextlib.ExitStack() as stack:
         address, pid = start_mosquitto(stack, node.directory)
         own_address = node.ready['listeners']['mqtt']
         for case in CASES:
             cpu_ns(own_address, node.pid, case, seconds)
         print('| QoS | subscribers | Starling, ns | JIT share | Mosquitto, ns | ratio |\n|---|--:|--:|--:|--:|--:|')
         for case in CASES:
-            before = ticks_by_thread(node.pid)
+            compiled, used = compiler_seconds([node.pid]), cpu_seconds([node.pid])
             ours = cpu_ns(own_address, node.pid, case, seconds)
-            used = ticks_by_thread(node.pid) - before
-            jit = sum(ticks for name, ticks in used.items() if 'Compiler' in name) / used.total()
+            jit = (compiler_seconds([node.pid]) - compiled) / (cpu_seconds([node.pid]) - used)
             theirs = cpu_ns(address, pid, case, max(1, seconds // 2))
             print(f'| {case[0]} | {case[1]} | {ours} | {jit:.0%} | {theirs} | {ours / theirs:.2f} |', flush=True)
         print(f'\nheap per idle connection: {heap_per_idle_connection(node)} bytes')

@@ -9,7 +9,6 @@ SESSIONS creates that many sleeping sessions on three nodes. Without an argument
 """
 
 import contextlib
-import os
 import socket
 import statistics
 import struct
@@ -18,11 +17,11 @@ import time
 from collections.abc import Callable
 
 from harness.cluster import Cluster
-from harness.cpu import cpu_seconds
+from harness.cpu import cpu_seconds, thread_seconds
 from harness.memory import live_heap
 from harness.mqtt_packets import connect, resume, subscribe
 from harness.node import Node
-from mqtt import start_mosquitto, ticks_by_thread
+from mqtt import start_mosquitto
 
 MESSAGES, READERS, WINDOW, PAYLOAD_BYTES = 50_000, 100, 256, 256
 WARM_UP_ROUNDS, ROUNDS = 5, 3
@@ -141,12 +140,12 @@ def measure_sleepers(sessions: int) -> None:
 
 
 def idle_cpu(nodes: list[Node]) -> float:
-    def ticks() -> int:
-        return sum(count for node in nodes for name, count in ticks_by_thread(node.pid).items() if 'starling-mqtt' in name)
+    def used() -> float:
+        return thread_seconds((node.pid for node in nodes), b'starling-mqtt')
 
-    before = ticks()
+    before = used()
     time.sleep(IDLE_SECONDS)
-    return (ticks() - before) / os.sysconf('SC_CLK_TCK') / IDLE_SECONDS / len(nodes)
+    return (used() - before) / IDLE_SECONDS / len(nodes)
 
 
 if __name__ == '__main__':

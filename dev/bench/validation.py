@@ -6,14 +6,13 @@ One publisher sends EVENTS (100,000) JSON orders to one subscriber in each case.
 medians, without the time of the JIT compiler, and their ratios to a realm that validates nothing.
 """
 
-import contextlib
 import json
-import pathlib
 import signal
 import statistics
 import sys
 from typing import Any
 
+from harness.cpu import JAVA_OPTION, seconds_without_compiler
 from harness.node import Node
 from harness.wire import EVENT, PUBLISH, RawSocket, Session
 
@@ -32,19 +31,6 @@ CASES = {
 }
 
 
-def cpu_by_thread(node: Node) -> dict[str, float]:
-    seconds = {}
-    for thread in pathlib.Path(f'/proc/{node.pid}/task').iterdir():
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # An idle thread can exit at any time.
-            if b'Compiler' not in (thread / 'comm').read_bytes():
-                seconds[thread.name] = int((thread / 'schedstat').read_bytes().split()[0]) / 1e9
-    return seconds
-
-
-def cpu_since(node: Node, before: dict[str, float]) -> float:
-    return sum(seconds - before.get(thread, 0) for thread, seconds in cpu_by_thread(node).items())
-
-
 def join(node: Node, realm: str) -> Any:
     return Session(RawSocket(node.address('raw-tcp')), realm)
 
@@ -53,15 +39,17 @@ def microseconds(node: Node, realm: str, topic: str, events: int) -> float:
     with join(node, realm) as publisher, join(node, realm) as subscriber:
         subscriber.subscribe(topic)
         connection = publisher.connection
-        before = cpu_by_thread(node)
+        before = seconds_without_compiler(node.pid)
         for _ in range(events // BURST):
             connection.write(b''.join(connection.encode([PUBLISH, publisher.next(), {}, topic, [VALUE]]) for _ in range(BURST)))
             assert all(subscriber.receive()[0] == EVENT for _ in range(BURST))
-        return cpu_since(node, before) / (events // BURST * BURST) * 1e6
+        return (seconds_without_compiler(node.pid) - before) / (events // BURST * BURST) * 1e6
 
 
 def main(events: int) -> None:
-    with Node(realms=json.dumps([{'uri': realm, 'security_enabled': False} for realm in ('plain', 'checked')])) as node:
+    node = Node(realms=json.dumps([{'uri': realm, 'security_enabled': False} for realm in ('plain', 'checked')]))
+    node.java_options += f' {JAVA_OPTION}'
+    with node:
         file = node.directory / 'shop.json'
         file.write_text(json.dumps(CONTRACT), encoding='utf-8')
         node.administer('contract', 'load', 'checked', file)

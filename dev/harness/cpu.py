@@ -14,14 +14,19 @@ def cpu_seconds(pids: Iterable[int]) -> float:
     return sum(time.clock_gettime(~pid << 3 | 2) for pid in pids)  # Linux's clock_getcpuclockid, which Python lacks
 
 
-def compiler_seconds(pids: Iterable[int]) -> float:
-    """Returns the part of their CPU time that JIT compilers have used."""
+def thread_seconds(pids: Iterable[int], name: bytes) -> float:
+    """Returns the CPU time of their live threads whose name contains `name`. Linux keeps 15 bytes of a name."""
     nanoseconds = 0
     for thread in (thread for pid in pids for thread in pathlib.Path(f'/proc/{pid}/task').iterdir()):
         with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # The thread has just ended.
-            if b'CompilerThre' in (thread / 'comm').read_bytes():
+            if name in (thread / 'comm').read_bytes():
                 nanoseconds += int((thread / 'schedstat').read_bytes().split()[0])
     return nanoseconds / 1e9
+
+
+def compiler_seconds(pids: Iterable[int]) -> float:
+    """Returns the part of their CPU time that JIT compilers have used."""
+    return thread_seconds(pids, b'CompilerThre')
 
 
 def seconds_without_compiler(pid: int) -> float:
