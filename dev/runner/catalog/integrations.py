@@ -1,0 +1,56 @@
+"""MQTT, HTTP, agents and bridges."""
+
+from runner.java_tests import FIRST_SEED, NEW_SEED, OPTIMIZING_JIT, JavaTests, Parameter
+from runner.long.needs import KAFKA, LIBRARIES, MOSQUITTO, NAMESPACES, NODE, NODEJS_24, NPM, RABBITMQ, program
+from runner.long.step import Smallest
+from runner.script import Script
+from runner.tool import Tool
+
+TOOLS: list[Tool] = [
+    JavaTests(
+        'simulate-mqtt', 'MQTT sessions on several nodes with failing processes, links and disks',
+        Smallest('simulations', '2', minutes=2),
+        module='features/mqtt', tests='SessionSimulationTest,ClaimSimulationTest',
+        arguments=[Parameter('SEEDS', 'seeds', 10_000), FIRST_SEED], properties=OPTIMIZING_JIT),
+    Script(
+        'scripts/mqtt-differential', 'The same seeded MQTT packet sequences against Starling and Mosquitto',
+        Smallest('protocol-trials', '2', minutes=1, needs=[NODE, LIBRARIES, MOSQUITTO]), has_help=True),
+    Script(
+        'scripts/mqtt-fleet', 'Persistent MQTT sessions under kills, partitions and wiped disks (needs root)',
+        Smallest('network-trials', '1', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES]), has_help=True),
+    Script(
+        'bench/mqtt.py', 'CPU time per MQTT message, compared with Mosquitto, and heap per connection',
+        Smallest('feature-benchmarks', '1', minutes=2, needs=[NODE, LIBRARIES, MOSQUITTO]), needs_jdk=True),
+    Script(
+        'bench/mqtt_sessions.py', 'Throughput of persistent MQTT sessions, and the cost of sleeping ones',
+        Smallest('feature-benchmarks', '100', minutes=1, needs=[NODE, LIBRARIES]), needs_jdk=True),
+    JavaTests(
+        'fuzz-gateway', 'Fuzzing of the HTTP API gateway',
+        Smallest('java-tools', '1', minutes=2),
+        module='http-gateway', tests='ExpressionFuzzTest,SpecificationFuzzTest,ApiRequestFuzzTest',
+        arguments=[Parameter('SECONDS', 'seconds', 60)], variables=[NEW_SEED], properties=OPTIMIZING_JIT,
+        details="""
+            Each class runs for SECONDS.
+            A failure prints its seed. To replay it: ./mvnw -q -pl http-gateway -am test -Dtest=CLASS -Dseed=SEED"""),
+    Script(
+        'bench/gateway.py', 'Cost of HTTP API gateway requests, compared with nginx',
+        Smallest('feature-benchmarks', 'cost', minutes=4, variables='REPETITIONS=1 DURATION=1', needs=[NODE, program('nginx'), program('wrk')])),
+    Script(
+        'scripts/connector-conformance', 'Imported connectors against Prism, and webhooks against their reference library',
+        Smallest('protocol-trials', 'examples webhooks', minutes=5, variables='EXAMPLES=^petstore.json', needs=[NODE, NPM])),
+    Script(
+        'scripts/agent-conformance', 'The agent endpoint against the MCP conformance suite',
+        Smallest('protocol-trials', '2025-11-25', minutes=2, variables='PATH="$PWD/dev/e2e/target/node24/bin:$PATH"', needs=[NODE, NPM, NODEJS_24])),
+    Script(
+        'scripts/agent-load', 'Memory and CPU time with many AI agents and tools',
+        Smallest('feature-benchmarks', '5 5 1', minutes=1, needs=[NODE]), needs_jdk=True),
+    Script(
+        'scripts/edge_trial.py', 'Bridges between clusters over an unreliable network (needs root)',
+        Smallest('network-trials', 'cut 3', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES])),
+    Script(
+        'scripts/kafka-trial', 'The Kafka bridge under load, outages and takeovers',
+        Smallest('protocol-trials', 'load 10000', minutes=4, needs=[NODE, KAFKA]), needs_jdk=True),
+    Script(
+        'scripts/rabbitmq_trial.py', 'The RabbitMQ bridge through failures',
+        Smallest('protocol-trials', '4000', minutes=4, needs=[NODE, LIBRARIES, RABBITMQ])),
+]
