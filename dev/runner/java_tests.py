@@ -10,7 +10,7 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NoReturn
 
-from runner.long.step import Smallest
+from runner.long.step import CoveredBy, Smallest
 from runner.tool import ROOT, UsageError
 
 
@@ -39,7 +39,7 @@ OPTIMIZING_JIT = {'starling.jit-level': '4'}
 class JavaTests:
     name: str
     summary: str
-    smallest: Smallest
+    smallest: Smallest | CoveredBy
     module: str
     tests: str
     """Classes of the module or of its dependencies, in the syntax of -Dtest."""

@@ -10,7 +10,7 @@ import sys
 from collections.abc import Sequence
 from typing import NoReturn
 
-from runner.long.step import Smallest
+from runner.long.step import CoveredBy, Smallest
 from runner.tool import ROOT, UsageError
 
 DEBIAN_PYTHON = '/usr/bin/python3'  # It sees the packages that dev/e2e/setup.sh installs.
@@ -22,7 +22,7 @@ class Script:
     file: str
     """The script's path below dev/."""
     summary: str
-    smallest: Smallest
+    smallest: Smallest | CoveredBy
     needs_jdk: bool = False
     """Whether the script itself runs a JDK program. Maven and packaged nodes find their own Java."""
     has_help: bool = False

@@ -4,7 +4,7 @@ import pathlib
 from collections.abc import Sequence
 from typing import NoReturn, Protocol
 
-from runner.long.step import Smallest
+from runner.long.step import CoveredBy, Smallest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
@@ -21,7 +21,7 @@ class Tool(Protocol):
     def summary(self) -> str: ...
 
     @property
-    def smallest(self) -> Smallest: ...
+    def smallest(self) -> Smallest | CoveredBy: ...
 
     def describe(self) -> str | None:
         """Returns the help, or None if the tool handles --help itself."""

@@ -56,9 +56,9 @@ def test_every_script_can_be_started():
     assert [tool.name for tool in SCRIPTS if tool.path.suffix != '.py' and not os.access(tool.path, os.X_OK)] == []
 
 
-@pytest.mark.parametrize('page', ['CONTRIBUTING.md', 'dev/bench/README.md'])
-def test_pages_use_existing_names(page):
-    names = set(re.findall(r'dev/run ([a-z][a-z-]*)', (ROOT / page).read_text(encoding='utf-8')))
+def test_pages_and_comments_use_existing_names():
+    mentions = run('grep', '-hoIE', r'(`|^ +|@code )dev/run [a-z][a-z-]*', program='git', cwd=ROOT, check=True).stdout
+    names = {mention.split()[-1] for mention in mentions.splitlines()}
     assert names
     assert names <= {*TOOLS, 'long'}
 

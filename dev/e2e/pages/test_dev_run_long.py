@@ -1,4 +1,4 @@
-"""dev/run long contains every tool and slow suite, and reports each step."""
+"""dev/run long covers every tool and slow suite, and reports each step."""
 
 import os
 import re
@@ -14,7 +14,7 @@ from runner.catalog import TOOLS
 from runner.long import process
 from runner.long.execution import run_steps
 from runner.long.parts import PARTS, STEPS, SUITES, with_providers
-from runner.long.step import PART_MINUTES_MAX, Prerequisite, Step
+from runner.long.step import IN_FULL_TIER, PART_MINUTES_MAX, CoveredBy, Prerequisite, Step
 
 DEADLINE = 60
 
@@ -38,8 +38,13 @@ def read_pipe(tmp_path):
     os.close(pipe)
 
 
-def test_every_tool_is_a_step():
-    assert [name for name in TOOLS if f'dev/run {name}' not in STEPS[name].command] == []
+def test_every_tool_is_a_step_or_is_covered_by_one():
+    covered = {IN_FULL_TIER, *map(CoveredBy, STEPS)}
+    for name, tool in TOOLS.items():
+        if isinstance(tool.smallest, CoveredBy):
+            assert tool.smallest in covered, name
+        else:
+            assert f'dev/run {name}' in STEPS[name].command
 
 
 def test_every_suite_is_in_one_part():

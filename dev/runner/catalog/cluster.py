@@ -2,7 +2,7 @@
 
 from runner.java_tests import NEW_SEED, OPTIMIZING_JIT, JavaTests, Parameter
 from runner.long.needs import CPU_LIMITS, GENERATOR, LIBRARIES, NAMESPACES, NATS, NODE, NPM, PYTHON_CLIENT, SUPERUSER
-from runner.long.step import Smallest
+from runner.long.step import IN_FULL_TIER, CoveredBy, Smallest
 from runner.script import Script
 from runner.tool import Tool
 
@@ -11,7 +11,7 @@ LARGE_HEAP = '-Xmx8g -Xmn4g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:+U
 TOOLS: list[Tool] = [
     JavaTests(
         'simulate-cluster', 'Replication and membership with failing nodes, links and disks',
-        Smallest('simulations', '2 -Dhours=200 -Dnodes=6 -Dchanges=300 -Droutes=3000', minutes=3),
+        CoveredBy('sweeps'),
         module='cluster', tests='MembersSimulationTest,ReplicationSimulationTest,DetectionTest,SplitSimulationTest,DetoursSimulationTest',
         arguments=[Parameter('SEEDS', 'seeds', 10_000)],
         properties=OPTIMIZING_JIT | {'hours': '20000', 'nodes': '20', 'changes': '5000', 'routes': '50000'},
@@ -24,7 +24,7 @@ TOOLS: list[Tool] = [
             A failure prints its seed. To replay it: ./mvnw -q -pl cluster -am test -Dtest=CLASS -Dseed=SEED"""),
     JavaTests(
         'simulate-scale', 'Time and traffic of changes, failures and partitions with 1,000 nodes',
-        Smallest('simulations', '40', minutes=2),
+        IN_FULL_TIER,
         module='cluster', tests='ScaleSimulationTest#changes*',
         arguments=[Parameter('NODES', 'members', 1_000)], properties={'starling.test.jvm-flags': LARGE_HEAP},
         details="""
@@ -33,7 +33,7 @@ TOOLS: list[Tool] = [
             The default size uses up to 8 GiB of heap and seven minutes of CPU time. The time grows with the square of the size."""),
     JavaTests(
         'kill-cluster', 'Calls and events while nodes are killed, stopped or frozen',
-        Smallest('java-trials', '3', minutes=4),
+        CoveredBy('volumes'),
         module='distribution', tests='ClusterKillIT',
         arguments=[Parameter('TIMES', 'faults', 200)], variables=[NEW_SEED], reports='cluster-kill.txt'),
     JavaTests(
@@ -43,10 +43,10 @@ TOOLS: list[Tool] = [
         arguments=[Parameter('KILLS', 'kills', 1_000)], variables=[NEW_SEED], reports='cluster-administration-kill.txt'),
     Script(
         'scripts/bad_week.py', 'Five nodes through a series of failures (needs root)',
-        Smallest('network-trials', '2 split', minutes=5, needs=[NODE, LIBRARIES, NAMESPACES])),
+        CoveredBy('suite-network')),
     Script(
         'scripts/regions_trial.py', 'Nodes in three zones with delay, jitter and packet loss (needs root)',
-        Smallest('network-trials', '0.5', minutes=3, needs=[NODE, LIBRARIES, NAMESPACES]), has_help=True),
+        Smallest('node-trials', '0.5', minutes=3, needs=[NODE, LIBRARIES, NAMESPACES]), has_help=True),
     Script(
         'scripts/deploy-trial', 'Deployments, node restarts and call policies under constant load',
         Smallest('node-trials', 'restart', minutes=2, needs=[NODE, NPM, PYTHON_CLIENT]), needs_jdk=True),
@@ -62,7 +62,7 @@ TOOLS: list[Tool] = [
         Smallest('cluster-benchmarks', '3', minutes=3, needs=[NODE, LIBRARIES, NAMESPACES])),
     JavaTests(
         'cluster-routes', 'Propagation time and memory of routes in a cluster',
-        Smallest('java-trials', '4000', minutes=3),
+        CoveredBy('volumes'),
         module='distribution', tests='ClusterRoutesIT',
         arguments=[Parameter('ROUTES', 'routes', 100_000)], reports='cluster-routes-*.txt'),
     Script(

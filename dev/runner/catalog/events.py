@@ -1,20 +1,20 @@
 """Durable events, tasks, live state and presence."""
 
 from runner.java_tests import FIRST_SEED, OPTIMIZING_JIT, JavaTests, Parameter
-from runner.long.needs import GENERATOR, LIBRARIES, LOOP_DEVICES, NAMESPACES, NATS, NODE, NPM, PYTHON_CLIENT, program
-from runner.long.step import Smallest
+from runner.long.needs import GENERATOR, LIBRARIES, NATS, NODE, NPM, PYTHON_CLIENT, program
+from runner.long.step import CoveredBy, Smallest
 from runner.script import Script
 from runner.tool import Tool
 
 TOOLS: list[Tool] = [
     JavaTests(
         'simulate-log', 'The replicated log with failing processes, links and disks',
-        Smallest('simulations', '2', minutes=2),
+        CoveredBy('sweeps'),
         module='platform/kit', tests='LogSimulationTest',
         arguments=[Parameter('SEEDS', 'seeds', 10_000), FIRST_SEED], properties=OPTIMIZING_JIT),
     JavaTests(
         'simulate-administration', 'Random administration of whole nodes in virtual time',
-        Smallest('simulations', '1', minutes=3),
+        CoveredBy('sweeps'),
         module='distribution', tests='AdministrationUnderLoadTest#noAcknowledgedEventIsLostSilently',
         arguments=[Parameter('SEEDS', 'seeds', 10_000), FIRST_SEED], properties=OPTIMIZING_JIT,
         details='It prints each failing seed. To replay one with its log: dev/run simulate-administration 1 SEED'),
@@ -23,7 +23,7 @@ TOOLS: list[Tool] = [
         Smallest('node-trials', '1 --nodes 1', minutes=6, needs=[NODE, LIBRARIES]), has_help=True),
     Script(
         'scripts/durability', 'Durable events under kills, partitions and disk faults (needs root)',
-        Smallest('network-trials', '1 --faults kill', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES, LOOP_DEVICES]), has_help=True),
+        CoveredBy('suite-faults'), has_help=True),
     Script(
         'bench/durable.py', 'Throughput and CPU time of durable events, compared with JetStream',
         Smallest('cluster-benchmarks', '1 1 --warm-up 0', minutes=2, needs=[NODE, LIBRARIES, NATS])),
@@ -38,7 +38,7 @@ TOOLS: list[Tool] = [
         Smallest('cluster-benchmarks', '1000 10 1', minutes=1, needs=[NODE]), needs_jdk=True),
     JavaTests(
         'simulate-tasks', 'Tasks with crashes, partitions, restarts, lost workers and cancellations',
-        Smallest('simulations', '2', minutes=2),
+        CoveredBy('sweeps'),
         module='features/tasks', tests='TaskSimulationTest',
         arguments=[Parameter('SEEDS', 'seeds', 5_000), FIRST_SEED], properties=OPTIMIZING_JIT),
     Script(
@@ -47,7 +47,7 @@ TOOLS: list[Tool] = [
         needs_jdk=True),
     JavaTests(
         'simulate-live-state', 'Live maps with partitions, restarts, expiry and permission changes',
-        Smallest('simulations', '2', minutes=1),
+        CoveredBy('sweeps'),
         module='router-core', tests='LiveStateSimulationTest',
         arguments=[Parameter('SEEDS', 'seeds', 5_000)], properties=OPTIMIZING_JIT,
         details="After random writes and failures, every watcher's map must equal the retained events."),
@@ -56,7 +56,7 @@ TOOLS: list[Tool] = [
         Smallest('feature-benchmarks', '10', minutes=1, variables='VALUES=1000 DELIVERIES=20000', needs=[NODE, LIBRARIES])),
     JavaTests(
         'simulate-presence', 'Presence in clusters with kills, partitions and resumption',
-        Smallest('simulations', '2', minutes=2),
+        CoveredBy('sweeps'),
         module='features/presence', tests='PresenceSimulationTest',
         arguments=[Parameter('SEEDS', 'seeds', 10_000), FIRST_SEED], properties=OPTIMIZING_JIT),
     Script(

@@ -1,23 +1,23 @@
 """MQTT, HTTP, agents and bridges."""
 
 from runner.java_tests import FIRST_SEED, NEW_SEED, OPTIMIZING_JIT, JavaTests, Parameter
-from runner.long.needs import KAFKA, LIBRARIES, MOSQUITTO, NAMESPACES, NODE, NODEJS_24, NPM, RABBITMQ, program
-from runner.long.step import Smallest
+from runner.long.needs import KAFKA, LIBRARIES, MOSQUITTO, NODE, NODEJS_24, NPM, RABBITMQ, program
+from runner.long.step import CoveredBy, Smallest
 from runner.script import Script
 from runner.tool import Tool
 
 TOOLS: list[Tool] = [
     JavaTests(
         'simulate-mqtt', 'MQTT sessions on several nodes with failing processes, links and disks',
-        Smallest('simulations', '2', minutes=2),
+        CoveredBy('sweeps'),
         module='features/mqtt', tests='SessionSimulationTest,ClaimSimulationTest',
         arguments=[Parameter('SEEDS', 'seeds', 10_000), FIRST_SEED], properties=OPTIMIZING_JIT),
     Script(
         'scripts/mqtt-differential', 'The same seeded MQTT packet sequences against Starling and Mosquitto',
-        Smallest('protocol-trials', '2', minutes=1, needs=[NODE, LIBRARIES, MOSQUITTO]), has_help=True),
+        CoveredBy('suite-mqtt'), has_help=True),
     Script(
         'scripts/mqtt-fleet', 'Persistent MQTT sessions under kills, partitions and wiped disks (needs root)',
-        Smallest('network-trials', '1', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES]), has_help=True),
+        CoveredBy('suite-mqtt'), has_help=True),
     Script(
         'bench/mqtt.py', 'CPU time per MQTT message, compared with Mosquitto, and heap per connection',
         Smallest('feature-benchmarks', '1', minutes=2, needs=[NODE, LIBRARIES, MOSQUITTO]), needs_jdk=True),
@@ -26,7 +26,7 @@ TOOLS: list[Tool] = [
         Smallest('feature-benchmarks', '100', minutes=1, needs=[NODE, LIBRARIES]), needs_jdk=True),
     JavaTests(
         'fuzz-gateway', 'Fuzzing of the HTTP API gateway',
-        Smallest('java-tools', '1', minutes=2),
+        Smallest('java-trials', '1', minutes=2),
         module='http-gateway', tests='ExpressionFuzzTest,SpecificationFuzzTest,ApiRequestFuzzTest',
         arguments=[Parameter('SECONDS', 'seconds', 60)], variables=[NEW_SEED], properties=OPTIMIZING_JIT,
         details="""
@@ -46,7 +46,7 @@ TOOLS: list[Tool] = [
         Smallest('feature-benchmarks', '5 5 1', minutes=1, needs=[NODE]), needs_jdk=True),
     Script(
         'scripts/edge_trial.py', 'Bridges between clusters over an unreliable network (needs root)',
-        Smallest('network-trials', 'cut 3', minutes=2, needs=[NODE, LIBRARIES, NAMESPACES])),
+        CoveredBy('suite-network')),
     Script(
         'scripts/kafka-trial', 'The Kafka bridge under load, outages and takeovers',
         Smallest('protocol-trials', 'load 10000', minutes=4, needs=[NODE, KAFKA]), needs_jdk=True),

@@ -1,23 +1,23 @@
 """Checks and releases."""
 
-from runner.long.needs import LAST_RELEASE, LIBRARIES, LINTERS, NODE, NPM, PYTHON_CLIENT, RELEASE, RELEASED_TREE, SUPERUSER, TREE, program
-from runner.long.step import Smallest
+from runner.long.needs import LAST_RELEASE, LIBRARIES, NODE, NPM, PYTHON_CLIENT, RELEASE, RELEASED_TREE, SUPERUSER, TREE, program
+from runner.long.step import IN_FULL_TIER, CoveredBy, Smallest
 from runner.script import Script
 from runner.tool import Tool
 
 TOOLS: list[Tool] = [
     Script(
         'scripts/lint', 'Lints the shell, Python and JavaScript sources',
-        Smallest('maintenance', '', minutes=4, needs=[LINTERS])),
+        IN_FULL_TIER),
     Script(
         'scripts/lint-packaged', 'Compiles the Java trials, and checks the wording of manual and help',
-        Smallest('maintenance', '', minutes=2, needs=[NODE, LINTERS])),
+        IN_FULL_TIER),
     Script(
         'scripts/stalls.py', 'Any test or trial, while random Java threads stall',
-        Smallest('java-tools', '--longest 0.05 dev/run rbac-cases 10', minutes=2), has_help=True),
+        Smallest('java-trials', '--longest 0.05 dev/run rbac-cases 10', minutes=2), has_help=True),
     Script(
         'scripts/site', 'Builds the documentation site, and checks its links',
-        Smallest('maintenance', '{work}/site', minutes=4, needs=[NPM])),
+        CoveredBy('release')),
     Script(
         'scripts/fresh_machine.py', 'Follows the README on a minimal Debian system (needs root)',
         Smallest('maintenance', 'quick-start', minutes=16, needs=[SUPERUSER, program('debootstrap')]), has_help=True),

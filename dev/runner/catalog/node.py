@@ -1,8 +1,8 @@
 """A node's startup, memory and limits."""
 
 from runner.java_tests import NEW_SEED, JavaTests, Parameter
-from runner.long.needs import GENERATOR, LIBRARIES, NATS, NODE, TREE
-from runner.long.step import Smallest
+from runner.long.needs import GENERATOR, LIBRARIES, NODE, TREE
+from runner.long.step import CoveredBy, Smallest
 from runner.script import Script
 from runner.tool import Tool
 
@@ -19,14 +19,13 @@ TOOLS: list[Tool] = [
                  variables='REPETITIONS=1 DURATION=1 CASES=rpc-8x8 VARIANTS="as packaged;Serial"', needs=[NODE, GENERATOR])),
     Script(
         'bench/sessions.sh', 'Cost of opening and holding sessions',
-        Smallest('routing-benchmarks', '{work}/results.jsonl', minutes=2,
-                 variables='REPETITIONS=1 SESSIONS=500 TRANSPORTS=ws', needs=[NODE, GENERATOR, NATS]), needs_jdk=True),
+        CoveredBy('headline'), needs_jdk=True),
     Script(
         'bench/bursts.py', "A quiet client's longest wait during bursts of subscriptions and meta API calls",
         Smallest('routing-benchmarks', '--rounds 1 --warm-up 0', minutes=0.5, needs=[NODE, LIBRARIES]), has_help=True),
     JavaTests(
         'quiet-client', "A quiet client's longest wait under each mandatory heap load",
-        Smallest('java-trials', '"options .*"', minutes=1),
+        CoveredBy('volumes'),
         module='dev/contract', tests='QuietClientIT',
         arguments=[Parameter('REGEX', 'loads', '.*')],
         details="REGEX selects loads, such as 'task .*'. -Dstarling.home=TREE measures another packaged node."),
@@ -57,7 +56,7 @@ TOOLS: list[Tool] = [
             -Dheap=128m, -Dnodes=3 and -Drepetitions=N change the size. -Dstarling.home=TREE tests another packaged node."""),
     Script(
         'scripts/fuzz', 'Fuzzing of serializers, framings, sessions and cluster messages',
-        Smallest('java-tools', '1', minutes=4), needs_jdk=True),
+        Smallest('java-trials', '1', minutes=4), needs_jdk=True),
     Script(
         'bench/console.py', "Cost of the console's overview and long lists",
         Smallest('feature-benchmarks', 'lists 1000 10', minutes=1, needs=[NODE, LIBRARIES])),

@@ -2,14 +2,14 @@
 
 from runner.java_tests import OPTIMIZING_JIT, JavaTests, Parameter
 from runner.long.needs import GENERATOR, LIBRARIES, NATS, NODE, TREE
-from runner.long.step import Smallest
+from runner.long.step import CoveredBy, Smallest
 from runner.script import Script
 from runner.tool import Tool
 
 TOOLS: list[Tool] = [
     JavaTests(
         'simulate-core', 'The router core against a reference model',
-        Smallest('simulations', '2', minutes=2),
+        CoveredBy('sweeps'),
         module='router-core', tests='CoreSimulationTest,ModelSimulationTest,RightsSimulationTest,QuotaSimulationTest',
         arguments=[Parameter('SEEDS', 'seeds', 10_000)], properties=OPTIMIZING_JIT,
         details="""
@@ -19,7 +19,7 @@ TOOLS: list[Tool] = [
             A failure prints its seed. To replay it: ./mvnw -q -pl router-core -am test -Dtest=CLASS -Dseed=SEED"""),
     JavaTests(
         'rbac-cases', 'Permission decisions against a reference evaluator',
-        Smallest('java-tools', '10', minutes=1),
+        CoveredBy('sweeps'),
         module='security', tests='PolicyPropertyTest',
         arguments=[Parameter('SEEDS', 'seeds', 10_000)], properties=OPTIMIZING_JIT,
         details="""
@@ -27,15 +27,14 @@ TOOLS: list[Tool] = [
             A failure prints its seed. To replay it: ./mvnw -q -pl security -am test -Dtest=PolicyPropertyTest -Dseed=SEED"""),
     Script(
         'scripts/jcstress', 'Concurrency tests of the code that event loops share',
-        Smallest('java-tools', 'quick -t MailboxStress.PostAndDrain', minutes=3)),
+        Smallest('java-trials', 'quick -t MailboxStress.PostAndDrain', minutes=3)),
     Script(
         'bench/headline.py', "The README's figures: CPU time compared with NATS, and memory per idle client",
         Smallest('routing-benchmarks', '', minutes=3, variables='REPETITIONS=1 DURATION=1 WARMUP=1 SESSIONS=500', needs=[NODE, GENERATOR, NATS]),
         needs_jdk=True),
     Script(
         'bench/compare.sh', 'CPU time per routed message, compared with NATS',
-        Smallest('routing-benchmarks', '{work}/results.jsonl', minutes=2,
-                 variables='REPETITIONS=1 DURATION=1 WARMUP=1 CASES=rpc-w64 TRANSPORTS=ws:json', needs=[NODE, GENERATOR, NATS])),
+        CoveredBy('headline')),
     Script(
         'bench/drift.sh', 'CPU time per routed message, compared with an earlier version',
         Smallest('routing-benchmarks', f'{TREE}', minutes=2, variables='ROUNDS=1 DURATION=1 WARMUP=1', needs=[NODE, GENERATOR])),

@@ -2,14 +2,14 @@
 
 from runner.java_tests import FIRST_SEED, NEW_SEED, OPTIMIZING_JIT, JavaTests, Parameter
 from runner.long.needs import KAFKA, LIBRARIES, NODE, program
-from runner.long.step import Smallest
+from runner.long.step import CoveredBy, Smallest
 from runner.script import Script
 from runner.tool import Tool
 
 TOOLS: list[Tool] = [
     JavaTests(
         'power-cuts', 'The store and durable events on disks that lose power',
-        Smallest('java-tools', '2', minutes=2),
+        CoveredBy('sweeps'),
         module='platform/kit', tests='PowerCut*Test',
         arguments=[Parameter('SEEDS', 'seeds', 100_000)], properties=OPTIMIZING_JIT,
         subsets={'events': 'PowerCutLogTest', 'store': 'PowerCutTest', 'both': 'PowerCut*Test'},
@@ -18,7 +18,7 @@ TOOLS: list[Tool] = [
             A failure prints its seed. To replay it: ./mvnw -q -pl platform/kit -am test -Dtest=CLASS -Dseed=SEED"""),
     JavaTests(
         'kill-store', 'A store that is killed while it writes',
-        Smallest('java-trials', '5', minutes=1),
+        CoveredBy('volumes'),
         module='base/store', tests='KillTest',
         arguments=[Parameter('KILLS', 'kills', 200)]),
     JavaTests(
@@ -28,14 +28,14 @@ TOOLS: list[Tool] = [
         arguments=[Parameter('KILLS', 'kills', 200)], variables=[NEW_SEED], reports='kill.txt'),
     JavaTests(
         'simulate-replacement', 'Replacement of nodes and disks in virtual time',
-        Smallest('simulations', '1', minutes=3),
+        CoveredBy('sweeps'),
         module='distribution', tests='ReplacementTest#automation*',
         arguments=[Parameter('SEEDS', 'seeds', 2_000), FIRST_SEED], properties=OPTIMIZING_JIT,
         seeds_per_jvm=100,  # Each seed leaves about 10 MB in the JVM.
         details='It prints each failing seed. To replay one with its log: dev/run simulate-replacement 1 SEED'),
     JavaTests(
         'simulate-incidents', 'Sequences of faults and operator actions in virtual time',
-        Smallest('simulations', '1', minutes=3),
+        CoveredBy('sweeps'),
         module='distribution', tests='IncidentTest#anySequence*',
         arguments=[Parameter('SEEDS', 'seeds', 200), FIRST_SEED], properties=OPTIMIZING_JIT,
         seeds_per_jvm=50,
@@ -51,5 +51,5 @@ TOOLS: list[Tool] = [
         Smallest('node-trials', '256', minutes=1, needs=[NODE, LIBRARIES])),
     Script(
         'bench/store.sh', 'Open time and commit rate of the store',
-        Smallest('java-tools', '{work}/store 1000 256 1', minutes=2)),
+        Smallest('java-trials', '{work}/store 1000 256 1', minutes=2)),
 ]

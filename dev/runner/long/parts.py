@@ -1,10 +1,10 @@
-"""The parts of the long tier. Each tool of the catalog names its own part."""
+"""The parts of the long tier. Each tool of the catalog names its own part, or the step that covers it."""
 
 from collections.abc import Iterable
 
 from runner.catalog import TOOLS
 from runner.long.needs import LAST_RELEASE, NODE, RELEASE
-from runner.long.step import Step
+from runner.long.step import Smallest, Step
 
 # Both tables map a part to suites of dev/e2e/run.sh, with their expected minutes.
 SUITES = {
@@ -51,7 +51,8 @@ def _parts() -> dict[str, list[Step]]:
         parts[part] = [
             Step(f'released-{suite}', f'dev/run compatibility {LAST_RELEASE} {suite}', minutes, [NODE, RELEASE]) for suite, minutes in suites.items()]
     for tool in TOOLS.values():
-        parts.setdefault(tool.smallest.part, []).append(tool.smallest.step(tool.name))
+        if isinstance(tool.smallest, Smallest):
+            parts.setdefault(tool.smallest.part, []).append(tool.smallest.step(tool.name))
     for part, tag in JAVA_TAGS.items():
         parts[part] = [Step(part, f'./mvnw -B -Plong verify -Dmaven.test.failure.ignore -Dgroups={tag} && {CHECK_REPORTS}', 25)]
     return {part: with_providers(steps) for part, steps in parts.items()}

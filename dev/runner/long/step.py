@@ -41,3 +41,14 @@ class Smallest:
 
     def step(self, tool: str) -> Step:
         return Step(tool, f'{self.variables} dev/run {tool} {self.arguments}'.strip(), self.minutes, self.needs)
+
+
+@dataclasses.dataclass(frozen=True)
+class CoveredBy:
+    """Replaces `Smallest` for a tool that needs no step, because other tests already run its code at a small size."""
+
+    step: str | None
+    """The step with these tests, or None if they are in the full tier."""
+
+
+IN_FULL_TIER = CoveredBy(None)
