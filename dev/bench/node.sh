@@ -4,7 +4,6 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 generator=$here/dev/bench/load.sh
 "$generator" help > /dev/null # Fails before a node starts if the generator is not built.
 node=${STARLING_HOME:-$here/distribution/target/starling}
-java=$node/runtime/bin/java
 nats_server=${NATS_SERVER:-nats-server}
 work=$(mktemp -d)
 pids=()
@@ -28,7 +27,7 @@ await() { # waits until a command succeeds, 20 s at most
   done
 }
 
-start_node() { # start_node OPTIONS...: sets starling_pid, rs, ws and admin
+start_node() { # start_node OPTIONS...: sets starling_pid, rs and ws
   # Compiler threads that stay alive can be measured apart.
   STARLING_JAVA_OPTS="-XX:-UseDynamicNumberOfCompilerThreads ${STARLING_JAVA_OPTS:-${STARLING_E2E_NODE_OPTS:-}}" \
     launch_node "$node" "$work/node${#pids[@]}" --set limits.pending-calls=10000 "$@"
@@ -36,7 +35,6 @@ start_node() { # start_node OPTIONS...: sets starling_pid, rs, ws and admin
   starling_pid=$node_pid
   rs=rs://$(address_of raw-tcp)
   ws=ws://$(address_of http)/ws
-  admin=http://$(address_of admin-http)
 }
 
 has_nats() { # prints its version, or that it is missing
@@ -61,8 +59,4 @@ listens() { (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
 
 load() { # load SCENARIO OPTIONS...: one run of the generator; its line of JSON on standard output
   timeout 90 "$generator" "$@"
-}
-
-metric() { # metric NAME: the sum of a counter over its labels
-  curl -s "$admin/metrics" | awk -v name="$1" 'index($1, name) == 1 { sum += $2 } END { printf "%.0f\n", sum }'
 }

@@ -43,23 +43,11 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-cluster</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
       <artifactId>starling-kit</artifactId>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-events</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
       <artifactId>starling-telemetry</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-client</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -80,14 +68,6 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-base</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -113,6 +93,16 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.starling</groupId>
+      <artifactId>starling-events</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>

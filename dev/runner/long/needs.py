@@ -38,7 +38,6 @@ KAFKA = _file('kafka-bridge/target/broker.classpath', BUILD)
 
 SUPERUSER = Prerequisite('root', lambda: os.geteuid() == 0)
 NAMESPACES = Prerequisite('root, network namespaces and iptables', lambda: _succeeds('unshare', '--net', 'iptables', '--version'))
-LOOP_DEVICES = Prerequisite('loop devices', lambda: os.access('/dev/loop-control', os.W_OK))
 CPU_LIMITS = Prerequisite(
     'writable control groups', lambda: any(os.access(f'/sys/fs/cgroup/{file}', os.W_OK) for file in ('cgroup.procs', 'cpu/cgroup.procs')))
 

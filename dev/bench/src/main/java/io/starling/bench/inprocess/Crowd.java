@@ -11,7 +11,6 @@ import io.starling.wamp.message.SubscribeOptions;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Many sessions with one object at their other end, so that what the heap holds for them is the
@@ -79,12 +78,12 @@ final class Crowd implements MemoryChannel.Client {
     return channel;
   }
 
-  /** Subscribes members, each to its topic or all to one. */
-  void subscribe(int from, int to, @Nullable Uri common) {
+  /** Subscribes members, each to its topic. */
+  void subscribe(int from, int to) {
     long before = node.count(Counter.MESSAGES_SENT);
     for (int i = from; i < to; i++) {
       MemoryChannel channel = channels.get(i);
-      ByteBuf frame = subscription(common == null ? topic(i) : common);
+      ByteBuf frame = subscription(topic(i));
       channel.eventLoop().execute(() -> channel.arrive(frame));
       if (i % BURST == 0) {
         awaitSent(before + i - from);

@@ -20,16 +20,11 @@ final class Gauge {
   /**
    * What happened in a span.
    *
-   * @param seconds its length
    * @param messages the messages routed: invocations, results and events
    * @param cpuNanos the processor time of the event loops
    * @param bytes what the event loops allocated
    */
-  record Span(double seconds, long messages, long cpuNanos, long bytes) {
-
-    double perSecond() {
-      return messages / seconds;
-    }
+  record Span(long messages, long cpuNanos, long bytes) {
 
     double cpuMicros() {
       return cpuNanos / 1e3 / messages;
@@ -61,7 +56,6 @@ final class Gauge {
     work.run();
     Span after = now();
     return new Span(
-        after.seconds - before.seconds,
         after.messages - before.messages,
         after.cpuNanos - before.cpuNanos,
         after.bytes - before.bytes);
@@ -81,6 +75,6 @@ final class Gauge {
       cpu += THREADS.getThreadCpuTime(thread);
       bytes += THREADS.getThreadAllocatedBytes(thread);
     }
-    return new Span(System.nanoTime() / 1e9, messages, cpu, bytes);
+    return new Span(messages, cpu, bytes);
   }
 }

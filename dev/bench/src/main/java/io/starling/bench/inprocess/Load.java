@@ -7,12 +7,8 @@ import io.starling.wamp.message.Call;
 import io.starling.wamp.message.CallOptions;
 import io.starling.wamp.message.MessageType;
 import io.starling.wamp.message.Payload;
-import io.starling.wamp.message.Publish;
-import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.Register;
 import io.starling.wamp.message.RegisterOptions;
-import io.starling.wamp.message.Subscribe;
-import io.starling.wamp.message.SubscribeOptions;
 import io.starling.wamp.message.Yield;
 import io.starling.wamp.message.YieldOptions;
 import io.starling.wamp.uri.Uri;
@@ -23,7 +19,6 @@ final class Load {
 
   private static final int RESULT = MessageType.RESULT.code();
   private static final int INVOCATION = MessageType.INVOCATION.code();
-  private static final int EVENT = MessageType.EVENT.code();
 
   private Load() {}
 
@@ -149,58 +144,6 @@ final class Load {
       if (out != null) {
         channel.arrive(out);
       }
-    }
-  }
-
-  /** Publishes to a topic; goes on when a subscriber tells it that events have come. */
-  static final class Publisher extends Source {
-
-    Publisher(MemoryNode node, Payload payload, Uri... topics) {
-      super(node, publications(payload, topics));
-    }
-
-    private static ByteBuf[] publications(Payload payload, Uri... topics) {
-      ByteBuf[] publications = new ByteBuf[topics.length];
-      for (int i = 0; i < publications.length; i++) {
-        publications[i] =
-            Frames.of(new Publish(Frames.WIDEST, PublishOptions.DEFAULT, topics[i], payload));
-      }
-      return publications;
-    }
-  }
-
-  /** Counts events, and gives them to a publisher as its credit when it has one. */
-  static final class Subscriber extends Peer {
-
-    private final @Nullable Publisher publisher;
-    private int events;
-
-    Subscriber(MemoryNode node, Uri topic, @Nullable Publisher publisher) {
-      super(node);
-      this.publisher = publisher;
-      ask(new Subscribe(1, SubscribeOptions.DEFAULT, topic));
-      channel.eventLoop().execute(this::listen);
-    }
-
-    @Override
-    public void message(int type, ByteBuf octets, int at, int end) {
-      if (type == EVENT) {
-        events++;
-      }
-    }
-
-    @Override
-    void received() {
-      Publisher waiting = publisher;
-      if (waiting != null) {
-        int seen = events;
-        if (waiting.channel.eventLoop().inEventLoop()) {
-          waiting.credit(seen);
-        } else {
-          waiting.channel.eventLoop().execute(() -> waiting.credit(seen));
-        }
-      }
-      events = 0;
     }
   }
 }

@@ -74,7 +74,7 @@ public final class Million {
     }
     long idle = liveHeap();
     Report.line("live heap per session: %,d B", (idle - empty) / sessions);
-    crowd.subscribe(0, sessions, null);
+    crowd.subscribe(0, sessions);
     Report.line(
         "live heap per session that subscribes to a topic of its own: %,d B",
         (liveHeap() - empty) / sessions);

@@ -20,7 +20,7 @@ abstract class FramedClient extends Client implements Framing.Receiver {
   }
 
   /** Called when the transport's handshake is complete. */
-  void opened() {}
+  abstract void opened();
 
   @Override
   public final void channelActive(ChannelHandlerContext context) {
