@@ -22,7 +22,8 @@ public final class Counters {
 
   /** Adds one; on the loop's thread. */
   public void add(Counter counter) {
-    add(counter, 1);
+    int i = counter.ordinal();
+    ELEMENT.setOpaque(counts, i, counts[i] + 1);
   }
 
   /** Adds a number; on the loop's thread. */
