@@ -126,6 +126,11 @@ public final class RouterLoop {
     loop.onDeferredWork(executor);
   }
 
+  /** Sets the check that throws on any thread but the loop's. Only assertions run it. */
+  public void setThreadCheck(Runnable check) {
+    loop.setThreadCheck(check);
+  }
+
   /** Wakes the loops that have got mail in this round. */
   public void endRound() {
     loop.wakeOthers();

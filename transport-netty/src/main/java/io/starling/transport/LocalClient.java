@@ -163,6 +163,7 @@ public final class LocalClient {
    *     JSON cannot express, or lists nested too deeply; nothing is sent
    */
   public void send(Message message) {
+    assert loop.checkThread();
     if (closed) {
       return;
     }

@@ -33,7 +33,8 @@ import org.slf4j.LoggerFactory;
 /**
  * What every handler on one event loop shares: the time, the outputs, the timers, the mailbox.
  *
- * <p>Threads: confined to the loop's thread, but for {@link #post}.
+ * <p>Threads: confined to the loop's thread, which {@link #checkThread} asserts. Other threads use
+ * {@link #postFromOutside}.
  */
 public final class Loop {
 
@@ -57,6 +58,7 @@ public final class Loop {
   private @Nullable PayloadReader payloads;
   private final List<Mailbox<Mail>> unnoticed = new ArrayList<>();
   private volatile Runnable wakeup = () -> {};
+  private volatile Runnable threadCheck = () -> {};
   private Runnable roundEnd = this::wakeOthers;
   private Consumer<Mail> deferred = mail -> post(this, mail, 0);
   private RoutingShare memory = new RoutingShare(new RoutingMemory(Long.MAX_VALUE / 4, 1));
@@ -94,12 +96,29 @@ public final class Loop {
     this.secureRandom = secureRandom;
     this.random = random;
     this.now = now;
-    this.outputs = new Outputs(counters, limits.outboundHard());
-    this.timers = new TimerWheel(TICK_NANOS);
+    this.outputs = new Outputs(counters, limits.outboundHard(), this::checkThread);
+    this.timers = new TimerWheel(TICK_NANOS, this::checkThread);
     this.traffic = new RecentTraffic(now);
     this.mailbox = new Mailbox<>(limits.mailboxBytes(), () -> wakeup.run());
     this.keptArguments = new ByteBudget(limits.mailboxBytes());
     this.losses = new Losses(timers);
+  }
+
+  /** Sets the check that throws on any thread but the loop's. By default, every thread passes. */
+  public void setThreadCheck(Runnable check) {
+    threadCheck = check;
+  }
+
+  /**
+   * Throws on any thread but the loop's. Call it in an {@code assert}, which the JIT removes in
+   * production. The statement's 20 or more bytes still count towards the inlining limit of 35, so
+   * keep it out of accessors on the message path.
+   *
+   * @return always true
+   */
+  public boolean checkThread() {
+    threadCheck.run();
+    return true;
   }
 
   /** Returns the number of this loop, from 0. */
@@ -269,6 +288,7 @@ public final class Loop {
 
   /** Tells of a message that does not reach whom it is for, which is remembered. */
   public void lost(Passage passage) {
+    assert checkThread();
     counters().add(passage.fate());
     losses.add(passage, now, unixMillis());
     tell(passage);
@@ -307,6 +327,7 @@ public final class Loop {
 
   /** Sets the time of the input that is handled next. */
   public void setNow(long now) {
+    assert checkThread();
     this.now = now;
   }
 
@@ -360,6 +381,7 @@ public final class Loop {
    *     messages of the same read and not counted, or it would be counted for each of them
    */
   public void post(Loop receiver, Mail mail, long bytes) {
+    assert checkThread();
     if (receiver.mailbox.postUnnoticed(mail, bytes)) {
       unnoticed.add(receiver.mailbox);
       if (unnoticed.size() == 1) {
@@ -401,6 +423,7 @@ public final class Loop {
    * mail. Long work is split into such steps, so that it does not delay other sessions.
    */
   public void defer(Mail mail) {
+    assert checkThread();
     deferred.accept(mail);
   }
 

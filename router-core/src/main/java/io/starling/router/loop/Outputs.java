@@ -14,6 +14,7 @@ import io.starling.wamp.message.Message;
 import io.starling.wamp.message.Result;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ public final class Outputs {
 
   private final Counters counters;
   private final long outboundHard;
+  private final BooleanSupplier threadCheck;
   private final SharedFrames frames = new SharedFrames();
   private final AutobahnDialect autobahn = new AutobahnDialect();
 
@@ -42,9 +44,10 @@ public final class Outputs {
 
   private int size;
 
-  Outputs(Counters counters, long outboundHard) {
+  Outputs(Counters counters, long outboundHard, BooleanSupplier threadCheck) {
     this.counters = counters;
     this.outboundHard = outboundHard;
+    this.threadCheck = threadCheck;
   }
 
   /** Appends a message to a peer. */
@@ -78,6 +81,7 @@ public final class Outputs {
   }
 
   private void append(Object receiver, Object action) {
+    assert threadCheck.getAsBoolean();
     if (size == queue.length) {
       queue = Arrays.copyOf(queue, 2 * size);
     }

@@ -1,5 +1,6 @@
 package io.starling.router.loop;
 
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ public final class TimerWheel {
   private static final long BEGIN_BEFORE_NANOS = 1L << 61;
 
   private final long tickNanos;
+  private final BooleanSupplier threadCheck;
   private final @Nullable Timer[] heads = new Timer[FIRING + 1];
   private final long[] occupied = new long[LEVELS];
   private boolean begun;
@@ -69,10 +71,15 @@ public final class TimerWheel {
    * @param tickNanos the length of a tick in nanoseconds, at least 1000
    */
   public TimerWheel(long tickNanos) {
+    this(tickNanos, () -> true);
+  }
+
+  TimerWheel(long tickNanos, BooleanSupplier threadCheck) {
     if (tickNanos < TICK_NANOS_MIN) {
       throw new IllegalArgumentException("tick " + tickNanos + " ns is below 1000 ns");
     }
     this.tickNanos = tickNanos;
+    this.threadCheck = threadCheck;
   }
 
   /**
@@ -111,6 +118,7 @@ public final class TimerWheel {
 
   /** Takes a timer out of the wheel; nothing happens when it is not scheduled. */
   public void cancel(Timer timer) {
+    assert threadCheck.getAsBoolean();
     if (timer.isScheduled()) {
       unlink(timer);
       size--;
@@ -123,6 +131,7 @@ public final class TimerWheel {
    * When a timer throws, the others fire at the next call.
    */
   public void advance(long nowNanos) {
+    assert threadCheck.getAsBoolean();
     if (!begun) {
       begin(nowNanos);
     }

@@ -127,6 +127,7 @@ public final class SessionHandle {
    * @return the refusal, or null
    */
   public @Nullable Error addSubscription(String name, Uri pattern, MatchPolicy match) {
+    assert loop().checkThread();
     LimitExceeded limit = session.isOpen() ? session.subscriber().addExternal() : null;
     if (limit == null && rules().hasAuthorizer(session)) {
       session.access().external.put(name, AccessRequest.of(Action.SUBSCRIBE, pattern, match));
@@ -136,6 +137,7 @@ public final class SessionHandle {
 
   /** Reverts {@link #addSubscription}. */
   public void removeSubscription(String name) {
+    assert loop().checkThread();
     session.access().external.remove(name);
     session.subscriber().removeExternal();
   }
@@ -183,6 +185,7 @@ public final class SessionHandle {
    * @return false if there is not enough
    */
   public boolean reserve(long bytes) {
+    assert loop().checkThread();
     boolean isTaken = session.isOpen() && session.keep(bytes);
     session.adapterBytes += isTaken ? bytes : 0;
     return isTaken;
@@ -190,6 +193,7 @@ public final class SessionHandle {
 
   /** Returns reserved memory. The end of the session returns all of it. */
   public void release(long bytes) {
+    assert loop().checkThread();
     long returned = Math.min(bytes, session.adapterBytes);
     session.adapterBytes -= returned;
     session.letGo(returned);
@@ -203,6 +207,7 @@ public final class SessionHandle {
    * @return the error for which it is refused, or null
    */
   public @Nullable Uri addTestament(Publish testament) {
+    assert loop().checkThread();
     Uri topic = testament.topic();
     if (!rules().isOpenToClients(topic, MatchPolicy.EXACT)) {
       return WampUris.INVALID_URI;
@@ -221,6 +226,7 @@ public final class SessionHandle {
 
   /** Discards the testaments that {@link #addTestament} added. */
   public void discardTestaments() {
+    assert loop().checkThread();
     if (session.testaments().flush(Testaments.Scope.DESTROYED) > 0) {
       session.testamentsChanged();
     }
@@ -231,6 +237,7 @@ public final class SessionHandle {
    * not be called while the router is running.
    */
   public void withdraw() {
+    assert loop().checkThread();
     session.withdraw();
     loop().drainOutputs();
   }
@@ -242,6 +249,7 @@ public final class SessionHandle {
    * @param patience how long one slow subscriber can delay the batch
    */
   public void beginBatch(Duration patience) {
+    assert loop().checkThread();
     session.batch =
         new IngressBatch(new IngressWait(session.loop().drawPublicationId(), patience.toMillis()));
   }
@@ -251,6 +259,7 @@ public final class SessionHandle {
    * Only their topics and options matter. Publish them after the result has completed.
    */
   public CompletableFuture<?> lookUpIds(List<Publish> planned) {
+    assert loop().checkThread();
     return session.realm().broker().lookUpIds(session, planned);
   }
 
@@ -261,6 +270,7 @@ public final class SessionHandle {
    *     happen at once, on any loop, and while the router handles something else
    */
   public void endBatch(Runnable then) {
+    assert loop().checkThread();
     IngressBatch batch = session.batch;
     if (batch == null) {
       throw new IllegalStateException("no batch has begun");

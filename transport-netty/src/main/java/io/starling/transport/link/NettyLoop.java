@@ -132,6 +132,7 @@ public final class NettyLoop {
 
   /** Begins to serve the mailbox and the timers; from any thread, once. */
   public void start() {
+    core.setThreadCheck(this::checkThread);
     core.bind(this::wakeUp);
     core.onRoundEnd(this::askForRoundEnd);
     core.onDeferredWork(step -> deferred.add(() -> step.accept(System.nanoTime())));
@@ -271,6 +272,7 @@ public final class NettyLoop {
 
   /** Flushes a link when the present round of the event loop has read all it can. */
   public void markDirty(Flushable link) {
+    assert checkThread();
     askForRoundEnd();
     if (dirtyCount == dirty.length) {
       dirty = Arrays.copyOf(dirty, 2 * dirtyCount);
@@ -404,6 +406,14 @@ public final class NettyLoop {
   /** Returns the time when the present read began. */
   public long now() {
     return now;
+  }
+
+  /** Throws on any thread but the loop's, and otherwise returns true; for an {@code assert}. */
+  public boolean checkThread() {
+    if (!eventLoop.inEventLoop()) {
+      throw ThreadViolation.report();
+    }
+    return true;
   }
 
   /** Returns the event loop. */
