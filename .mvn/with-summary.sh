@@ -22,15 +22,33 @@ done
 [ -z "$is_quiet" ] || [ -n "$names" ] || tests=
 [ -n "$packages$tests" ] || exec "$maven" "$@"
 
+has_ended=
+# shellcheck disable=SC2317,SC2329 # The traps call it.
+stop() {
+  [ -n "$has_ended" ] || kill $! 2>/dev/null
+  wait
+  exit "$1"
+}
+
 started=$(mktemp) || exit
 trap 'rm -f "$started"' EXIT
-trap 'exit 130' INT
+trap 'stop 129' HUP
+trap 'stop 130' INT
+trap 'stop 143' TERM
 
 # With -am, most modules lack a named test. So the names are checked after the build, for all modules together.
 [ -z "$names" ] || set -- -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false "$@"
 
-"$maven" "$@"
+# A shell postpones traps during a foreground command, so Maven runs in the background. There it would
+# lose its input, and ignore INT and QUIT, as would every process that a test starts. Bash restores these
+# signals with trap, and dash needs GNU env.
+set -- "$maven" "$@"
+! env --default-signal true 2>/dev/null || set -- env --default-signal=INT,QUIT "$@"
+(true 3<&0) 2>/dev/null || exec </dev/null
+{ (trap - INT QUIT && exec "$@" <&3 3<&-) & } 3<&0
+wait $!
 status=$?
+has_ended=1
 
 [ -z "$packages" ] || [ $status -ne 0 ] || sh "$here/package-summary.sh"
 if [ -n "$tests" ]; then

@@ -2,7 +2,9 @@
 
 import pathlib
 import shutil
+import signal
 import subprocess
+import sys
 
 import pytest
 
@@ -14,6 +16,12 @@ REPORT = """<testsuite>
     <skipped/>
   </testcase>
 </testsuite>
+"""
+WAITING_MAVEN = """
+import os, signal
+signal.alarm(60)
+print(os.getpid(), input(), signal.getsignal(signal.SIGINT) is signal.SIG_IGN, flush=True)
+signal.pause()
 """
 
 
@@ -62,3 +70,16 @@ def test_a_name_that_matches_nothing_fails(build, option):
     result = build('-q', 'verify', option)
     assert result.returncode == 1
     assert 'No test has matched' in result.stderr
+
+
+@pytest.mark.parametrize('stop', [signal.SIGTERM, signal.SIGINT, signal.SIGHUP])
+def test_a_signal_stops_maven(stop: signal.Signals) -> None:
+    command = ['env', '--default-signal', 'sh', str(ROOT / '.mvn/with-summary.sh'), sys.executable, '-c', WAITING_MAVEN, 'verify']
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as wrapper:
+        assert wrapper.stdout
+        print('input', file=wrapper.stdin, flush=True)
+        maven, line, ignores_interrupts = wrapper.stdout.readline().split()
+        wrapper.send_signal(stop)
+        status = wrapper.wait(30)  # Less than Maven's own limit.
+    assert not pathlib.Path('/proc', maven).exists()
+    assert (status, line, ignores_interrupts) == (128 + stop, 'input', 'False')
