@@ -12,10 +12,9 @@ import io.starling.administration.audit.AuditWitness;
 import io.starling.administration.backup.Backups;
 import io.starling.administration.bootstrap.Bootstrap;
 import io.starling.administration.bootstrap.DeclaredRealms;
-import io.starling.kit.ClusterNodes;
 import io.starling.kit.Condition;
-import io.starling.kit.RealmStore;
 import io.starling.node.config.Configuration;
+import io.starling.node.config.LimitSettings;
 import io.starling.node.config.SecuritySettings;
 import io.starling.node.config.StorageSettings;
 import io.starling.node.host.DataDirectory;
@@ -38,9 +37,10 @@ import io.starling.security.password.Passwords;
 import io.starling.security.sealing.Resealing;
 import io.starling.security.sealing.SealingCodec;
 import io.starling.security.ticket.Tickets;
+import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
+import io.starling.security.token.TokenVerifier;
 import io.starling.store.Store;
-import io.starling.store.StoreCounter;
 import io.starling.store.StoreSettings;
 import io.starling.store.disk.OwnerOnly;
 import io.starling.wamp.message.ValuePayload;
@@ -58,6 +58,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -132,10 +133,10 @@ final class Administration implements AutoCloseable {
     this.revoked = new RevokedTokens(secrets, Clock.systemUTC());
     this.loginSecret =
         disk.isGated() ? LoginSecret.following(secrets) : LoginSecretFile.moveTo(secrets, data);
-    this.tickets = Wiring.tickets(security, directory, secrets, Clock.systemUTC());
+    this.tickets = openTickets(security, directory, secrets, Clock.systemUTC());
     revoked.follow(tickets.keys());
     tickets.follow(revoked);
-    this.uploads = new Uploads(Wiring.uploadSize(configuration.limits()));
+    this.uploads = new Uploads(uploadSize(configuration.limits()));
     this.backups =
         new Backups(
             backupFolder(configuration.store(), data),
@@ -160,7 +161,7 @@ final class Administration implements AutoCloseable {
                 this::ask,
                 configuration.node().name(),
                 configuration.limits().traces(),
-                Wiring.limits(configuration.limits()).quotas(),
+                configuration.limits().ofRouter().quotas(),
                 values.budget())
             .with(new InspectionProcedures(this::ask, configuration.node().name()).all())
             .with(tickets);
@@ -228,14 +229,6 @@ final class Administration implements AutoCloseable {
     } catch (UncheckedIOException e) {
       throw new NodeException(String.valueOf(e.getMessage()), e);
     }
-  }
-
-  void declareProvisionally() {
-    durable.declareProvisionally();
-  }
-
-  void confirmDeclarations() {
-    durable.confirmDeclarations();
   }
 
   /** Nodes of a cluster have all in common but what each notes for itself. */
@@ -397,45 +390,14 @@ final class Administration implements AutoCloseable {
     return store;
   }
 
-  /** Returns how often the node was started, this time included. */
-  long starts() {
-    return store.epoch();
+  /** Returns the stored form of the {@link #directory}. */
+  DurableDirectory durable() {
+    return durable;
   }
 
-  /** Returns a count of the store. */
-  long count(StoreCounter counter) {
-    return store.count(counter);
-  }
-
-  /** Returns whether the store takes changes: 1 or 0. */
-  int isStoreWritable() {
-    return store.failure() == null ? 1 : 0;
-  }
-
-  /** Starts checking realm settings against the members' versions. */
-  BondyRealmGuard guardRealms(ClusterNodes cluster, RealmStore realms) {
-    BondyRealmGuard guard = new BondyRealmGuard(cluster, realms, executor);
-    durable.checkDefinitions(guard::check);
-    return guard;
-  }
-
-  void alongWithNewHistories(DurableDirectory.HistoryCreation creation) {
-    durable.alongWithNewHistories(creation);
-  }
-
-  /** Returns whether the disk does not take what is written now: 1 or 0. */
-  int isDiskFull() {
-    return store.shortage() == null ? 0 : 1;
-  }
-
-  /** Returns how many changes of other nodes are in force here, and not on the disk. */
-  long unwritten() {
-    return store.unwritten();
-  }
-
-  /** Returns how many entries the store has. */
-  int storeEntries() {
-    return store.entries();
+  /** Returns threads that may wait for the store, which stays open until they end. */
+  Executor background() {
+    return executor;
   }
 
   /** Returns the node's memory for parsed requests, which also provides the memory budget. */
@@ -456,6 +418,7 @@ final class Administration implements AutoCloseable {
   /** Lets calls that have begun end, and closes all. */
   @Override
   public void close() {
+    asked.cancel(false); // After a failed start, a call would wait for the router forever.
     executor.close();
     if (auditing != null) {
       auditing.close();
@@ -470,5 +433,24 @@ final class Administration implements AutoCloseable {
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("the data directory could not be closed");
     }
+  }
+
+  /** Returns the tickets of users, with the keys that they are signed with. */
+  private static Tickets openTickets(
+      SecuritySettings security, SecurityDirectory directory, SecretStore secrets, Clock clock) {
+    return new Tickets(
+        directory,
+        new RealmKeys(
+            secrets, security.ticket().maxExpiryTime().plus(security.clockLeeway()), clock),
+        new TokenVerifier(clock, security.clockLeeway()),
+        security.ticket(),
+        secrets,
+        clock);
+  }
+
+  /** Less than for others, since documents take several times as much when they are read. */
+  private static long uploadSize(LimitSettings limits) {
+    long said = limits.uploadSize().bytes();
+    return said == 0 ? Runtime.getRuntime().maxMemory() / 16 : said;
   }
 }

@@ -3,6 +3,7 @@ package io.starling.node;
 import io.starling.administration.AdminCall;
 import io.starling.administration.DurableLoss;
 import io.starling.kit.Feature;
+import io.starling.kit.report.Losses;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Status;
 import io.starling.node.monitoring.Alarm;
@@ -44,10 +45,9 @@ final class ClusterHealth {
   private final NodeReports reports;
   private final Alarms alarms;
   private final Feature features;
-  private final LossReports losses;
+  private final Losses losses;
 
-  ClusterHealth(
-      String node, NodeReports reports, Alarms alarms, Feature features, LossReports losses) {
+  ClusterHealth(String node, NodeReports reports, Alarms alarms, Feature features, Losses losses) {
     this.node = node;
     this.reports = reports;
     this.alarms = alarms;
@@ -148,7 +148,7 @@ final class ClusterHealth {
   /** Returns the totals by subject and cause, the most recent first. They are replicated. */
   private List<Map<String, Object>> lost() {
     Map<List<String>, Long> totals = new LinkedHashMap<>();
-    losses.durableLosses().stream()
+    LossReports.durable(losses).stream()
         .sorted(Comparator.comparingLong(DurableLoss::unixMillis).reversed())
         .forEach(
             loss ->

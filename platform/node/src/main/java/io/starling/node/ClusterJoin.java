@@ -28,24 +28,13 @@ final class ClusterJoin {
   private final Duration limit;
   private long unreachedNanos;
 
-  /**
-   * Prepares the wait.
-   *
-   * @param limit how long the node waits for members that it cannot reach
-   */
-  ClusterJoin(
-      ClusterNode cluster,
-      Administration administration,
-      NewDisk disk,
-      ExistingCluster existing,
-      JoinGate gate,
-      Duration limit) {
+  ClusterJoin(StorageStage storage, ClusterNode cluster, ExistingCluster existing, JoinGate gate) {
     this.cluster = cluster;
-    this.administration = administration;
-    this.disk = disk;
+    this.administration = storage.administration();
+    this.disk = storage.disk();
     this.existing = existing;
     this.gate = gate;
-    this.limit = limit;
+    this.limit = storage.configuration().cluster().waitForOthers();
   }
 
   /**
@@ -73,7 +62,7 @@ final class ClusterJoin {
       if (hasJoined) {
         ensureLoginSecret();
       } else if (!gate.isOpen()) {
-        administration.declareProvisionally();
+        administration.durable().declareProvisionally();
       }
       declare();
       cluster.awaitRoutes(progress);

@@ -9,14 +9,12 @@ import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
-import io.starling.kit.report.Losses;
 import io.starling.node.host.DepartureFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -33,17 +31,14 @@ final class ClusterProcedures {
 
   private final NodeParts node;
   private final @Nullable ClusterNode cluster;
-  private final NodeReports reports;
-  private final Losses losses;
+  private final StorageStage storage;
 
-  ClusterProcedures(NodeParts node, NodeReports reports, Losses losses) {
+  ClusterProcedures(NodeParts node) {
     this.node = node;
-    this.cluster = node.cluster();
-    this.reports = reports;
-    this.losses = losses;
-    BooleanSupplier isDiskFull = () -> DiskWatch.isFull(node.data(), node.administration());
-    reports.addAddressed(
-        Departure.QUERY, new Departure(node.storedData(), isDiskFull, this::forgetSelf)::answer);
+    this.storage = node.storage();
+    this.cluster = node.cluster().node();
+    Departure departure = new Departure(storage.data(), storage::isDiskFull, this::forgetSelf);
+    node.cluster().reports().addAddressed(Departure.QUERY, departure::answer);
   }
 
   /** Returns the procedures. */
@@ -102,7 +97,10 @@ final class ClusterProcedures {
       }
     }
     return Map.of(
-        "node_spec", Map.of("name", node.name(), "listen_addrs", addresses), "nodes", others);
+        "node_spec",
+        Map.of("name", storage.nodeName(), "listen_addrs", addresses),
+        "nodes",
+        others);
   }
 
   private List<ClusterMember> named(String name) {
@@ -111,13 +109,9 @@ final class ClusterProcedures {
             .filter(member -> name.equals(member.name()) || name.equals(member.id().toString()))
             .toList();
     if (meant.isEmpty()) {
-      throw unknownMember(name);
+      throw NodeReports.unknownMember(name);
     }
     return meant;
-  }
-
-  static AdminException unknownMember(String name) {
-    return AdminException.invalid("there is no cluster member \"" + name + '"');
   }
 
   private Object forget(AdminCall call) {
@@ -145,7 +139,7 @@ final class ClusterProcedures {
     String name =
         isPositional
             ? call.text(0)
-            : Objects.requireNonNullElse(call.textKeyword("node"), node.name());
+            : Objects.requireNonNullElse(call.textKeyword("node"), storage.nodeName());
     ClusterMember member =
         named(name).stream()
             .filter(ClusterMember::up)
@@ -164,12 +158,12 @@ final class ClusterProcedures {
   }
 
   private void forgetSelf() {
-    String instance = node.configuration().node().instance();
+    String instance = storage.configuration().node().instance();
     if (instance != null) {
       DepartureFile.write(
-          node.data(), instance, node.administration().nodeId(), node.storedData().folders());
+          storage.path(), instance, storage.administration().nodeId(), storage.data().folders());
     }
-    joined().forget(node.administration().nodeId());
+    joined().forget(storage.administration().nodeId());
   }
 
   private ClusterNode joined() {
@@ -181,7 +175,7 @@ final class ClusterProcedures {
 
   private MemberRemoval removal(AdminCall call, ClusterMember member) {
     call.about(member.name());
-    return new MemberRemoval(node, reports, losses, call, member);
+    return new MemberRemoval(node, call, member);
   }
 
   private static Map<String, @Nullable Object> view(ClusterMember member) {

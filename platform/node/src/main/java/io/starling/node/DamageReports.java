@@ -56,7 +56,8 @@ final class DamageReports implements Feature {
     }
   }
 
-  private final ClusterData data;
+  private final LocalData data;
+  private final DataSurvey survey;
   private final NodeReports reports;
   private final SecretStore store;
   private final Losses losses;
@@ -65,11 +66,12 @@ final class DamageReports implements Feature {
   /** The verdicts of all nodes, by {@link Damage#id}. */
   private final Map<String, Verdict> verdicts = new ConcurrentHashMap<>();
 
-  DamageReports(ClusterData data, NodeReports reports, SecretStore store, Losses losses) {
-    this.data = data;
-    this.reports = reports;
-    this.store = store;
-    this.losses = losses;
+  DamageReports(StorageStage storage, ClusterStage cluster) {
+    this.data = storage.data();
+    this.survey = cluster.survey();
+    this.reports = cluster.reports();
+    this.store = storage.administration().secrets();
+    this.losses = storage.losses();
     store.follow(KIND, changes -> changes.forEach(this::apply));
     reports.addQuery(REPORT, _ -> undecided().map(it -> it.subject().toString()).toList());
     losses.setInDamagedFiles(this::gapsIn);
@@ -110,7 +112,7 @@ final class DamageReports implements Feature {
     if (undecided.isEmpty()) {
       return;
     }
-    Map<String, List<Holding>> holdings = data.holdingsOfAll();
+    Map<String, List<Holding>> holdings = survey.holdings();
     NodeAnswers answers = reports.ask(REPORT);
     Map<String, Object> damaged = new HashMap<>(answers.byNode());
     answers.outdated().forEach(node -> damaged.put(node, List.of()));
@@ -133,7 +135,7 @@ final class DamageReports implements Feature {
   }
 
   private boolean includesAllHolders(Set<String> nodes) {
-    DownMembers members = data.members();
+    DownMembers members = survey.members();
     return !nodes.isEmpty()
         && members.all().stream()
             .filter(it -> it.up() || !(it.replaced() || members.hasHandedOver(it)))

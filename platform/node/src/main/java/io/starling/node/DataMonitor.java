@@ -50,7 +50,8 @@ final class DataMonitor {
   }
 
   private final ClusterNode cluster;
-  private final ClusterData data;
+  private final LocalData data;
+  private final DataSurvey survey;
   private final DownMembers members;
   private final NewDisk disk;
   private final ClusterJoin join;
@@ -70,20 +71,19 @@ final class DataMonitor {
   private long loggedNanos = System.nanoTime();
 
   DataMonitor(
-      String node,
+      StorageStage storage,
       ClusterNode cluster,
-      ClusterData data,
-      DownMembers members,
-      NewDisk disk,
+      DataSurvey survey,
       ClusterJoin join,
       DataAlarms alarms) {
     this.cluster = cluster;
-    this.data = data;
-    this.members = members;
-    this.disk = disk;
+    this.data = storage.data();
+    this.survey = survey;
+    this.members = survey.members();
+    this.disk = storage.disk();
     this.join = join;
     this.alarms = alarms;
-    this.wait = new ReplicaWait(node, disk.isNew());
+    this.wait = new ReplicaWait(storage.nodeName(), disk.isNew());
     this.mayBeCutOff = !disk.hasMetMember();
   }
 
@@ -201,7 +201,7 @@ final class DataMonitor {
     boolean isShort =
         !latest.underReplicated().isEmpty()
             && (disk.isNew() || latest.unknown().isEmpty() || !now.missing.isEmpty());
-    latest = mayRepair && isShort ? data.repair() : data.report();
+    latest = survey.report(mayRepair && isShort);
     view = now;
     checkedNanos = System.nanoTime();
     alarms.show(latest);

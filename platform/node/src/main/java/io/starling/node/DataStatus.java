@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** The procedure that shows the {@link DataReport}, for {@code safe-to-stop} and the console. */
-record DataStatus(String node, Supplier<Set<String>> members, ClusterData data) {
+record DataStatus(String node, Supplier<Set<String>> members, DataSurvey data) {
 
   private static final String SHAPE =
       """

@@ -7,6 +7,8 @@ import io.starling.kit.data.Holding;
 import io.starling.kit.data.Inventory;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.report.Subject;
+import io.starling.wamp.text.FailureText;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -25,8 +28,8 @@ import java.util.stream.Collectors;
  */
 final class DataSurvey {
 
-  static final String HOLDINGS = "data.holdings";
-  static final String REPAIR = "repair";
+  private static final String HOLDINGS = "data.holdings";
+  private static final String REPAIR = "repair";
 
   /** The time that new items get to reach their replicas. */
   private static final Duration SETTLING = Duration.ofMillis(200);
@@ -47,11 +50,38 @@ final class DataSurvey {
   /** The members that were down already when this node last knew where all items are. */
   private final Set<UUID> accountedFor = new HashSet<>();
 
-  DataSurvey(NodeReports reports, DownMembers members) {
+  DataSurvey(NodeReports reports, DownMembers members, LocalData local, BooleanSupplier hasRoom) {
     this.reports = reports;
     this.members = members;
+    reports.addQuery(HOLDINGS, query -> answer(query, local, hasRoom));
   }
 
+  /** Returns this node's holdings, or the reason why they are unknown. */
+  private static Object answer(Map<?, ?> query, LocalData local, BooleanSupplier hasRoom) {
+    if (!local.isStarted()) {
+      return "it is starting";
+    }
+    if (Boolean.TRUE.equals(query.get(REPAIR))) {
+      local.repair();
+    }
+    try {
+      boolean isFree = hasRoom.getAsBoolean();
+      return local.holdings().stream().map(it -> it.withRoomOnlyIf(isFree).toJson()).toList();
+    } catch (IOException failure) {
+      return "it cannot list its data: " + FailureText.of(failure);
+    }
+  }
+
+  DownMembers members() {
+    return members;
+  }
+
+  /** Asks all nodes what they hold. It blocks, for a few seconds if a node is silent. */
+  DataReport report() {
+    return report(false);
+  }
+
+  /** Like {@link #report()}, and can have all nodes repair their data first. */
   DataReport report(boolean repairs) {
     Round first = ask(repairs);
     DataReport report = reportOf(first, first);
@@ -69,6 +99,7 @@ final class DataSurvey {
     return reportOf(second, hasNewNode ? second : first);
   }
 
+  /** Returns the holdings of the nodes that answer, by node. */
   Map<String, List<Holding>> holdings() {
     return ask(false).holdings;
   }

@@ -46,7 +46,7 @@ final class Departure {
     }
   }
 
-  private final ClusterData data;
+  private final LocalData data;
   private final BooleanSupplier isDiskFull;
   private final Runnable leave;
   private @Nullable Attempt current;
@@ -56,7 +56,7 @@ final class Departure {
    *
    * @param leave removes this node from the cluster
    */
-  Departure(ClusterData data, BooleanSupplier isDiskFull, Runnable leave) {
+  Departure(LocalData data, BooleanSupplier isDiskFull, Runnable leave) {
     this.isDiskFull = isDiskFull;
     this.data = data;
     this.leave = leave;

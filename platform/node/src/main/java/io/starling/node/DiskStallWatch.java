@@ -1,12 +1,11 @@
 package io.starling.node;
 
-import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
 import io.starling.kit.Periodic;
-import io.starling.node.host.DataDirectory;
+import io.starling.node.data.Readiness;
 import io.starling.router.Router;
 import io.starling.store.disk.DiskTimer;
 import java.time.Duration;
@@ -18,8 +17,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,8 +59,7 @@ final class DiskStallWatch implements Feature {
   private final DiskTimer timer;
   private final DiskProbe probe;
   private final NodeReports reports;
-  private final Supplier<List<ClusterMember>> members;
-  private final BooleanSupplier isServing;
+  private final Readiness readiness;
   private final ScheduledExecutorService threads =
       new ScheduledThreadPoolExecutor(
           2,
@@ -77,18 +73,12 @@ final class DiskStallWatch implements Feature {
   private volatile boolean anotherDiskWorks;
   private int evidenceSeconds;
 
-  DiskStallWatch(
-      String node,
-      DataDirectory data,
-      NodeReports reports,
-      Supplier<List<ClusterMember>> members,
-      BooleanSupplier isServing) {
-    this.node = node;
-    this.timer = data.timer();
-    this.probe = new DiskProbe(data.path());
+  DiskStallWatch(StorageStage storage, NodeReports reports, Readiness readiness) {
+    this.node = storage.nodeName();
+    this.timer = storage.directory().timer();
+    this.probe = new DiskProbe(storage.path());
     this.reports = reports;
-    this.members = members;
-    this.isServing = isServing;
+    this.readiness = readiness;
     reports.addQuery(REPORT, query -> answer(String.valueOf(query.get(ASKER))));
   }
 
@@ -128,7 +118,7 @@ final class DiskStallWatch implements Feature {
   }
 
   private boolean isDown(String name) {
-    return members.get().stream()
+    return reports.members().stream()
         .anyMatch(member -> member.name().equals(name) && !member.up() && !member.replaced());
   }
 
@@ -137,7 +127,7 @@ final class DiskStallWatch implements Feature {
       return false;
     }
     stalledMembers.put(asker, RECOVERY_SECONDS);
-    return waitSeconds == 0 && isServing.getAsBoolean() && probe.succeeds();
+    return waitSeconds == 0 && readiness.state().isServing() && probe.succeeds();
   }
 
   /** Does not drain, because that needs the disk. The log can be on that disk too. */

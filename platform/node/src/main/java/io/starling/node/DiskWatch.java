@@ -5,8 +5,6 @@ import io.starling.kit.Periodic;
 import io.starling.kit.report.NodeAnswers;
 import io.starling.node.data.Readiness;
 import io.starling.router.Router;
-import java.io.File;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -20,7 +18,6 @@ import java.util.function.Supplier;
 final class DiskWatch implements Feature {
 
   private static final String REPORT = "node.has_room";
-  private static final long FULL_BYTES = 1 << 20;
 
   private final BooleanSupplier hasRoom;
   private final BooleanSupplier isReady;
@@ -39,17 +36,6 @@ final class DiskWatch implements Feature {
         new DiskWatch(hasRoom, () -> readiness.state().isReady(), () -> reports.ask(REPORT));
     reports.addQuery(REPORT, _ -> disk.takesClients());
     return disk;
-  }
-
-  static boolean hasRoom(Path data, Administration administration) {
-    return !isFull(data, administration) && administration.isStoreWritable() == 1;
-  }
-
-  /** The store notices a full disk only when it writes. Some file systems report no size. */
-  static boolean isFull(Path data, Administration administration) {
-    File folder = data.toFile();
-    return administration.isDiskFull() == 1
-        || (folder.getUsableSpace() < FULL_BYTES && folder.getTotalSpace() > 4 * FULL_BYTES);
   }
 
   boolean takesClients() {

@@ -6,6 +6,7 @@ import io.starling.administration.HistoryReader;
 import io.starling.kit.Condition;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
+import io.starling.kit.FeatureProvider;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
@@ -16,9 +17,12 @@ import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +33,22 @@ import org.jspecify.annotations.Nullable;
 final class Features implements Feature {
 
   private final List<Feature> all = new CopyOnWriteArrayList<>();
+  private final Map<FeatureProvider<?>, Feature> opened = new HashMap<>();
   private volatile Extensions extensions = Extensions.NONE;
 
   /** Takes the features in the order in which they start. */
   Features(List<Feature> first) {
     first.forEach(this::add);
+  }
+
+  /** Opens a provider's feature, unless another feature has needed it earlier. */
+  Feature openOnce(FeatureProvider<?> provider, Supplier<Feature> open) {
+    Feature feature = opened.get(provider);
+    if (feature == null) {
+      feature = open.get();
+      opened.put(provider, feature);
+    }
+    return feature;
   }
 
   /** Adds a feature, which starts after the others. */

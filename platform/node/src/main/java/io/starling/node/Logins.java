@@ -7,29 +7,29 @@ import io.starling.router.Router;
 import io.starling.router.port.Authenticator;
 import io.starling.router.port.Origin;
 import io.starling.security.authentication.CookieLogins;
+import io.starling.security.authentication.ListenerPolicy;
 import io.starling.security.authentication.LoginServices;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.Enforcement;
 import io.starling.security.oauth.Issuers;
 import java.time.Clock;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * How a node authenticates clients: its authenticator, and the client for token issuers.
  *
- * <p>Threads: created and closed by the thread that starts the node.
+ * <p>Threads: created by the thread that starts the node.
  */
-final class Logins implements AutoCloseable {
+final class Logins {
   private final NodeLogins internal = new NodeLogins();
   private final Administration administration;
-  private final IssuerClient issuerClient;
   private final Issuers issuers;
   private final RealmAuthenticator authenticator;
 
-  /** Takes over the issuer client, and closes it in {@link #close}. */
   Logins(Configuration configuration, Administration administration, IssuerClient issuerClient) {
     this.administration = administration;
-    this.issuerClient = issuerClient;
     this.issuers = new Issuers(configuration.security().oauth2(), issuerClient);
     this.authenticator =
         new RealmAuthenticator(
@@ -43,7 +43,9 @@ final class Logins implements AutoCloseable {
                 issuers,
                 administration.revokedTokens()),
             System::nanoTime);
-    authenticator.setListeners(Wiring.listenerPolicies(configuration));
+    Map<String, ListenerPolicy> policies = new HashMap<>();
+    configuration.listeners().forEach((name, listener) -> policies.put(name, listener.logins()));
+    authenticator.setListeners(policies);
   }
 
   RealmAuthenticator authenticator() {
@@ -67,6 +69,7 @@ final class Logins implements AutoCloseable {
 
   /** Connects the authenticator to a router, and ends sessions whose login is no longer valid. */
   void serve(Router router, CookieLogins cookies) {
+    administration.onRealmRemoved(authenticator.refused()::removeRealm);
     authenticator.callBy(router.client()::call);
     authenticator.acceptCookies(cookies);
     router.tellRefusedLogins(authenticator.refused()::views);
@@ -74,11 +77,5 @@ final class Logins implements AutoCloseable {
     administration.directory().onChange(enforcement);
     enforcement.follow(administration.tickets());
     enforcement.follow(administration.revokedTokens());
-  }
-
-  @Override
-  public void close() {
-    authenticator.close();
-    issuerClient.close();
   }
 }

@@ -63,7 +63,7 @@ record LossReports(Losses losses, InstantSource clock) implements Feature {
   }
 
   /** Returns the durable events that were lost, in the whole cluster. */
-  List<DurableLoss> durableLosses() {
+  static List<DurableLoss> durable(Losses losses) {
     return losses.all().stream().map(LossReports::total).toList();
   }
 

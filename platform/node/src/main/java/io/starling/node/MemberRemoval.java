@@ -49,18 +49,19 @@ final class MemberRemoval {
   private final NodeParts node;
   private final ClusterNode cluster;
   private final NodeReports reports;
+  private final DataSurvey survey;
   private final Losses losses;
   private final AdminCall call;
   private final ClusterMember member;
   private final boolean isForced;
   private final String id = UUID.randomUUID().toString();
 
-  MemberRemoval(
-      NodeParts node, NodeReports reports, Losses losses, AdminCall call, ClusterMember member) {
+  MemberRemoval(NodeParts node, AdminCall call, ClusterMember member) {
     this.node = node;
-    this.cluster = Objects.requireNonNull(node.cluster());
-    this.reports = reports;
-    this.losses = losses;
+    this.cluster = Objects.requireNonNull(node.cluster().node());
+    this.reports = node.cluster().reports();
+    this.survey = node.cluster().survey();
+    this.losses = node.storage().losses();
     this.call = call;
     this.member = member;
     this.isForced = call.flagKeyword("force");
@@ -68,7 +69,7 @@ final class MemberRemoval {
 
   /** Removes a member that is down. */
   void forget() {
-    DataReport report = node.storedData().report();
+    DataReport report = survey.report();
     boolean isReplaced =
         cluster.members().stream().anyMatch(it -> it.up() && it.name().equals(member.name()));
     List<Risk> risks =
@@ -81,10 +82,10 @@ final class MemberRemoval {
           "Start the missing nodes, and run 'starling cluster leave " + member.name() + "'");
     }
     if (!DataRisks.unreplicated(report).containsAll(risks)) {
-      node.storedData().members().markLastHolders(member);
+      survey.members().markLastHolders(member);
     }
     markGaps(risks, report, Set.of());
-    if (!isReplaced && !node.storedData().members().hasHandedOver(member)) {
+    if (!isReplaced && !survey.members().hasHandedOver(member)) {
       call.warn(
           "if "
               + member.name()
@@ -92,7 +93,7 @@ final class MemberRemoval {
               + " to bring that back, keep its disk and start it with --set node.rejoin="
               + member.id());
     }
-    boolean mayBeAhead = node.storedData().members().mayBeAhead(member);
+    boolean mayBeAhead = survey.members().mayBeAhead(member);
     cluster.forget(member.id());
     if (!risks.isEmpty()) {
       Map<Subject, Long> recoverable = recoverable();
@@ -115,7 +116,7 @@ final class MemberRemoval {
     for (int i = 0; i < ATTEMPTS && !isRemoved(); i++) {
       pause();
     }
-    return node.storedData().report().unreachable().stream()
+    return survey.report().unreachable().stream()
         .collect(Collectors.toMap(Risk::subject, Risk::items));
   }
 
@@ -143,7 +144,7 @@ final class MemberRemoval {
       risks.forEach(risk -> problems.add(DataRisks.describeOnlyOn(risk, member.name())));
       requireForce(problems, "Fix the cause and try again");
       if (!risks.isEmpty()) {
-        markGaps(risks, node.storedData().report(), Set.of(member.name()));
+        markGaps(risks, survey.report(), Set.of(member.name()));
       }
       count(risks, FORCED);
       forgetPredecessors();
@@ -158,14 +159,13 @@ final class MemberRemoval {
 
   /** Without their successor, the members that it has replaced would count as down again. */
   private void forgetPredecessors() {
-    DownMembers members = node.storedData().members();
+    DownMembers members = survey.members();
     List<ClusterMember> predecessors =
         members.all().stream()
             .filter(it -> it.replaced() && it.name().equals(member.name()))
             .toList();
     for (ClusterMember predecessor : predecessors) {
-      if (members.isRebuilt(predecessor)
-          && DataRisks.unreplicated(node.storedData().report()).isEmpty()) {
+      if (members.isRebuilt(predecessor) && DataRisks.unreplicated(survey.report()).isEmpty()) {
         cluster.forget(predecessor.id());
       } else {
         call.warn(
@@ -208,7 +208,7 @@ final class MemberRemoval {
       call.warn(member.name() + " is the last member, so all data stays in its data directory");
       return List.of();
     }
-    DataReport report = node.storedData().report();
+    DataReport report = survey.report();
     if (isHandedOver && !report.outdated().isEmpty() && report.missing().isEmpty()) {
       call.warn(
           "the replicas were not counted, because these nodes run an older version: "
@@ -217,7 +217,7 @@ final class MemberRemoval {
     }
     for (int i = 1; i < ATTEMPTS && !report.isSafeWithout(member.name()); i++) {
       pause();
-      report = node.storedData().report();
+      report = survey.report();
     }
     if (!report.answered().contains(member.name())) {
       requireForce(
@@ -294,11 +294,13 @@ final class MemberRemoval {
     LockSupport.parkNanos(PAUSE.toNanos());
     if (isStopping()) {
       throw AdminException.invalid(
-          "node " + node.name() + " is stopping; check 'starling cluster members' on another node");
+          "node "
+              + node.storage().nodeName()
+              + " is stopping; check 'starling cluster members' on another node");
     }
   }
 
   private boolean isStopping() {
-    return node.readiness().state() == Readiness.State.DRAINING;
+    return node.features().readiness().state() == Readiness.State.DRAINING;
   }
 }

@@ -5,20 +5,13 @@ import io.starling.kit.Condition;
 import io.starling.kit.Condition.Severity;
 import io.starling.node.monitoring.ResourceMonitor;
 import java.io.File;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/**
- * What can be wrong with the disk and the memory of a node.
- *
- * @param node its name
- * @param data the folder for what it keeps on disk
- */
-record NodeConditions(
-    String node, Path data, Administration administration, ResourceMonitor resourceMonitor) {
+/** What can be wrong with the disk and the memory of a node. */
+record NodeConditions(StorageStage storage, ResourceMonitor resourceMonitor) {
 
   private static final long LITTLE = 1 << 30;
 
@@ -27,28 +20,28 @@ record NodeConditions(
     return List.of(
         critical(
             "store_failed",
-            data.toString(),
+            storage.path().toString(),
             this::hasFailed,
             () -> "the store rejects changes: see the node's log for the cause"),
         critical(
             "disk_full",
-            data.toString(),
-            () -> DiskWatch.isFull(data, administration) && !hasFailed(),
+            storage.path().toString(),
+            () -> storage.isDiskFull() && !hasFailed(),
             () -> "the disk is full: changes are refused until space is freed"),
         new Condition("disk_nearly_full", Severity.WARNING, this::nearlyFull)
             .causedBy(AlarmCause.LOW_SPACE),
         critical(
                 "changes_unwritten",
-                data.toString(),
-                () -> administration.unwritten() > 0,
+                storage.path().toString(),
+                () -> storage.store().unwritten() > 0,
                 () ->
                     "changes from other nodes are applied, but not saved to disk (unsaved changes: "
-                        + administration.unwritten()
+                        + storage.store().unwritten()
                         + "); check the disk")
             .causedBy(AlarmCause.OWN_DISK),
         critical(
             "memory_short",
-            node,
+            storage.nodeName(),
             () -> resourceMonitor.shortage() > 0,
             () ->
                 "memory is low, and new sessions are refused: raise -Xmx in"
@@ -56,15 +49,15 @@ record NodeConditions(
   }
 
   private boolean hasFailed() {
-    return administration.isStoreWritable() == 0;
+    return storage.store().failure() != null;
   }
 
   private Map<String, String> nearlyFull() {
-    File folder = data.toFile();
+    File folder = storage.path().toFile();
     long left = folder.getUsableSpace();
-    return isLittle(left, folder.getTotalSpace()) && !DiskWatch.isFull(data, administration)
+    return isLittle(left, folder.getTotalSpace()) && !storage.isDiskFull()
         ? Map.of(
-            data.toString(),
+            storage.path().toString(),
             "the disk is nearly full: " + (left >> 20) + " MiB are left; free some space")
         : Map.of();
   }

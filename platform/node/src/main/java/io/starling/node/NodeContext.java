@@ -2,7 +2,7 @@ package io.starling.node;
 
 import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
-import io.starling.cluster.port.OwnGeneration;
+import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.ClusterNodes;
 import io.starling.kit.ClusterReports;
 import io.starling.kit.DataFolders;
@@ -24,13 +24,9 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.ClusterReport;
-import io.starling.kit.report.Losses;
 import io.starling.kit.secret.NamedSecrets;
-import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.Door;
-import io.starling.node.config.Configuration;
 import io.starling.node.config.ListenerSettings;
-import io.starling.router.port.OperatorEvents;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Tracer;
 import io.starling.router.port.ValueMemory;
@@ -39,110 +35,91 @@ import io.starling.security.sealing.JournalSealing;
 import io.starling.security.token.SecretStore;
 import io.starling.store.log.JournalKeys;
 import io.starling.transport.LocalClient;
+import io.starling.transport.NettyTransport;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * What the features of a node work with.
  *
- * @param members knows the nodes that are up
- * @param connector makes clients of the router, once the node has started
- * @param loops gives event loops for connections to other servers, once the node has started
- * @param origin of clients that need no proof of who they are
- * @param values the memory for what is in requests and answers
- * @param data the folder for what the node keeps on disk
- * @param version of this software
  * @param features the features that are open so far
- * @param opened the features by provider, including those that {@link #feature} has opened early
+ * @param transport completes before the features start. It is the one part that comes from a later
+ *     stage, because the router is built from the features.
  */
 record NodeContext(
-    Configuration configuration,
-    Administration administration,
-    OwnGeneration generation,
-    MemberNews members,
-    BooleanSupplier fence,
-    Executor whenJoined,
-    ActingSession.Connector connector,
-    Supplier<EventLoop> loops,
-    OutboundPolicy outbound,
-    Origin origin,
-    ValueMemory values,
+    StorageStage storage,
+    ClusterStage cluster,
     NamedSecrets namedSecrets,
-    Path data,
     List<Path> privateFiles,
     String version,
-    Losses losses,
-    NodeReports reports,
-    ClusterData storedData,
-    Supplier<ClusterContact> contact,
-    BooleanSupplier isStoreCurrent,
-    OperatorEvents operatorEvents,
+    OperatorFeed operatorEvents,
     Features features,
-    Map<FeatureProvider<?>, Feature> opened)
+    CompletableFuture<NettyTransport> transport)
     implements ClusterNodes, ClusterReports, DataFolders, Messaging, NodeEndpoints, OtherFeatures {
 
   FeatureContext forFeatures() {
+    Administration administration = storage.administration();
     Uri master = administration.masterRealm();
     SecurityDirectory directory = administration.directory();
     SecretStore secrets = administration.secrets();
     DocumentContext documents =
-        DocumentContext.of(secrets, master, directory, namedSecrets, data, whenJoined);
-    RealmStore realms = new RealmStore(master, directory, secrets, documents, losses);
+        DocumentContext.of(
+            secrets, master, directory, namedSecrets, storage.path(), cluster.gate()::whenJoined);
+    RealmStore realms = new RealmStore(master, directory, secrets, documents, storage.losses());
     NodeCredentials credentials =
         new NodeCredentials(
             administration.loginSecret(),
             administration.tickets(),
             administration.revokedTokens(),
-            configuration.security().oauth2(),
+            storage.configuration().security().oauth2(),
             namedSecrets);
     return new FeatureContext(this, this, realms, credentials, this, this, this, this, version);
   }
 
   /** Opens all installed features, and adds them to {@link #features}. */
   void openFeatures() {
-    configuration.features().providers().forEach(provider -> features.add(open(provider)));
+    storage
+        .configuration()
+        .features()
+        .providers()
+        .forEach(provider -> features.add(open(provider)));
   }
 
   @Override
   public ClusterReport add(String name, Function<Map<?, ?>, Object> report) {
-    reports.addQuery(name, report);
-    return query -> reports.askAboutRealms(name, query);
+    cluster.reports().addQuery(name, report);
+    return query -> cluster.reports().askAboutRealms(name, query);
   }
 
   @Override
   public <T extends StoredData> T keep(String folder, Function<Path, T> open) {
-    T kept = open.apply(data.resolve(folder));
-    storedData.add(folder, kept);
+    T kept = open.apply(storage.path().resolve(folder));
+    storage.data().add(folder, kept);
     return kept;
   }
 
   @Override
   public Path scratch(String folder) {
-    return data.resolve(folder);
+    return storage.path().resolve(folder);
   }
 
   private Feature open(FeatureProvider<?> provider) {
-    Feature feature = opened.get(provider);
-    if (feature == null) {
-      feature = configuration.features().open(provider, forFeatures());
-      opened.put(provider, feature);
-    }
-    return feature;
+    return features.openOnce(
+        provider, () -> storage.configuration().features().open(provider, forFeatures()));
   }
 
   @Override
   public Feature feature(Class<? extends FeatureProvider<?>> provider) {
-    List<FeatureProvider<?>> all = configuration.features().providers();
+    List<FeatureProvider<?>> all = storage.configuration().features().providers();
     return open(all.stream().filter(provider::isInstance).findAny().orElseThrow());
   }
 
@@ -187,18 +164,35 @@ record NodeContext(
 
   @Override
   public Door newDoor() {
-    return configuration.features().doors().newDoor(connector, values);
+    return storage.configuration().features().doors().newDoor(this::connect, values());
   }
 
   @Override
   public List<String> reservedPaths() {
-    return Wiring.reservedPaths(configuration);
+    List<String> taken = new ArrayList<>();
+    for (ListenerSettings listener : storage.configuration().listeners().values()) {
+      if (listener.enabled() && listener.type() == ListenerSettings.Type.HTTP) {
+        taken.add(listener.path());
+        if (listener.mqtt().realm() != null) {
+          taken.add(listener.mqtt().path());
+        }
+        if (listener.longPoll().enabled()) {
+          taken.add(listener.longPoll().path());
+        }
+        if (listener.sse().enabled()) {
+          taken.add(listener.sse().path());
+        }
+      }
+    }
+    taken.addAll(storage.configuration().features().paths());
+    taken.removeIf(String::isEmpty);
+    return taken;
   }
 
   @Override
   public boolean serves(String listenerType) {
     boolean isMqtt = listenerType.equals(ListenerSettings.Type.MQTT.toString());
-    return configuration.listeners().values().stream()
+    return storage.configuration().listeners().values().stream()
         .anyMatch(
             listener ->
                 listener.type().toString().equals(listenerType)
@@ -207,93 +201,94 @@ record NodeContext(
 
   @Override
   public String nodeName() {
-    return configuration.node().name();
+    return storage.nodeName();
   }
 
   @Override
   public String zone() {
-    return Objects.requireNonNullElse(configuration.cluster().zone(), "");
+    return Objects.requireNonNullElse(storage.configuration().cluster().zone(), "");
   }
 
   @Override
   public Set<String> nodes() {
-    return members.live().all();
+    return cluster.news().live().all();
   }
 
   @Override
   public ClusterContact clusterContact() {
-    return contact.get();
+    return cluster.monitor() == null ? ClusterContact.SETTLED : cluster.monitor().contact();
   }
 
   @Override
   public boolean hasAllChanges() {
-    return isStoreCurrent.getAsBoolean();
+    return cluster.node() == null || cluster.node().hasCaughtUpWithAll();
   }
 
   @Override
   public boolean hasDownMember() {
-    return reports.hasDownMember();
+    return !cluster.reports().members().stream().allMatch(ClusterMember::up);
   }
 
   @Override
   public Set<String> memberNames() {
-    return reports.memberNames();
+    return cluster.reports().memberNames();
   }
 
   @Override
   public Set<String> awaitedMembers() {
-    Set<String> names = reports.memberNames();
-    names.removeAll(storedData.members().excusedNames());
+    Set<String> names = cluster.reports().memberNames();
+    names.removeAll(cluster.survey().members().excusedNames());
     names.addAll(nodes());
     return names;
   }
 
   @Override
   public boolean isFenced() {
-    return fence.getAsBoolean();
+    return cluster.isFenced();
   }
 
   /** A stopping node keeps at least half of its time for copying the data. */
   @Override
   public Duration handOverPatience() {
-    Duration drain = configuration.limits().drainTimeout();
-    Duration half = configuration.node().handOverOnStop().dividedBy(2);
+    Duration drain = storage.configuration().limits().drainTimeout();
+    Duration half = storage.configuration().node().handOverOnStop().dividedBy(2);
     return half.isPositive() && half.compareTo(drain) < 0 ? half : drain;
   }
 
   @Override
   public void followNodes(Consumer<LiveNodes> follower) {
-    members.follow(follower);
+    cluster.news().follow(follower);
   }
 
   @Override
   public MemberVersions versions() {
-    return members.versions();
+    return cluster.news().versions();
   }
 
   @Override
   public JournalKeys journalKeys() {
-    return new JournalSealing(configuration.store().keyRing());
+    return new JournalSealing(storage.configuration().store().keyRing());
   }
 
   @Override
   public ClusterIdentity identity() {
-    return ClusterIdentity.of(administration.loginSecret(), generation.get().id());
+    return ClusterIdentity.of(
+        storage.administration().loginSecret(), storage.disk().generation().get().id());
   }
 
   @Override
   public Map<?, ?> description(Uri realm, Uri procedure) {
-    return administration.description(realm, procedure);
+    return storage.administration().description(realm, procedure);
   }
 
   @Override
   public LocalClient connect(Origin from, LocalClient.Receiver receiver) {
-    return connector.connect(from, receiver);
+    return transport.resultNow().connect(from, receiver);
   }
 
   @Override
   public EventLoop loop() {
-    return loops.get();
+    return transport.resultNow().loop();
   }
 
   @Override
@@ -303,6 +298,21 @@ record NodeContext(
 
   @Override
   public int messageSize() {
-    return configuration.limits().messages().messageSize().toIntBytes();
+    return storage.configuration().limits().messages().messageSize().toIntBytes();
+  }
+
+  @Override
+  public Origin origin() {
+    return storage.logins().origin();
+  }
+
+  @Override
+  public OutboundPolicy outbound() {
+    return storage.outbound();
+  }
+
+  @Override
+  public ValueMemory values() {
+    return storage.administration().values();
   }
 }

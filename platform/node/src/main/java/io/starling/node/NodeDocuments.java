@@ -8,6 +8,7 @@ import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.document.DocumentId;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.DocumentStore;
+import io.starling.node.config.Configuration;
 import io.starling.node.config.RealmEntry;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -86,7 +87,8 @@ final class NodeDocuments {
    * Loads the documents that the configuration's realms declare. A refusal raises an alarm and does
    * not stop the node, because it can depend on what administrators have changed at run time.
    */
-  synchronized void declare(List<RealmEntry> realms) {
+  synchronized void declare(Configuration configuration) {
+    List<RealmEntry> realms = configuration.realms();
     Map<String, String> problems = new TreeMap<>();
     for (int i = 0; i < realms.size(); i++) {
       RealmEntry realm = realms.get(i);

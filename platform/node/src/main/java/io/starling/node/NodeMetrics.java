@@ -32,6 +32,7 @@ import io.starling.security.authentication.Lockouts;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authentication.Refusal;
 import io.starling.security.model.AuthMethod;
+import io.starling.store.Store;
 import io.starling.store.StoreCounter;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.metrics.TransportCounter;
@@ -205,24 +206,24 @@ final class NodeMetrics {
   }
 
   static void addStore(Samples all, Administration administration) {
+    Store store = administration.store();
     for (StoreCounter counter : StoreCounter.values()) {
-      all.add(MetricNames.of(counter).at(administration.count(counter)));
+      all.add(MetricNames.of(counter).at(store.count(counter)));
     }
-    all.gauge(
-        "store.entries", "Store entries, including deleted ones.", administration.storeEntries());
+    all.gauge("store.entries", "Store entries, including deleted ones.", store.entries());
     all.gauge(
         "store.writable",
         "1 normally. 0 after a disk failure, when the store refuses changes until a restart.",
-        administration.isStoreWritable());
+        store.failure() == null ? 1 : 0);
     all.gauge(
         "store.disk.full",
         "1 if the last change could not be written, usually because the disk is full.",
-        administration.isDiskFull());
+        store.shortage() == null ? 0 : 1);
     all.gauge(
         "store.unwritten",
         "Changes from other nodes that are in effect but not saved, because the disk is full or has"
             + " failed.",
-        administration.unwritten());
+        store.unwritten());
     all.counter(
         "audit.failures",
         "Calls that could not be written to the audit log.",

@@ -3,6 +3,7 @@ package io.starling.node;
 import io.starling.cluster.ClusterNode;
 import io.starling.kit.Condition;
 import io.starling.kit.work.RealmWorkers;
+import io.starling.node.host.CloseStack;
 import io.starling.node.monitoring.AlarmLog;
 import io.starling.node.monitoring.AlarmNews;
 import io.starling.node.monitoring.Alarms;
@@ -31,13 +32,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a node observes about itself: its status, alarms, metrics, stalled threads and last hour.
  *
- * <p>Threads: one thread starts and closes it. The other methods are safe for all.
+ * <p>Threads: one thread starts it. The other methods are safe for all.
  */
-final class NodeMonitoring implements AutoCloseable {
+final class NodeMonitoring {
   private final NodeParts node;
+  private final StorageStage storage;
+  private final ListenerStage listeners;
   private final StallWatch stalls = new StallWatch();
   private final PlannedChanges changes = new PlannedChanges();
-  private final Runnable stopWatchingWorkers;
   private final ResourceMonitor resources;
   private final Alarms alarms;
   private final NodeStatus status;
@@ -49,63 +51,65 @@ final class NodeMonitoring implements AutoCloseable {
    *
    * @param ofConfiguration the alarm conditions for reloads and declared documents
    */
-  NodeMonitoring(NodeParts node, List<Condition> ofConfiguration) {
+  NodeMonitoring(NodeParts node, List<Condition> ofConfiguration, CloseStack stack) {
     this.node = node;
-    Router router = node.router();
-    Uri master = node.administration().masterRealm();
-    this.stopWatchingWorkers = RealmWorkers.shared().reportTo(stalls);
-    List<Executor> loops = node.transport().executors();
+    this.storage = node.storage();
+    this.listeners = node.listeners();
+    Router router = listeners.router();
+    Uri master = storage.administration().masterRealm();
+    List<Executor> loops = listeners.transport().executors();
     for (int i = 0; i < loops.size(); i++) {
       stalls.watch("event loop " + i, loops.get(i), router.loop(i)::currentOwner);
     }
     this.resources =
-        new ResourceMonitor(node.configuration().limits().memoryShort(), master, router);
+        new ResourceMonitor(storage.configuration().limits().memoryShort(), master, router);
+    stack.push(CloseStack.Layer.BASE, resources::close);
     this.alarms =
         new Alarms(
             conditions(ofConfiguration),
             InstantSource.system(),
-            new AlarmNews(router, master, node.name(), new AlarmLog(this::isChangePlanned)));
-    this.status =
-        new NodeStatus(
-            node.configuration(), node.version(), router, node.administration(), node.readiness());
+            new AlarmNews(router, master, storage.nodeName(), new AlarmLog(this::isChangePlanned)));
+    stack.push(CloseStack.Layer.MONITORING, alarms::close);
+    stack.push(CloseStack.Layer.MONITORING, RealmWorkers.shared().reportTo(stalls));
+    this.status = new NodeStatus(node);
     this.lastHour = new LastHour(this::status, new CallQuantiles(this::visitCallTimes));
+    stack.push(CloseStack.Layer.MONITORING, lastHour::close);
   }
 
   private boolean isChangePlanned() {
-    ClusterNode cluster = node.cluster();
+    ClusterNode cluster = node.cluster().node();
     return cluster != null
         && (!cluster.isReady()
             || changes.isUnderWay(cluster.members(), cluster.shutDownMembers(), System.nanoTime()));
   }
 
   private List<Condition> conditions(List<Condition> ofConfiguration) {
-    Administration administration = node.administration();
-    List<Condition> all =
-        new ArrayList<>(
-            new NodeConditions(node.name(), node.data(), administration, resources).all());
+    Administration administration = storage.administration();
+    List<Condition> all = new ArrayList<>(new NodeConditions(storage, resources).all());
     all.add(stalls.condition());
     all.add(BudgetReport.condition(administration.values().budget()));
     all.addAll(administration.limitConditions());
-    all.add(ListenerProcedures.condition(node.listeners()));
+    all.add(ListenerProcedures.condition(listeners.sockets()));
     all.addAll(ofConfiguration);
     all.addAll(new CertificateConditions(this::certificates, InstantSource.system()).all());
-    all.add(CertificateConditions.revocationLists(node.transport()::revocationProblems));
-    all.add(node.logins().condition());
-    ClusterNode cluster = node.cluster();
+    all.add(CertificateConditions.revocationLists(listeners.transport()::revocationProblems));
+    all.add(storage.logins().condition());
+    ClusterNode cluster = node.cluster().node();
     if (cluster != null) {
       all.addAll(ClusterConditions.of(cluster));
     }
-    all.addAll(node.features().conditions());
+    all.addAll(node.features().all().conditions());
     return all;
   }
 
   /** Returns the certificates that the node presents, by the keys of their settings. */
   private Map<String, X509Certificate> certificates() {
     Map<String, X509Certificate> shown = new TreeMap<>();
-    node.transport()
+    listeners
+        .transport()
         .certificates()
         .forEach((name, certificate) -> shown.put("listeners." + name + ".tls", certificate));
-    ClusterNode cluster = node.cluster();
+    ClusterNode cluster = node.cluster().node();
     X509Certificate ofCluster =
         cluster == null || !cluster.isReady() ? null : cluster.certificate();
     if (ofCluster != null) {
@@ -115,7 +119,7 @@ final class NodeMonitoring implements AutoCloseable {
   }
 
   private void visitCallTimes(Consumer<CallTimes> visitor) {
-    node.router().forEachCallTimes((_, loops) -> loops.forEach(visitor));
+    listeners.router().forEachCallTimes((_, loops) -> loops.forEach(visitor));
   }
 
   /** Starts to check alarms and to sample the last hour. */
@@ -134,39 +138,26 @@ final class NodeMonitoring implements AutoCloseable {
 
   /** Returns the result of {@code starling.node.status}. */
   Map<String, Object> status() {
-    return status.view(node.listeners().addresses(), node.transport().connections());
+    return status.view(listeners.sockets().addresses(), listeners.transport().connections());
   }
 
   /** Returns the page for Prometheus. The first call creates the meters, to keep the start fast. */
   synchronized String writeMetrics() {
     if (metrics == null) {
-      metrics = new NodeMetrics(node.router(), node.version());
+      metrics = new NodeMetrics(listeners.router(), node.version());
     }
     Samples all = new Samples();
-    NodeMetrics.addReadiness(all, node.readiness().state());
-    NodeMetrics.addTransport(all, node.transport());
-    NodeMetrics.addStore(all, node.administration());
-    NodeMetrics.addLogins(all, node.logins().authenticator());
-    NodeMetrics.addResources(all, resources, node.administration().values());
+    NodeMetrics.addReadiness(all, node.features().readiness().state());
+    NodeMetrics.addTransport(all, listeners.transport());
+    NodeMetrics.addStore(all, storage.administration());
+    NodeMetrics.addLogins(all, storage.logins().authenticator());
+    NodeMetrics.addResources(all, resources, storage.administration().values());
     NodeMetrics.addAlarms(all, alarms);
-    ClusterNode cluster = node.cluster();
+    ClusterNode cluster = node.cluster().node();
     if (cluster != null) {
       NodeMetrics.addCluster(all, cluster.counters());
     }
-    node.features().measures().forEach(all::add);
+    node.features().all().measures().forEach(all::add);
     return metrics.write(all);
-  }
-
-  /** Stops the sampling and the alarms, before the parts that they read are closed. */
-  void stop() {
-    lastHour.close();
-    stopWatchingWorkers.run();
-    alarms.close();
-  }
-
-  /** Stops watching the memory, once no client is left. */
-  @Override
-  public void close() {
-    resources.close();
   }
 }

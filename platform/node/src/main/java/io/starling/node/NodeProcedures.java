@@ -56,7 +56,7 @@ record NodeProcedures(
   }
 
   private @Nullable Object rotateCertificates() {
-    reload.certificatesOnly();
+    reload.certificates();
     return null;
   }
 

@@ -79,7 +79,7 @@ final class NodeReports implements Reporter {
       return report;
     }
     if (!memberNames().contains(addressee)) {
-      throw ClusterProcedures.unknownMember(addressee);
+      throw unknownMember(addressee);
     }
     throw AdminException.unavailable(
         "node "
@@ -162,8 +162,13 @@ final class NodeReports implements Reporter {
     return new NodeAnswers(byNode, silent, outdated, offline);
   }
 
-  boolean hasDownMember() {
-    return !members.get().stream().allMatch(ClusterMember::up);
+  static AdminException unknownMember(String name) {
+    return AdminException.invalid("there is no cluster member \"" + name + '"');
+  }
+
+  /** Returns all members, or none on a standalone node. */
+  List<ClusterMember> members() {
+    return members.get();
   }
 
   /** Returns the names of this node and of all other members. */

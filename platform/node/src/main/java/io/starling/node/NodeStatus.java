@@ -41,17 +41,12 @@ final class NodeStatus {
   private final Administration administration;
   private final Readiness readiness;
 
-  NodeStatus(
-      Configuration configuration,
-      String version,
-      Router router,
-      Administration administration,
-      Readiness readiness) {
-    this.configuration = configuration;
-    this.version = version;
-    this.router = router;
-    this.administration = administration;
-    this.readiness = readiness;
+  NodeStatus(NodeParts node) {
+    this.configuration = node.storage().configuration();
+    this.version = node.version();
+    this.router = node.listeners().router();
+    this.administration = node.storage().administration();
+    this.readiness = node.features().readiness();
   }
 
   /** Returns the answer at this time. */

@@ -117,7 +117,7 @@ final class OpenListeners {
               }
               if (settings.type() == ListenerSettings.Type.MQTT) {
                 Listener plain =
-                    Listener.stream(name, mqtt(settings.realm()), Wiring.tcpAddresses(settings));
+                    Listener.stream(name, mqtt(settings.realm()), settings.tcpAddresses());
                 open(Wiring.secured(plain, settings, data));
               } else {
                 Listener listener =

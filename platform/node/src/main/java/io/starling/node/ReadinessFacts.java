@@ -2,45 +2,35 @@ package io.starling.node;
 
 import io.starling.cluster.ClusterNode;
 import io.starling.node.data.Readiness;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
-/** The inputs of {@link Readiness}. The first two are null on a standalone node. */
-record ReadinessFacts(
-    @Nullable ClusterNode cluster,
-    @Nullable DataMonitor monitor,
-    JoinGate gate,
-    ClusterData data,
-    MemberNews news,
-    DiskWatch disk,
-    DiskStallWatch stalls)
+/** The inputs of {@link Readiness}. */
+record ReadinessFacts(LocalData data, ClusterStage cluster, DiskWatch disk, DiskStallWatch stalls)
     implements Readiness.Facts {
 
   @Override
   public boolean hasReachedCluster() {
-    return (cluster == null || cluster.isReady()) && gate.hasJoined();
+    return (cluster.node() == null || cluster.node().isReady()) && cluster.gate().hasJoined();
   }
 
   @Override
   public boolean hasReplicas() {
-    return (monitor == null || monitor.isReady()) && !data.isRebuilding();
+    return (cluster.monitor() == null || cluster.monitor().isReady()) && !data.isRebuilding();
   }
 
   @Override
   public boolean isFenced() {
-    return news.isFenced();
-  }
-
-  @Override
-  public boolean lacksChanges() {
-    return cluster != null
-        && (cluster.lacksRetainedEvents()
-            || cluster.members().stream().anyMatch(it -> !it.self() && lacksStoreOf(it.id())));
+    return cluster.news().isFenced();
   }
 
   /** A returning member counts as present before its part of the store has arrived. */
-  private boolean lacksStoreOf(UUID member) {
-    return cluster != null && cluster.isLinkedTo(member) && !cluster.hasCaughtUpWith(member);
+  @Override
+  public boolean lacksChanges() {
+    ClusterNode node = cluster.node();
+    return node != null
+        && (node.lacksRetainedEvents()
+            || node.members().stream()
+                .filter(it -> !it.self())
+                .anyMatch(it -> node.isLinkedTo(it.id()) && !node.hasCaughtUpWith(it.id())));
   }
 
   @Override

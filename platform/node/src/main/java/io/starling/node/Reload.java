@@ -7,9 +7,9 @@ import io.starling.node.host.Logging;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.binding.Differences;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,36 +24,23 @@ import org.slf4j.LoggerFactory;
  */
 final class Reload {
   private static final Logger LOG = LoggerFactory.getLogger(Reload.class);
+  private static final Logger NODE_LOG = LoggerFactory.getLogger("io.starling.node.Node");
   private static final String LOG_SECTION = "log";
 
   private final Configuration running;
-  private final Runnable certificates;
-  private final Consumer<Configuration> changes;
+  private final NodeParts node;
   private Supplier<@Nullable EffectiveConfiguration> source = () -> null;
   private volatile List<ConfigProblem> mistakes;
   private final Supplier<Map<String, String>> startedSections;
   private Supplier<Map<String, String>> latestSections;
   private List<String> restart = List.of();
 
-  /**
-   * Makes one.
-   *
-   * @param running without the realms
-   * @param started the configuration that the node started with
-   * @param certificates reads those of all listeners again
-   * @param changes takes up what else may change while the node runs
-   */
-  Reload(
-      Configuration running,
-      EffectiveConfiguration started,
-      Runnable certificates,
-      Consumer<Configuration> changes) {
-    this.running = running;
+  Reload(EffectiveConfiguration started, NodeParts node) {
+    this.node = node;
+    this.running = started.configuration().withoutRealms();
     this.mistakes = started.mistakes();
     this.startedSections = started.sections();
     this.latestSections = startedSections;
-    this.certificates = certificates;
-    this.changes = changes;
   }
 
   /** Returns the alarm for mistakes in the configuration that was read last. */
@@ -78,9 +65,17 @@ final class Reload {
     source = written;
   }
 
-  /** Reloads the listeners' certificates, without the configuration. */
-  synchronized void certificatesOnly() {
-    certificates.run();
+  /** Reloads the listeners' certificates. One that cannot be used leaves the old one in place. */
+  synchronized void certificates() {
+    try {
+      node.listeners().transport().reloadCertificates();
+      NODE_LOG.atInfo().log("certificates were reloaded");
+    } catch (IOException e) {
+      NODE_LOG
+          .atWarn()
+          .addKeyValue("error", e.getMessage())
+          .log("a certificate could not be reloaded");
+    }
   }
 
   /**
@@ -91,13 +86,15 @@ final class Reload {
    */
   synchronized Map<String, Object> run() {
     EffectiveConfiguration loaded = source.get();
-    certificates.run();
+    certificates();
     if (loaded == null) {
       return Map.of("restart", List.of());
     }
     Configuration written = loaded.configuration();
     Logging.apply(written.log());
-    changes.accept(written);
+    node.storage().administration().declare(written);
+    node.cluster().gate().whenJoined(() -> node.features().documents().declare(written));
+    node.listeners().router().logSlowCalls(written.log().slowCalls());
     mistakes = loaded.mistakes();
     latestSections = loaded.sections();
     restart =

@@ -35,12 +35,10 @@ final class ScheduledBackups implements Feature {
   private final @Nullable BackupScheduler scheduler;
 
   ScheduledBackups(
-      Configuration configuration,
-      Administration administration,
-      ClusterNodes cluster,
-      EventArchive archive,
-      NodeReports reports) {
+      StorageStage storage, ClusterNodes cluster, EventArchive archive, NodeReports reports) {
     this.reports = reports;
+    Configuration configuration = storage.configuration();
+    Administration administration = storage.administration();
     BackupSchedule schedule = configuration.store().backupSchedule();
     Path folder = configuration.store().backups();
     BackupRotation.Source source =

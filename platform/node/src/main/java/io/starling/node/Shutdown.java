@@ -1,7 +1,8 @@
 package io.starling.node;
 
 import io.starling.cluster.ClusterNode;
-import io.starling.router.port.DisconnectMode;
+import io.starling.node.config.LimitSettings;
+import io.starling.node.host.CloseStack;
 import io.starling.transport.NettyTransport;
 import java.time.Duration;
 import java.util.List;
@@ -22,27 +23,21 @@ final class Shutdown implements Drain.Target {
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final NodeParts node;
-  private final NodeMonitoring monitoring;
+  private final CloseStack stack;
   private final NettyTransport transport;
-  private final DisconnectMode parting;
+  private final LimitSettings limits;
 
-  /** When the last clients were told to leave, in nanoseconds. */
-  private long parted;
-
-  Shutdown(NodeParts node, NodeMonitoring monitoring) {
+  Shutdown(NodeParts node, CloseStack stack) {
     this.node = node;
-    this.monitoring = monitoring;
-    this.transport = node.transport();
-    this.parting =
-        node.configuration().limits().drainGoodbye()
-            ? DisconnectMode.GOODBYE
-            : DisconnectMode.HANG_UP;
+    this.stack = stack;
+    this.transport = node.listeners().transport();
+    this.limits = node.storage().configuration().limits();
   }
 
   /** Copies the node's data to other nodes, if {@code node.hand-over-on-stop} gives it time. */
   void handOverData() {
-    Duration limit = node.configuration().node().handOverOnStop();
-    ClusterNode cluster = node.cluster();
+    Duration limit = node.storage().configuration().node().handOverOnStop();
+    ClusterNode cluster = node.cluster().node();
     if (limit.isZero()
         || cluster == null
         || cluster.members().stream().allMatch(it -> it.self() || it.replaced())) {
@@ -50,7 +45,7 @@ final class Shutdown implements Drain.Target {
     }
     becomeUnready();
     long deadline = System.nanoTime() + limit.toNanos();
-    DownMembers members = node.storedData().members();
+    DownMembers members = node.cluster().survey().members();
     members.beginHandOver();
     cluster.awaitHolders();
     List<String> problems =
@@ -75,7 +70,7 @@ final class Shutdown implements Drain.Target {
   /** Retries, because nodes that stop at the same time refuse each other's data. */
   private List<String> handOverUntil(long deadline, ClusterNode cluster) {
     while (true) {
-      List<String> problems = node.storedData().handOver(_ -> {});
+      List<String> problems = node.storage().data().handOver(_ -> {});
       if (problems.isEmpty()
           || deadline - System.nanoTime() < RETRY_NANOS
           || cluster.members().stream().noneMatch(it -> it.up() && !it.self())) {
@@ -87,12 +82,12 @@ final class Shutdown implements Drain.Target {
 
   @Override
   public void becomeUnready() {
-    node.readiness().drain();
+    node.features().readiness().drain();
   }
 
   @Override
   public void stopAccepting() {
-    node.listeners().stopAccepting();
+    node.listeners().sockets().stopAccepting();
   }
 
   @Override
@@ -102,16 +97,16 @@ final class Shutdown implements Drain.Target {
 
   @Override
   public void leave() {
-    ClusterNode cluster = node.cluster();
+    ClusterNode cluster = node.cluster().node();
     if (cluster != null) {
       cluster.leave();
     }
-    node.features().stop();
+    node.features().all().stop();
   }
 
   @Override
   public int partFromIdle(int most) {
-    return transport.partFromIdle(most, parting);
+    return transport.partFromIdle(most, limits.parting());
   }
 
   @Override
@@ -126,13 +121,12 @@ final class Shutdown implements Drain.Target {
 
   @Override
   public void finishWork(Duration most) {
-    node.features().finish(most);
+    node.features().all().finish(most);
   }
 
   @Override
   public void partFromAll() {
-    transport.partFromAll(parting);
-    parted = System.nanoTime();
+    transport.partFromAll(limits.parting());
   }
 
   @Override
@@ -140,27 +134,15 @@ final class Shutdown implements Drain.Target {
     transport.awaitNoSessions(most);
   }
 
+  /** Clients can answer the GOODBYE while the layers above the transport close. */
   @Override
   public void close() {
-    closeParts(parted + node.configuration().limits().routing().goodbyeTimeout().toNanos());
+    long deadline = System.nanoTime() + limits.routing().goodbyeTimeout().toNanos();
+    stack.push(CloseStack.Layer.TRANSPORT, () -> closeTransportBy(deadline));
+    stack.close();
   }
 
-  /**
-   * Closes all parts, in the reverse order of their start.
-   *
-   * @param deadline the {@link System#nanoTime} until which clients can answer the GOODBYE
-   */
-  void closeParts(long deadline) {
-    monitoring.stop();
-    node.features().close();
-    ClusterNode cluster = node.cluster();
-    if (cluster != null) {
-      cluster.close();
-    }
-    transport.close(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())), parting);
-    node.features().closeStorage();
-    monitoring.close();
-    node.logins().close();
-    node.administration().close();
+  private void closeTransportBy(long deadline) {
+    transport.close(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())), limits.parting());
   }
 }

@@ -30,7 +30,7 @@ class DownMembersTest {
   @BeforeEach
   void start(@TempDir Path data) throws IOException {
     node = TestNode.start(data, "");
-    Administration kept = node.node().administration();
+    Administration kept = NodeInternals.administration(node.node());
     down =
         new DownMembers(
             () -> members,

@@ -4,6 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.administration.AdminProcedures;
 import io.starling.kit.Condition;
+import io.starling.router.Router;
+import io.starling.router.RouterLoop;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.store.Clock;
 import io.starling.store.Store;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 
 /** Gives the tests of other modules access to parts that a {@link Node} does not publish. */
 public final class NodeInternals {
@@ -22,25 +25,27 @@ public final class NodeInternals {
   private NodeInternals() {}
 
   public static AdminProcedures procedures(Node node) {
-    return node.procedures();
+    return administration(node).procedures();
   }
 
   public static List<Condition> conditions(Node node) {
-    return node.alarms().conditions();
+    return node.admin.monitoring().alarms().conditions();
   }
 
   /** Returns the names of the node's own alarms. It needs no event loop. */
   public static List<String> alarms(Node node) {
-    return node.alarms().now().stream().map(alarm -> alarm.condition().name()).toList();
+    return node.admin.monitoring().alarms().now().stream()
+        .map(alarm -> alarm.condition().name())
+        .toList();
   }
 
   /** Blocks every event loop permanently, as a deadlock does. */
   public static void stallLoops(Node node) {
-    node.onEachLoop(_ -> new Semaphore(0).acquireUninterruptibly());
+    onEachLoop(node, _ -> new Semaphore(0).acquireUninterruptibly());
   }
 
   public static SecurityDirectory directory(Node node) {
-    return node.administration().directory();
+    return administration(node).directory();
   }
 
   /**
@@ -52,7 +57,7 @@ public final class NodeInternals {
     // The router's own events pass two mailboxes: the first loop's, and then the subscriber's.
     for (int hop = 0; hop < 2; hop++) {
       Semaphore delivered = new Semaphore(0);
-      int loops = node.onEachLoop(loop -> loop.afterDelivery(delivered::release));
+      int loops = onEachLoop(node, loop -> loop.afterDelivery(delivered::release));
       await().until(() -> delivered.availablePermits() == loops);
     }
   }
@@ -71,23 +76,37 @@ public final class NodeInternals {
 
   /** Returns the folder of each {@code StoredData} that the node and its features declare. */
   public static Set<String> dataFolders(Node node) {
-    return node.storedData().folders();
+    return node.storage.data().folders();
   }
 
   public static boolean isFenced(Node node) {
-    return node.isFenced();
+    return node.cluster.isFenced();
   }
 
   /** Returns a key that follows from the login secret, as generated webhook keys do. */
   public static byte[] derivedKey(Node node) {
-    return node.administration().loginSecret().hmac("test");
+    return administration(node).loginSecret().hmac("test");
   }
 
   public static UUID id(Node node) {
-    return node.administration().nodeId();
+    return administration(node).nodeId();
   }
 
   public static Store store(Node node) {
-    return node.administration().store();
+    return administration(node).store();
+  }
+
+  public static Administration administration(Node node) {
+    return node.storage.administration();
+  }
+
+  /** Runs an action once for each event loop, on its thread, and returns the number of loops. */
+  private static int onEachLoop(Node node, Consumer<RouterLoop> action) {
+    Router router = node.listeners.router();
+    for (int i = 0; i < router.loops(); i++) {
+      RouterLoop loop = router.loop(i);
+      node.listeners.transport().executors().get(i).execute(() -> action.accept(loop));
+    }
+    return router.loops();
   }
 }

@@ -1,7 +1,10 @@
 package io.starling.node.config;
 
 import io.starling.administration.TraceSettings;
+import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.Limits;
+import io.starling.router.port.Quota;
+import io.starling.router.port.Quotas;
 import io.starling.router.port.ValueLimits;
 import io.starling.security.durable.StoreLimits;
 import io.starling.settings.ByteSize;
@@ -13,6 +16,7 @@ import io.starling.transport.limits.ReceiveLimits;
 import io.starling.transport.limits.SendLimits;
 import io.starling.transport.limits.SilenceLimits;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * The section {@code limits}: what one client, and all together, may take. Each limit is counted in
@@ -81,5 +85,17 @@ public record LimitSettings(
               + " is too small; it must be at least message-size, which is "
               + messages.messageSize());
     }
+  }
+
+  /** Returns the router's limits. The routing memory defaults to a quarter of the heap. */
+  public Limits ofRouter() {
+    return routing.quotas().of(Quota.ROUTING_SIZE) > 0
+        ? routing
+        : routing.with(Quotas.of(Map.of(Quota.ROUTING_SIZE, Runtime.getRuntime().maxMemory() / 4)));
+  }
+
+  /** Returns how a stopping node disconnects its clients. */
+  public DisconnectMode parting() {
+    return drainGoodbye ? DisconnectMode.GOODBYE : DisconnectMode.HANG_UP;
   }
 }

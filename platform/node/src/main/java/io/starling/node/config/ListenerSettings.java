@@ -15,6 +15,8 @@ import io.starling.transport.http.HttpSettings.Http2;
 import io.starling.transport.http.HttpSettings.LongPoll;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.uri.Uri;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -316,5 +318,17 @@ public record ListenerSettings(
         address -> trustedProxies.stream().anyMatch(block -> block.contains(address)),
         proxyProtocol,
         forwardedHeader == null ? Way.EITHER : forwardedHeader);
+  }
+
+  /** Resolves the addresses of a listener of any type except {@link Type#RAW_UNIX}. */
+  public InetSocketAddress[] tcpAddresses() {
+    return bind.stream()
+        .map(address -> ((HostPort) address).resolve())
+        .toArray(InetSocketAddress[]::new);
+  }
+
+  /** Returns the path of a {@link Type#RAW_UNIX} listener. */
+  public Path socketPath() {
+    return ((UnixSocket) bind.getFirst()).path();
   }
 }

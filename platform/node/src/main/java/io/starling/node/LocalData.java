@@ -13,33 +13,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * All {@link StoredData} of this node, and the source of the cluster's {@link DataReport}.
+ * All {@link StoredData} of this node, by folder.
  *
  * <p>Threads: safe for all.
  */
-final class ClusterData {
+final class LocalData {
 
   private final Map<String, StoredData> all = new ConcurrentSkipListMap<>();
-  private final DataSurvey survey;
-  private final DownMembers members;
-  private final BooleanSupplier hasRoom;
   private volatile boolean isStarted;
-
-  ClusterData(NodeReports reports, DownMembers members, BooleanSupplier hasRoom) {
-    this.hasRoom = hasRoom;
-    this.members = members;
-    this.survey = new DataSurvey(reports, members);
-    reports.addQuery(DataSurvey.HOLDINGS, this::answer);
-  }
-
-  DownMembers members() {
-    return members;
-  }
 
   void add(String folder, StoredData data) {
     all.put(folder, data);
@@ -59,7 +44,7 @@ final class ClusterData {
     }
   }
 
-  private List<Holding> holdings() throws IOException {
+  List<Holding> holdings() throws IOException {
     List<Holding> holdings = new ArrayList<>();
     for (StoredData data : all.values()) {
       holdings.addAll(data.holdings());
@@ -69,11 +54,6 @@ final class ClusterData {
 
   List<Damage> damage() {
     return all.values().stream().flatMap(data -> data.damage().stream()).toList();
-  }
-
-  /** Returns the holdings of the nodes that answer, by node. It blocks. */
-  Map<String, List<Holding>> holdingsOfAll() {
-    return survey.holdings();
   }
 
   boolean isStarted() {
@@ -117,29 +97,7 @@ final class ClusterData {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  /** Asks all nodes what they hold. It blocks, for a few seconds if a node is silent. */
-  DataReport report() {
-    return survey.report(false);
-  }
-
-  /** Like {@link #report}, and has all nodes {@linkplain StoredData#repair repair} their data. */
-  DataReport repair() {
-    return survey.report(true);
-  }
-
-  /** Returns this node's holdings, or the reason why they are unknown. */
-  private Object answer(Map<?, ?> query) {
-    if (!isStarted) {
-      return "it is starting";
-    }
-    if (Boolean.TRUE.equals(query.get(DataSurvey.REPAIR))) {
-      all.values().forEach(StoredData::repair);
-    }
-    try {
-      boolean isFree = hasRoom.getAsBoolean();
-      return holdings().stream().map(it -> it.withRoomOnlyIf(isFree).toJson()).toList();
-    } catch (IOException failure) {
-      return "it cannot list its data: " + FailureText.of(failure);
-    }
+  void repair() {
+    all.values().forEach(StoredData::repair);
   }
 }
