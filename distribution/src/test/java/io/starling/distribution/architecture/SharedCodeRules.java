@@ -58,7 +58,7 @@ abstract class SharedCodeRules {
           entry("telemetry.library.Outbox", "its loop only hands batches to other threads"),
           entry("kafka.link.ConsumerThread", "reports every failure, and restarts its consumer"),
           entry("node.Shutdown", "runs once"),
-          entry("node.LossReports", "waits once"),
+          entry("node.storage.LossReports", "waits once"),
           entry("node.host.ReloadSocket", "waits for connections"));
 
   @Test

@@ -26,8 +26,8 @@ class AbortedStartTest {
 
   @ParameterizedTest
   @CsvSource({
-    "secrets.key.file=MISSING, secrets.key",
-    "gateway.files=[{directory: MISSING}], gateway.files",
+    "secrets.key.file=DIR/missing, secrets.key",
+    "'agents.servers.a={url: https://TAKEN, realm: shop, ca: DIR/starling.yaml}', agents.servers",
     "listeners.cluster.bind=TAKEN, listener cluster",
     "listeners.http.bind=TAKEN, listener http"
   })
@@ -38,7 +38,7 @@ class AbortedStartTest {
       String setting =
           mistake
               .replace("TAKEN", "127.0.0.1:" + taken.getLocalPort())
-              .replace("MISSING", directory.resolve("missing").toString());
+              .replace("DIR", directory.toString());
 
       assertThatThrownBy(() -> TestNode.start(directory, "", TestNode.clustered("a", setting)))
           .hasMessageContaining(error)

@@ -1,12 +1,20 @@
 package io.starling.node;
 
 import io.starling.kit.FeatureException;
+import io.starling.node.admin.AdminStage;
+import io.starling.node.admin.NodeParts;
+import io.starling.node.cluster.ClusterStage;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.ListenerSettings.Type;
+import io.starling.node.features.FeatureStage;
 import io.starling.node.host.CloseStack;
 import io.starling.node.host.DepartureFile;
 import io.starling.node.host.NodeException;
+import io.starling.node.listeners.ListenerStage;
+import io.starling.node.listeners.OpenListeners;
+import io.starling.node.storage.Administration;
+import io.starling.node.storage.StorageStage;
 import io.starling.security.directory.Realm;
 import io.starling.transport.http.HttpRoutes;
 import java.nio.file.Path;

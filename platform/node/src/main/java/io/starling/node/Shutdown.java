@@ -1,6 +1,8 @@
 package io.starling.node;
 
 import io.starling.cluster.ClusterNode;
+import io.starling.node.admin.NodeParts;
+import io.starling.node.cluster.DownMembers;
 import io.starling.node.config.LimitSettings;
 import io.starling.node.host.CloseStack;
 import io.starling.transport.NettyTransport;

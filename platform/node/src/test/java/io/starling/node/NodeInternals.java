@@ -4,6 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.administration.AdminProcedures;
 import io.starling.kit.Condition;
+import io.starling.node.admin.AdminRoutes;
+import io.starling.node.storage.Administration;
 import io.starling.router.Router;
 import io.starling.router.RouterLoop;
 import io.starling.security.directory.SecurityDirectory;

@@ -1,0 +1,63 @@
+package io.starling.node.cluster;
+
+import io.starling.kit.data.DataReport;
+import io.starling.kit.data.DataReport.Risk;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a {@link DataReport} means for an operator's command, and the words for it. */
+public final class DataRisks {
+
+  private DataRisks() {}
+
+  /**
+   * Returns what may be stored only on members that are down or silent. Nodes of an older version
+   * cannot list their replicas, but they serve them, so they do not count as absent.
+   */
+  public static List<Risk> unreachable(DataReport report) {
+    int absent = report.missing().size() + report.unknown().size() - report.outdated().size();
+    return report.subjects().stream()
+        .filter(row -> row.isUncertain() && (report.outdated().isEmpty() || absent >= row.copies()))
+        .map(row -> new Risk(row.subject(), row.unreachable()))
+        .toList();
+  }
+
+  /** Returns what may be stored only on a member whose replicas have been rebuilt. */
+  public static List<Risk> unreplicated(DataReport report) {
+    return report.subjects().stream()
+        .filter(row -> row.isUncertain() && row.copies() == 1)
+        .map(row -> new Risk(row.subject(), row.unreachable()))
+        .toList();
+  }
+
+  public static String describeUnreachable(Risk risk) {
+    return risk.subject()
+        + (risk.items() == 0 ? " may have items" : " has at least " + items(risk))
+        + " that no reachable node stores";
+  }
+
+  /** Returns why a node cannot be lost now; nothing if it is known that it can. */
+  public static List<String> without(DataReport report, String node) {
+    List<String> reasons = new ArrayList<>();
+    if (!report.isSafeWithout(node)) {
+      for (Risk risk : report.lostWithout(node)) {
+        reasons.add(
+            report.answered().contains(node)
+                ? describeOnlyOn(risk, node)
+                : describeUnreachable(risk));
+      }
+      report
+          .unknown()
+          .forEach((name, why) -> reasons.add("the data of " + name + " is unknown: " + why));
+    }
+    return reasons;
+  }
+
+  public static String describeOnlyOn(Risk risk, String node) {
+    return risk.subject() + " has " + items(risk) + " that only " + node + " is known to store";
+  }
+
+  private static String items(Risk risk) {
+    return risk.items() + (risk.items() == 1 ? " item" : " items");
+  }
+}

@@ -1,0 +1,85 @@
+package io.starling.node.features;
+
+import io.starling.administration.backup.EventArchive;
+import io.starling.kit.data.DataReport;
+import io.starling.kit.report.Subject;
+import io.starling.node.cluster.DataRisks;
+import io.starling.node.storage.StoreData;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * An archive whose gaps come from the cluster's {@link DataReport}. An archive notices that a node
+ * is missing, but not whether other nodes have replicas of all its data.
+ *
+ * @param masterRealm has the subjects that hold data of all realms
+ */
+record CheckedArchive(
+    EventArchive archive,
+    Supplier<DataReport> report,
+    BooleanSupplier hasJoined,
+    BooleanSupplier isBehind,
+    Uri masterRealm)
+    implements EventArchive {
+
+  /** The gap of a node that lacks changes of other members. It usually lasts for seconds. */
+  static final String BEHIND = "this node has not caught up with the other members yet";
+
+  @Override
+  public List<Count> survey(Collection<Uri> realms) {
+    return archive.survey(realms);
+  }
+
+  @Override
+  public Outcome write(Collection<Uri> realms, Sink sink) throws IOException {
+    Set<String> gaps = gapsOfThisNode();
+    DataReport before = report.get();
+    Outcome outcome = archive.write(realms, sink);
+    // An archive warns of each member that took no part, unless another node has replaced it.
+    if (!outcome.warnings().isEmpty() || !before.missing().isEmpty()) {
+      gaps.addAll(gapsIn(before, realms));
+      gaps.addAll(gapsIn(report.get(), realms));
+    }
+    gaps.addAll(outcome.gaps());
+    return new Outcome(outcome.counts(), outcome.warnings(), List.copyOf(gaps));
+  }
+
+  @Override
+  public List<String> storeGaps() {
+    Set<String> gaps = gapsOfThisNode();
+    DataRisks.unreachable(report.get()).stream()
+        .filter(risk -> risk.subject().equals(StoreData.subjectIn(masterRealm)))
+        .forEach(risk -> gaps.add(DataRisks.describeUnreachable(risk)));
+    return List.copyOf(gaps);
+  }
+
+  private Set<String> gapsOfThisNode() {
+    Set<String> gaps = new TreeSet<>();
+    if (!hasJoined.getAsBoolean()) {
+      gaps.add("this node has started with an empty disk, and has not joined its cluster yet");
+    }
+    if (isBehind.getAsBoolean()) {
+      gaps.add(BEHIND);
+    }
+    return gaps;
+  }
+
+  private List<String> gapsIn(DataReport state, Collection<Uri> realms) {
+    return DataRisks.unreachable(state).stream()
+        .filter(risk -> isChecked(risk.subject(), realms))
+        .map(DataRisks::describeUnreachable)
+        .toList();
+  }
+
+  /** The archive of spools reports its own gaps. */
+  private boolean isChecked(Subject subject, Collection<Uri> realms) {
+    return !subject.kind().equals(Subject.SPOOL)
+        && (realms.contains(subject.realm()) || subject.realm().equals(masterRealm));
+  }
+}

@@ -1,0 +1,290 @@
+package io.starling.node.listeners;
+
+import io.starling.kit.Feature;
+import io.starling.node.cluster.JoinGate;
+import io.starling.node.config.Configuration;
+import io.starling.node.config.EffectiveConfiguration;
+import io.starling.node.config.ListenerSettings;
+import io.starling.node.host.Banner;
+import io.starling.node.host.NodeException;
+import io.starling.transport.Listener;
+import io.starling.transport.NettyTransport;
+import io.starling.transport.http.HttpRoutes;
+import io.starling.transport.http.HttpSettings;
+import io.starling.transport.link.StreamProtocol;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The listeners of a node that are open, and those that an administrator has suspended.
+ *
+ * <p>Threads: opened by the thread of the node; the rest is for all.
+ */
+public final class OpenListeners {
+
+  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.OpenListeners");
+
+  public static final String SHAPE =
+      """
+      Listener {
+        node: string, name: string, type: string, state: string, urls: string[],
+        for_clients: boolean
+      }
+      """;
+
+  private final Configuration configuration;
+  private final NettyTransport transport;
+  private final Feature features;
+  private final JoinGate gate;
+  private final Path data;
+  private final String version;
+  private final Map<String, List<String>> addresses = new ConcurrentHashMap<>();
+
+  /**
+   * The MQTT protocol of each realm. The feature learns its realms before anything can publish.
+   * Otherwise it would acknowledge events for sessions that it has not fetched yet.
+   */
+  private final Map<String, StreamProtocol> mqttByRealm = new HashMap<>();
+
+  /** When the others were suspended. */
+  private final Map<String, Instant> suspended = new ConcurrentSkipListMap<>();
+
+  private boolean isStopping;
+
+  /**
+   * Makes it; none is open.
+   *
+   * @param features serve HTTP at listeners for clients
+   * @param data the folder for certificates that are made for development
+   */
+  OpenListeners(
+      Configuration configuration,
+      NettyTransport transport,
+      Feature features,
+      JoinGate gate,
+      Path data,
+      String version) {
+    this.configuration = configuration;
+    this.transport = transport;
+    this.features = features;
+    this.gate = gate;
+    this.data = data;
+    this.version = version;
+    for (ListenerSettings settings : configuration.listeners().values()) {
+      String realm =
+          settings.type() == ListenerSettings.Type.MQTT
+              ? settings.realm()
+              : settings.mqtt().realm();
+      if (settings.enabled() && realm != null) {
+        mqttByRealm.computeIfAbsent(
+            realm, uri -> features.protocol(ListenerSettings.Type.MQTT.toString(), Uri.of(uri)));
+      }
+    }
+  }
+
+  /**
+   * Opens those of some types.
+   *
+   * @param admin what admin listeners serve
+   * @throws NodeException when an address is taken
+   */
+  public void open(
+      Predicate<ListenerSettings.Type> kind, EffectiveConfiguration effective, HttpRoutes admin) {
+    configuration
+        .listeners()
+        .forEach(
+            (name, settings) -> {
+              if (!settings.enabled() || !kind.test(settings.type())) {
+                return;
+              }
+              if (settings.type() == ListenerSettings.Type.MQTT) {
+                Listener plain =
+                    Listener.stream(name, mqtt(settings.realm()), settings.tcpAddresses());
+                open(Wiring.secured(plain, settings, data));
+              } else {
+                Listener listener =
+                    Wiring.listener(
+                        name,
+                        settings,
+                        Wiring.strangers(effective, name, settings),
+                        clientRoutes(name, settings),
+                        admin,
+                        configuration.limits().httpIdleTimeout(),
+                        data);
+                open(
+                    settings.type() == ListenerSettings.Type.ADMIN_HTTP
+                        ? withCommands(listener)
+                        : listener);
+              }
+            });
+  }
+
+  /** Lets the commands of administrators in by WebSocket, also while the others are suspended. */
+  private Listener withCommands(Listener listener) {
+    return listener
+        .withRealms(Set.of(configuration.security().masterRealm()))
+        .withHttp(listener.http().withWebSockets("/ws", HttpSettings.Compression.OFF, false));
+  }
+
+  private HttpRoutes clientRoutes(String name, ListenerSettings settings) {
+    HttpRoutes routes =
+        new HttpRoutes(name).withFrontPage(FrontPages.ofClients(version, settings.path()));
+    features.addTo(routes);
+    gate.guard(routes);
+    if (settings.mqtt().realm() != null) {
+      routes.addWebSocket(settings.mqtt().path(), mqtt(settings.mqtt().realm()));
+    }
+    return routes;
+  }
+
+  private StreamProtocol mqtt(@Nullable String realm) {
+    StreamProtocol protocol = mqttByRealm.get(realm);
+    if (protocol == null) {
+      throw new NodeException("a listener serves MQTT, but that feature is not installed");
+    }
+    return protocol;
+  }
+
+  private void open(Listener listener) {
+    try {
+      opened(listener.name(), transport.open(listener));
+    } catch (IOException e) {
+      String message = "listener " + listener.name() + ": " + e.getMessage();
+      throw message.contains("in use")
+          ? NodeException.taken(message, e)
+          : new NodeException(message, e);
+    }
+  }
+
+  /** Takes up one that was opened. */
+  void opened(String name, Collection<? extends SocketAddress> at) {
+    addresses.put(name, at.stream().map(OpenListeners::text).toList());
+  }
+
+  /** Returns the addresses of each, as {@code host:port} or a path, in order of configuration. */
+  public Map<String, List<String>> addresses() {
+    Map<String, List<String>> open = new LinkedHashMap<>();
+    for (String name : configuration.listeners().keySet()) {
+      List<String> found = addresses.get(name);
+      if (found != null) {
+        open.put(name, found);
+      }
+    }
+    return open;
+  }
+
+  /** Returns the names of those that clients use, open or suspended, in order of configuration. */
+  public List<String> ofClients() {
+    return configuration.listeners().keySet().stream()
+        .filter(name -> addresses.containsKey(name) || suspended.containsKey(name))
+        .filter(name -> isForClients(type(name)))
+        .toList();
+  }
+
+  /** Describes each listener that is open or suspended, in order of configuration. */
+  public List<Map<String, Object>> describe() {
+    List<Map<String, Object>> views = new ArrayList<>();
+    configuration
+        .listeners()
+        .forEach(
+            (name, settings) -> {
+              List<String> open = addresses.getOrDefault(name, List.of());
+              if (!open.isEmpty() || suspended.containsKey(name)) {
+                Map<String, Object> view = new LinkedHashMap<>();
+                view.put("name", name);
+                view.put("type", settings.type().toString());
+                view.put("state", open.isEmpty() ? "suspended" : "open");
+                view.put(
+                    "urls", open.stream().map(address -> Banner.url(settings, address)).toList());
+                view.put("for_clients", isForClients(settings.type()));
+                views.add(view);
+              }
+            });
+    return views;
+  }
+
+  /** Returns when those that take no new clients were suspended, by their names. */
+  public Map<String, Instant> suspended() {
+    return suspended;
+  }
+
+  /** Returns whether listeners are suspended, and none is left for clients of other machines. */
+  boolean isNodeSuspended() {
+    return !suspended.isEmpty()
+        && addresses.keySet().stream()
+            .map(this::type)
+            .noneMatch(type -> isForClients(type) && type != ListenerSettings.Type.RAW_UNIX);
+  }
+
+  /** Has a listener take no new clients until {@link #resume}; those that are connected stay. */
+  public synchronized void suspend(String name) {
+    if (addresses.containsKey(name)) {
+      transport.suspend(name);
+      suspended.put(name, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+      addresses.remove(name);
+      LOG.atInfo().addKeyValue("listener", name).log("a listener has stopped accepting clients");
+    }
+  }
+
+  /**
+   * Opens a suspended listener again.
+   *
+   * @throws IOException when another program has taken its address; then it stays suspended
+   */
+  public synchronized void resume(String name) throws IOException {
+    if (suspended.containsKey(name) && !isStopping) {
+      opened(name, transport.resume(name));
+      suspended.remove(name);
+      LOG.atInfo().addKeyValue("listener", name).log("a listener accepts clients again");
+    }
+  }
+
+  private ListenerSettings.Type type(String name) {
+    return Objects.requireNonNull(configuration.listeners().get(name)).type();
+  }
+
+  /** Takes no more clients. */
+  public synchronized void stopAccepting() {
+    isStopping = true;
+    configuration
+        .listeners()
+        .forEach(
+            (name, settings) -> {
+              if (isForClients(settings.type())) {
+                transport.stopAccepting(name);
+              }
+            });
+  }
+
+  /** Tells whether clients of the router use listeners of a type. */
+  public static boolean isForClients(ListenerSettings.Type type) {
+    return type != ListenerSettings.Type.ADMIN_HTTP && type != ListenerSettings.Type.CLUSTER;
+  }
+
+  private static String text(SocketAddress address) {
+    if (address instanceof InetSocketAddress internet) {
+      String host = internet.getAddress().getHostAddress();
+      return (host.contains(":") ? "[" + host + "]" : host) + ":" + internet.getPort();
+    }
+    return address.toString();
+  }
+}

@@ -1,0 +1,456 @@
+package io.starling.node.storage;
+
+import io.starling.administration.ActEvents;
+import io.starling.administration.AdminAct;
+import io.starling.administration.AdminContext;
+import io.starling.administration.AdminProcedures;
+import io.starling.administration.InspectionProcedures;
+import io.starling.administration.Uploads;
+import io.starling.administration.audit.AuditLog;
+import io.starling.administration.audit.AuditSettings;
+import io.starling.administration.audit.AuditWitness;
+import io.starling.administration.backup.Backups;
+import io.starling.administration.bootstrap.Bootstrap;
+import io.starling.administration.bootstrap.DeclaredRealms;
+import io.starling.kit.Condition;
+import io.starling.node.config.Configuration;
+import io.starling.node.config.LimitSettings;
+import io.starling.node.config.SecuritySettings;
+import io.starling.node.config.StorageSettings;
+import io.starling.node.host.DataDirectory;
+import io.starling.node.host.LoginSecretFile;
+import io.starling.node.host.NodeException;
+import io.starling.router.Router;
+import io.starling.router.port.CallOutcome;
+import io.starling.router.port.ValueMemory;
+import io.starling.security.authentication.LoginSecret;
+import io.starling.security.authentication.RecordUpgrade;
+import io.starling.security.directory.Change;
+import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.document.DocumentException;
+import io.starling.security.durable.DurableDirectory;
+import io.starling.security.durable.DurableSecrets;
+import io.starling.security.durable.StoreLimits;
+import io.starling.security.durable.StoreQuota;
+import io.starling.security.oauth.RevokedTokens;
+import io.starling.security.password.Passwords;
+import io.starling.security.sealing.Resealing;
+import io.starling.security.sealing.SealingCodec;
+import io.starling.security.ticket.Tickets;
+import io.starling.security.token.RealmKeys;
+import io.starling.security.token.SecretStore;
+import io.starling.security.token.TokenVerifier;
+import io.starling.store.Store;
+import io.starling.store.StoreSettings;
+import io.starling.store.disk.OwnerOnly;
+import io.starling.wamp.message.ValuePayload;
+import io.starling.wamp.uri.Uri;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The realms of a node, how they are kept, and how they are administered.
+ *
+ * <p>Threads: made and closed by the thread of the node; administrative calls have a thread each,
+ * which may wait.
+ */
+public final class Administration implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.Administration");
+
+  public static final String AUDIT_FOLDER = "audit";
+
+  private static final Duration META_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Uri DESCRIBE = Uri.of("starling.procedure.describe");
+
+  /** Types of entries that belong to this node alone. */
+  private static final Set<String> UNSHARED = Set.of("store", "declared");
+
+  private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+  private final List<AdminAct.Witness> witnesses = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Router> asked = new CompletableFuture<>();
+  private final Uri masterRealm;
+  private final DeclaredRealms declared;
+  private final Store store;
+  private final @Nullable AuditLog audit;
+  private final @Nullable AuditWitness auditing;
+  private final SecurityDirectory directory = new SecurityDirectory();
+  private final DurableDirectory durable;
+  private final StoreLimits limits;
+  private final StoreQuota quota;
+  private final Passwords passwords;
+  private final LoginSecret loginSecret;
+  private final DurableSecrets secrets;
+  private final RevokedTokens revoked;
+  private final Tickets tickets;
+  private final Uploads uploads;
+  private final Backups backups;
+  private final ValueMemory values;
+  private final AdminProcedures procedures;
+  private final Bootstrap bootstrap;
+
+  private Administration(
+      Configuration configuration, Path data, NewDisk disk, Store store, @Nullable AuditLog audit) {
+    this.store = store;
+    this.audit = audit;
+    SecuritySettings security = configuration.security();
+    this.masterRealm = Uri.of(security.masterRealm());
+    this.auditing =
+        audit == null
+            ? null
+            : new AuditWitness(
+                audit, masterRealm, security.audit().onFailure() == AuditSettings.OnFailure.REFUSE);
+    if (auditing != null) {
+      witnesses.add(auditing);
+    }
+    this.passwords = new Passwords(security.authentication().passwords());
+    this.declared = new DeclaredRealms(masterRealm);
+    declared.announce(configuration.realmDocuments());
+    this.durable = DurableDirectory.open(store, directory, declared::routing);
+    this.limits = configuration.limits().store();
+    this.values = new ValueMemory(configuration.limits().values().ofHeap());
+    this.quota = durable.limit(limits, values.node());
+    this.secrets = new DurableSecrets(durable);
+    this.revoked = new RevokedTokens(secrets, Clock.systemUTC());
+    this.loginSecret =
+        disk.isGated() ? LoginSecret.following(secrets) : LoginSecretFile.moveTo(secrets, data);
+    this.tickets = openTickets(security, directory, secrets, Clock.systemUTC());
+    revoked.follow(tickets.keys());
+    tickets.follow(revoked);
+    this.uploads = new Uploads(uploadSize(configuration.limits()));
+    this.backups =
+        new Backups(
+            backupFolder(configuration.store(), data),
+            store,
+            new SealingCodec(configuration.store().keyRing()),
+            InstantSource.system());
+    this.procedures =
+        new AdminProcedures(
+                new AdminContext(
+                    directory,
+                    durable,
+                    passwords,
+                    (user, password) -> Passwords.verify(password, user.passwords()),
+                    declared::routing,
+                    AdminAct.Witness.all(witnesses),
+                    uploads),
+                masterRealm,
+                executor)
+            .with(backups)
+            .with(this::ask)
+            .with(
+                this::ask,
+                configuration.node().name(),
+                configuration.limits().traces(),
+                configuration.limits().ofRouter().quotas(),
+                values.budget())
+            .with(new InspectionProcedures(this::ask, configuration.node().name()).all())
+            .with(tickets);
+    executor.execute(() -> Resealing.run(store, configuration.store().keyRing()));
+    this.bootstrap =
+        new Bootstrap(
+            durable,
+            directory,
+            masterRealm,
+            data.resolve(Bootstrap.FILE),
+            executor,
+            (attempt, principal) -> {
+              if (auditing != null) {
+                auditing.sawLogin(attempt, principal);
+              }
+            });
+  }
+
+  /**
+   * Opens what is kept in a folder; {@link #declare} follows.
+   *
+   * @throws NodeException when it cannot be read
+   */
+  static Administration open(Configuration configuration, Path data, NewDisk disk) {
+    Store store = null;
+    AuditLog audit = null;
+    try {
+      Path folder = data.resolve("store");
+      StoreSettings settings = settings(configuration);
+      store = Store.open(folder, settings);
+      if (store.self().node().toString().equals(configuration.node().rejoin())) {
+        store.close();
+        Store.renewIdentity(folder, settings);
+        store = Store.open(folder, settings);
+      }
+      AuditSettings auditing = configuration.security().audit();
+      if (auditing.enabled()) {
+        audit =
+            AuditLog.open(
+                folder(data.resolve(AUDIT_FOLDER)),
+                auditing.fileSize(),
+                auditing.keep(),
+                InstantSource.system());
+      }
+      return new Administration(configuration, data, disk, store, audit);
+    } catch (IOException | RuntimeException e) {
+      close(audit, store);
+      if (e instanceof IOException || e instanceof DocumentException) {
+        throw DataDirectory.unusable(data, e);
+      }
+      throw (RuntimeException) e;
+    }
+  }
+
+  /**
+   * Lays the configuration over what is kept. A node that joins others does it when it has what
+   * they have, or it would undo what was changed there.
+   *
+   * @throws NodeException when the file for the first administrator cannot be written
+   */
+  public void declare() {
+    lay(passwords);
+    try {
+      bootstrap.prepare();
+    } catch (UncheckedIOException e) {
+      throw new NodeException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Nodes of a cluster have all in common but what each notes for itself. */
+  private static StoreSettings settings(Configuration configuration) {
+    StoreSettings settings = configuration.store().settings();
+    return configuration.clusterListener() == null
+        ? settings
+        : settings.withShared(key -> !UNSHARED.contains(key.type()));
+  }
+
+  /** Calls one of the router's own procedures, and waits for the outcome. */
+  public CallOutcome ask(Uri realm, Uri procedure, List<?> args, Map<String, ?> kwargs) {
+    CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
+    asked
+        .join()
+        .client()
+        .call(realm, procedure, new ValuePayload(args, kwargs), META_TIMEOUT, outcome::complete);
+    return outcome.join();
+  }
+
+  /**
+   * Returns what a callee or an administrator has said of a procedure; empty for nothing. May wait.
+   */
+  public Map<?, ?> description(Uri realm, Uri procedure) {
+    CallOutcome outcome = ask(realm, DESCRIBE, List.of(procedure.text()), Map.of());
+    return outcome instanceof CallOutcome.Result
+            && outcome.args().getFirst() instanceof Map<?, ?> told
+            && told.get("description") instanceof Map<?, ?> description
+        ? description
+        : Map.of();
+  }
+
+  public void letObserversCall(List<String> procedures) {
+    declared.letObserversCall(procedures);
+  }
+
+  /** Lays the realms of a configuration that has changed over those that are there. */
+  public void declare(Configuration configuration) {
+    declared.announce(configuration.realmDocuments());
+    lay(new Passwords(configuration.security().authentication().passwords()));
+  }
+
+  /** Only now passwords are judged: those that are stored already stay, whatever the rules say. */
+  private void lay(Passwords rules) {
+    try {
+      declared.lay(durable, rules);
+    } catch (DocumentException faulty) {
+      throw Configuration.faults(faulty);
+    }
+  }
+
+  private static Path backupFolder(StorageSettings settings, Path data) {
+    Path folder = settings.backups();
+    return folder == null ? data.resolve("backups") : folder;
+  }
+
+  private static Path folder(Path path) throws IOException {
+    return Files.isDirectory(path) ? path : Files.createDirectory(path, OwnerOnly.folder());
+  }
+
+  /** Returns the realms. */
+  public SecurityDirectory directory() {
+    return directory;
+  }
+
+  /** Returns the alarms about the limits of the store. */
+  public List<Condition> limitConditions() {
+    return List.of(
+        new Condition(
+            "too_many_histories",
+            Condition.Severity.WARNING,
+            () -> limits.histories().exceeded(directory)),
+        new Condition("store_quota_reached", Condition.Severity.WARNING, quota::nearlyFull));
+  }
+
+  /** Returns what users who do not exist are made from. */
+  public LoginSecret loginSecret() {
+    return loginSecret;
+  }
+
+  /** Keeps what belongs to realms and is none of their objects. */
+  public SecretStore secrets() {
+    return secrets;
+  }
+
+  /** Access tokens that have ended early. */
+  public RevokedTokens revokedTokens() {
+    return revoked;
+  }
+
+  /** Returns the tickets of users. */
+  public Tickets tickets() {
+    return tickets;
+  }
+
+  /**
+   * Tells somebody the names of users whose credentials have changed, or are of no use any more:
+   * sessions that were opened with them are to be forgotten.
+   */
+  public void onOtherCredentials(Consumer<String> forget) {
+    directory.onChange(
+        change -> {
+          if (change instanceof Change.UserChanged user && user.before() != null) {
+            forget.accept(user.username());
+          }
+        });
+    tickets().onRevoked(ticket -> forget.accept(ticket.authid()));
+  }
+
+  /** Tells somebody of realms that are gone. */
+  public void onRealmRemoved(Consumer<Uri> forget) {
+    directory.onChange(
+        change -> {
+          if (change instanceof Change.RealmRemoved gone) {
+            forget.accept(gone.realm());
+          }
+        });
+  }
+
+  /** Returns the realm whose administrators administer all. */
+  public Uri masterRealm() {
+    return masterRealm;
+  }
+
+  /** Takes better stored forms of passwords. */
+  RecordUpgrade recordUpgrade() {
+    return (realm, username, expected, improved) ->
+        durable.call(draft -> draft.restatePasswords(realm, username, expected, improved));
+  }
+
+  public Backups backups() {
+    return backups;
+  }
+
+  /** Returns the procedures of administration. */
+  public AdminProcedures procedures() {
+    return procedures;
+  }
+
+  /** Returns how the first administrator gets in. */
+  public Bootstrap bootstrap() {
+    return bootstrap;
+  }
+
+  /** Publishes changes by a router, and asks it about sessions. */
+  public void follow(Router router) {
+    asked.complete(router);
+    durable.followClocks(() -> router.clockOffsets().getMax());
+    witnesses.add(new ActEvents(router, masterRealm));
+  }
+
+  /** Returns who this node is, for as long as its data are kept. */
+  public UUID nodeId() {
+    return store.self().node();
+  }
+
+  /** Returns what is kept. */
+  public Store store() {
+    return store;
+  }
+
+  /** Returns the stored form of the {@link #directory}. */
+  public DurableDirectory durable() {
+    return durable;
+  }
+
+  /** Returns threads that may wait for the store, which stays open until they end. */
+  public Executor background() {
+    return executor;
+  }
+
+  /** Returns the node's memory for parsed requests, which also provides the memory budget. */
+  public ValueMemory values() {
+    return values;
+  }
+
+  /** Returns what administrators upload in parts. */
+  public Uploads uploads() {
+    return uploads;
+  }
+
+  /** Returns how many acts are missing in the audit log. */
+  public long auditFailures() {
+    return auditing == null ? 0 : auditing.failures();
+  }
+
+  /** Lets calls that have begun end, and closes all. */
+  @Override
+  public void close() {
+    asked.cancel(false); // After a failed start, a call would wait for the router forever.
+    executor.close();
+    if (auditing != null) {
+      auditing.close();
+    }
+    close(audit, store);
+  }
+
+  private static void close(@Nullable AuditLog audit, @Nullable Store store) {
+    try (store;
+        audit) {
+      LOG.debug("the store is closed");
+    } catch (IOException e) {
+      LOG.atWarn().setCause(e).log("the data directory could not be closed");
+    }
+  }
+
+  /** Returns the tickets of users, with the keys that they are signed with. */
+  private static Tickets openTickets(
+      SecuritySettings security, SecurityDirectory directory, SecretStore secrets, Clock clock) {
+    return new Tickets(
+        directory,
+        new RealmKeys(
+            secrets, security.ticket().maxExpiryTime().plus(security.clockLeeway()), clock),
+        new TokenVerifier(clock, security.clockLeeway()),
+        security.ticket(),
+        secrets,
+        clock);
+  }
+
+  /** Less than for others, since documents take several times as much when they are read. */
+  private static long uploadSize(LimitSettings limits) {
+    long said = limits.uploadSize().bytes();
+    return said == 0 ? Runtime.getRuntime().maxMemory() / 16 : said;
+  }
+}

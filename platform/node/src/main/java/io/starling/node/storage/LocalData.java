@@ -1,0 +1,103 @@
+package io.starling.node.storage;
+
+import io.starling.administration.backup.EventArchive;
+import io.starling.kit.data.Damage;
+import io.starling.kit.data.DataReport;
+import io.starling.kit.data.Holding;
+import io.starling.kit.data.StoredData;
+import io.starling.wamp.text.FailureText;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * All {@link StoredData} of this node, by folder.
+ *
+ * <p>Threads: safe for all.
+ */
+public final class LocalData {
+
+  private final Map<String, StoredData> all = new ConcurrentSkipListMap<>();
+  private volatile boolean isStarted;
+
+  public void add(String folder, StoredData data) {
+    all.put(folder, data);
+  }
+
+  /** Called when the features have started. This node's holdings are unknown before. */
+  public void start() {
+    isStarted = true;
+  }
+
+  /** Like {@link DataReport#hasPartialReplicas}, without asking other nodes. It blocks. */
+  public boolean hasPartialReplicas() {
+    try {
+      return holdings().stream().anyMatch(it -> it.isSpread() || it.copies() == 1);
+    } catch (IOException _) {
+      return true;
+    }
+  }
+
+  public List<Holding> holdings() throws IOException {
+    List<Holding> holdings = new ArrayList<>();
+    for (StoredData data : all.values()) {
+      holdings.addAll(data.holdings());
+    }
+    return holdings;
+  }
+
+  public List<Damage> damage() {
+    return all.values().stream().flatMap(data -> data.damage().stream()).toList();
+  }
+
+  public boolean isStarted() {
+    return isStarted;
+  }
+
+  public boolean isRebuilding() {
+    return all.values().stream().anyMatch(StoredData::isRebuilding);
+  }
+
+  /**
+   * Hands over as much as possible, and returns why the rest has failed.
+   *
+   * @param progress gets the name of each folder when its turn starts
+   */
+  public List<String> handOver(Consumer<String> progress) {
+    List<String> problems = new ArrayList<>();
+    all.forEach(
+        (folder, data) -> {
+          progress.accept(folder);
+          try {
+            data.handOver();
+          } catch (IOException | RuntimeException failure) {
+            problems.add(Objects.requireNonNullElse(failure.getMessage(), FailureText.of(failure)));
+          }
+        });
+    return problems;
+  }
+
+  public void cancelHandOver() {
+    all.values().forEach(StoredData::cancelHandOver);
+  }
+
+  public Set<String> folders() {
+    return all.keySet();
+  }
+
+  public Map<String, EventArchive> archives() {
+    return all.values().stream()
+        .flatMap(data -> data.archives().entrySet().stream())
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  public void repair() {
+    all.values().forEach(StoredData::repair);
+  }
+}
