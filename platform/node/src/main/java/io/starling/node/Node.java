@@ -170,16 +170,13 @@ public final class Node {
     return listeners.sockets().addresses();
   }
 
-  /**
-   * Returns the token with which the first administrator logs in to the master realm, once: then it
-   * is another. Null when there is somebody who can administer.
-   */
+  /** Returns the one-time token for the first administrator, or null once that user exists. */
   public @Nullable String bootstrapToken() {
     return storage.administration().bootstrap().token();
   }
 
   /**
-   * Says where the configuration is read when it has changed; without it only certificates are.
+   * Sets where {@link #reload} reads the configuration. Until then, it reloads only certificates.
    *
    * @param written gives null when there is no file
    */
@@ -188,16 +185,16 @@ public final class Node {
   }
 
   /**
-   * Takes up what has changed in the configuration, and logs what waits for a restart.
+   * Applies the changes in the configuration, and logs those that need a restart.
    *
-   * @return {@code restart}: the keys of what waits
-   * @throws io.starling.settings.ConfigException when it is wrong; then all stays as it was
+   * @return {@code restart}: the keys that need a restart
+   * @throws io.starling.settings.ConfigException if the configuration is invalid; nothing changes
    */
   public Map<String, Object> reload() {
     return admin.reload().run();
   }
 
-  /** Returns whether all event loops turn. */
+  /** Returns whether all event loops respond within a time limit. */
   boolean isResponsive(Duration most) throws InterruptedException {
     return listeners.transport().isResponsive(most);
   }

@@ -136,7 +136,7 @@ final class Shutdown implements Drain.Target {
     transport.awaitNoSessions(most);
   }
 
-  /** Clients can answer the GOODBYE while the layers above the transport close. */
+  /** Gives clients time to answer the GOODBYE. By itself, the stack would cut them off at once. */
   @Override
   public void close() {
     long deadline = System.nanoTime() + limits.routing().goodbyeTimeout().toNanos();

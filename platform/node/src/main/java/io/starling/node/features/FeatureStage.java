@@ -15,24 +15,18 @@ import io.starling.node.host.CloseStack;
 import io.starling.node.storage.Administration;
 import io.starling.node.storage.LossReports;
 import io.starling.node.storage.StorageStage;
-import io.starling.transport.NettyTransport;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The third stage of a node: the installed features, and the node's own, such as backups.
- *
- * @param transport is completed by the next stage; see {@link NodeContext}
- */
+/** The third stage of a node: the installed features, and the node's own, such as backups. */
 public record FeatureStage(
     Feature all,
+    NodeContext context,
     NodeDocuments documents,
     ScheduledBackups backups,
-    OperatorFeed feed,
     Readiness readiness,
-    Readiness.Facts facts,
-    CompletableFuture<NettyTransport> transport) {
+    Readiness.Facts facts) {
 
   /** Opens the features, in the order in which they will start. */
   public static FeatureStage open(
@@ -83,15 +77,7 @@ public record FeatureStage(
 
     NodeDocuments documents = new NodeDocuments(all.documents());
     ReadinessFacts facts = new ReadinessFacts(storage.data(), cluster, disk, stalls);
-    FeatureStage stage =
-        new FeatureStage(
-            all,
-            documents,
-            backups,
-            context.operatorEvents(),
-            readiness,
-            facts,
-            context.transport());
+    FeatureStage stage = new FeatureStage(all, context, documents, backups, readiness, facts);
     stage.addTo(administration, storage.losses(), archive, cluster.gate());
     return stage;
   }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: one thread adds features; the other methods are safe for all.
  */
-final class Features implements Feature {
+public final class Features implements Feature {
 
   private final List<Feature> all = new CopyOnWriteArrayList<>();
   private final Map<FeatureProvider<?>, Feature> opened = new HashMap<>();

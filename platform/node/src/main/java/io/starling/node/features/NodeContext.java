@@ -58,7 +58,7 @@ import java.util.function.Function;
  * @param transport completes before the features start. It is the one part that comes from a later
  *     stage, because the router is built from the features.
  */
-record NodeContext(
+public record NodeContext(
     StorageStage storage,
     ClusterStage cluster,
     NamedSecrets namedSecrets,
@@ -90,11 +90,9 @@ record NodeContext(
 
   /** Opens all installed features, and adds them to {@link #features}. */
   void openFeatures() {
-    storage
-        .configuration()
-        .features()
-        .providers()
-        .forEach(provider -> features.add(open(provider)));
+    for (FeatureProvider<?> provider : storage.configuration().features().providers()) {
+      features.add(open(provider));
+    }
   }
 
   @Override

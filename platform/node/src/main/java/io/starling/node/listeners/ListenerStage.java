@@ -56,7 +56,7 @@ public record ListenerStage(Router router, NettyTransport transport, OpenListene
     stack.push(
         CloseStack.Layer.TRANSPORT,
         () -> transport.close(Duration.ZERO, configuration.limits().parting()));
-    features.transport().complete(transport);
+    features.context().transport().complete(transport);
 
     OpenListeners sockets =
         new OpenListeners(
@@ -84,7 +84,7 @@ public record ListenerStage(Router router, NettyTransport transport, OpenListene
   private static void connect(Router router, StorageStage storage, FeatureStage features) {
     Administration administration = storage.administration();
     Extensions extensions = features.all().extensions();
-    OperatorFeed feed = features.feed();
+    OperatorFeed feed = features.context().operatorEvents();
     router.keepHistories(extensions.get(HistoryStorage.class, HistoryStorage.NONE));
     router.keepIdsTo(administration.loginSecret().hmac("ids"));
     feed.publishWith(
