@@ -6,7 +6,7 @@ import io.starling.node.admin.NodeParts;
 import io.starling.node.cluster.ClusterStage;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
-import io.starling.node.config.ListenerSettings.Type;
+import io.starling.node.config.ListenerSettings;
 import io.starling.node.features.FeatureStage;
 import io.starling.node.host.CloseStack;
 import io.starling.node.host.DepartureFile;
@@ -105,7 +105,7 @@ public final class Node {
 
     // Operators and probes can watch while the node waits for its cluster.
     admin.monitoring().start();
-    listeners.sockets().open(Type.ADMIN_HTTP::equals, effective, adminRoutes);
+    listeners.sockets().open(ListenerSettings.Type.ADMIN_HTTP::equals, effective, adminRoutes);
     if (cluster.join() != null) {
       cluster.join().run(cluster.news().excluded(), needsTime);
       cluster.news().publishBy(listeners.router());
