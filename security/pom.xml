@@ -119,6 +119,7 @@
             <configuration>
               <includes>
                 <include>io/starling/security/authentication/MemoryLogins.class</include>
+                <include>io/starling/security/directory/MemoryChanges.class</include>
                 <include>io/starling/security/token/MemorySecrets*.class</include>
                 <include>io/starling/security/token/MutableClock.class</include>
               </includes>

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.Services.Service;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
@@ -41,7 +41,7 @@ abstract class AdminProceduresFixture {
       new AdminProcedures(
           new AdminContext(
               directory,
-              Changes.inMemory(directory),
+              new MemoryChanges(directory),
               (password, methods) -> record(password),
               (user, password) -> user.passwords().equals(record(password)),
               RealmSettings::lenient,

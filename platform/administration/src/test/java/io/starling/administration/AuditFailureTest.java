@@ -6,7 +6,7 @@ import io.starling.administration.audit.AuditLog;
 import io.starling.administration.audit.AuditVerification;
 import io.starling.administration.audit.AuditWitness;
 import io.starling.router.port.RealmSettings;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
 import io.starling.security.model.RealmContent;
@@ -52,7 +52,7 @@ class AuditFailureTest {
     return new AdminProcedures(
         new AdminContext(
             realms,
-            Changes.inMemory(realms),
+            new MemoryChanges(realms),
             (password, methods) -> List.of(),
             (user, password) -> false,
             RealmSettings::lenient,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.administration.backup.Backups;
 import io.starling.router.port.RealmSettings;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
 import io.starling.security.model.RealmContent;
@@ -56,7 +56,7 @@ class BackupProceduresTest {
           new AdminProcedures(
                   new AdminContext(
                       realms,
-                      Changes.inMemory(realms),
+                      new MemoryChanges(realms),
                       (password, methods) -> List.of(),
                       (user, password) -> false,
                       RealmSettings::lenient,

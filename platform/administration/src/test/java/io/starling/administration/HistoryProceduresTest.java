@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RealmSettings;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
@@ -43,7 +43,7 @@ class HistoryProceduresTest {
       new AdminProcedures(
               new AdminContext(
                   directory,
-                  Changes.inMemory(directory),
+                  new MemoryChanges(directory),
                   (password, methods) -> List.of(),
                   (user, password) -> false,
                   RealmSettings::lenient,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.RealmSettings;
 import io.starling.security.authentication.MemoryLogins;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Grant;
@@ -47,7 +47,7 @@ class LongListsTest {
       new AdminProcedures(
           new AdminContext(
               directory,
-              Changes.inMemory(directory),
+              new MemoryChanges(directory),
               (password, methods) -> List.of(),
               (user, password) -> false,
               RealmSettings::lenient,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
@@ -62,7 +63,7 @@ class PartialDocumentTest {
               Map.of("procedure", "com.authorize")));
 
   private final SecurityDirectory directory = new SecurityDirectory();
-  private AdminProcedures procedures = procedures(Changes.inMemory(directory));
+  private AdminProcedures procedures = procedures(new MemoryChanges(directory));
 
   private AdminProcedures procedures(Changes changes) {
     return new AdminProcedures(

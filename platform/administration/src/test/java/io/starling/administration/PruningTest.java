@@ -3,7 +3,7 @@ package io.starling.administration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.RealmSettings;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
 import io.starling.wamp.uri.Uri;
@@ -25,7 +25,7 @@ class PruningTest {
       new AdminProcedures(
           new AdminContext(
               directory,
-              Changes.inMemory(directory),
+              new MemoryChanges(directory),
               (_, _) -> List.of(),
               (_, _) -> false,
               RealmSettings::lenient,

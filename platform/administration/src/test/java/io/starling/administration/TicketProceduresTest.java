@@ -6,7 +6,7 @@ import io.starling.router.port.Principal;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.Services.Service;
 import io.starling.security.authentication.MemoryLogins;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
@@ -43,7 +43,7 @@ class TicketProceduresTest {
       new AdminProcedures(
               new AdminContext(
                   directory,
-                  Changes.inMemory(directory),
+                  new MemoryChanges(directory),
                   (password, methods) -> List.of(),
                   (user, password) -> false,
                   RealmSettings::lenient,

@@ -3,7 +3,7 @@ package io.starling.administration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.RealmSettings;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
@@ -37,7 +37,7 @@ class UploadsTest {
       new AdminProcedures(
           new AdminContext(
               directory,
-              Changes.inMemory(directory),
+              new MemoryChanges(directory),
               (password, methods) -> List.of(),
               (user, password) -> false,
               RealmSettings::lenient,

@@ -9,21 +9,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries changes of a directory out: {@linkplain #inMemory in memory}, or so that they last.
+ * Carries changes of a directory out, so that they last.
  *
  * <p>Threads: safe for all; may wait, so never on an event loop.
  */
 public interface Changes {
-
-  /** Changes a directory and nothing else. */
-  static Changes inMemory(SecurityDirectory directory) {
-    return new Changes() {
-      @Override
-      public <T extends @Nullable Object> T call(Function<SecurityDirectory, T> change) {
-        return change.apply(directory);
-      }
-    };
-  }
 
   /**
    * Carries a change out, and waits until it will survive the end of this process; the directory

@@ -12,7 +12,7 @@ import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.router.port.RealmSettings;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
@@ -48,7 +48,7 @@ class KafkaProceduresTest {
       new AdminProcedures(
           new AdminContext(
               directory,
-              Changes.inMemory(directory),
+              new MemoryChanges(directory),
               (password, methods) -> List.of(),
               (user, password) -> false,
               RealmSettings::lenient,

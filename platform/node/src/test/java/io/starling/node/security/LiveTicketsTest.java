@@ -20,7 +20,7 @@ import io.starling.security.authentication.MemoryLogins;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.authorization.Enforcement;
-import io.starling.security.directory.Changes;
+import io.starling.security.directory.MemoryChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Grant;
@@ -79,7 +79,7 @@ class LiveTicketsTest {
               new AdminProcedures(
                       new AdminContext(
                           directory,
-                          Changes.inMemory(directory),
+                          new MemoryChanges(directory),
                           new Passwords(CHEAP),
                           (user, password) -> false,
                           RealmSettings::lenient,
