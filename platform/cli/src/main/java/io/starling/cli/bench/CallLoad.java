@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * than callees, callees share them, in turn. Callers take procedures in the same manner. Callees
  * answer with a payload of the same length.
  */
-public final class CallLoad implements Load {
+public final class CallLoad extends WindowedLoad {
 
   /** With a rate, how many calls of one caller may be under way. */
   private static final int PACED_WINDOW = 1 << 16;
@@ -61,24 +59,13 @@ public final class CallLoad implements Load {
       long count) {}
 
   private final Settings settings;
-  private final Sessions sessions;
-  private final Tally tally;
-  private final String text;
-  private final Budget budget;
   private final List<Caller> callers = new ArrayList<>();
-  private final AtomicInteger callersLeft = new AtomicInteger();
-  private final CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
   private List<WampClient> callees = List.of();
-  private volatile boolean running;
 
   /** Makes a load that closes the sessions. */
   public CallLoad(Settings settings, Sessions sessions) {
+    super(sessions, settings.payloadBytes(), settings.count());
     this.settings = settings;
-    this.sessions = sessions;
-    this.tally = sessions.tally();
-    this.text = "x".repeat(settings.payloadBytes());
-    this.budget = new Budget(settings.count());
-    CompletableFuture<?> _ = budget.spent().thenRun(() -> over.complete(null));
   }
 
   @Override
@@ -94,11 +81,6 @@ public final class CallLoad implements Load {
   @Override
   public int messagesPerOperation() {
     return 2;
-  }
-
-  @Override
-  public Tally tally() {
-    return tally;
   }
 
   @Override
@@ -131,7 +113,6 @@ public final class CallLoad implements Load {
               .toList();
       callers.add(new Caller(i, clients.get(i), requests, new Window(window, 1)));
     }
-    callersLeft.set(callers.size());
   }
 
   private boolean isPaced() {
@@ -152,13 +133,6 @@ public final class CallLoad implements Load {
     asked.forEach(Sessions::await);
   }
 
-  /** Returns which of so many things belong to one of so many users of them: at least one. */
-  static IntStream share(int user, int users, int things) {
-    return things < users
-        ? IntStream.of(user % things)
-        : IntStream.iterate(user, thing -> thing < things, thing -> thing + users);
-  }
-
   private String procedure(int number) {
     return settings.prefix() + ".procedure." + number;
   }
@@ -171,11 +145,6 @@ public final class CallLoad implements Load {
     } else {
       callers.forEach(Caller::fill);
     }
-  }
-
-  @Override
-  public CompletableFuture<?> over() {
-    return over;
   }
 
   @Override
@@ -205,51 +174,20 @@ public final class CallLoad implements Load {
         .sum();
   }
 
-  @Override
-  public void end() {
-    running = false;
-  }
-
-  @Override
-  public void close() {
-    running = false;
-    sessions.close();
-  }
-
   /** One session that calls. */
-  private final class Caller {
-    private final int index;
-    private final WampClient client;
+  private final class Caller extends Sender {
     private final List<CallRequest> requests;
-    private final Window window;
-    private volatile boolean isCutOff;
 
     Caller(int index, WampClient client, List<CallRequest> requests, Window window) {
-      this.index = index;
-      this.client = client;
+      super(index, client, window);
       this.requests = requests;
-      this.window = window;
     }
 
-    /** Calls until the window is full. */
-    void fill() {
-      while (running && !isCutOff && callOnce(System.nanoTime())) {}
-    }
-
-    /** Makes a call, whose latency begins at {@code sinceNanos}; false when none is possible. */
-    boolean callOnce(long sinceNanos) {
-      if (!budget.take()) {
-        return false;
-      }
-      long ticket = window.begin(sinceNanos);
-      if (ticket == Window.FULL) {
-        budget.giveBack();
-        return false;
-      }
+    @Override
+    void send(long ticket) {
       CallRequest request = requests.get((int) (Window.number(ticket) % requests.size()));
       CompletableFuture<?> _ =
           client.call(request).whenComplete((result, failure) -> ended(ticket, result, failure));
-      return true;
     }
 
     private void ended(long ticket, @Nullable CallResult result, @Nullable Throwable failure) {
@@ -292,13 +230,7 @@ public final class CallLoad implements Load {
         tally.lost(
             1, "call " + Window.number(ticket) + " of caller " + index + ": the session ended");
       }
-      // A closed client fails requests at once: without this, the next call would come from here.
-      if (!isCutOff) {
-        isCutOff = true;
-        if (callersLeft.decrementAndGet() == 0) {
-          over.complete(null);
-        }
-      }
+      cutOff();
     }
   }
 
@@ -314,7 +246,7 @@ public final class CallLoad implements Load {
         tally.sendDelays().record(System.nanoTime() - due);
         if (!caller.isCutOff && caller.window.size() == PACED_WINDOW) {
           tally.failed(Tally.NOT_SENT, PACED_WINDOW + " calls of one caller were still unanswered");
-        } else if (!caller.isCutOff && !caller.callOnce(due)) {
+        } else if (!caller.isCutOff && !caller.sendOnce(due)) {
           return;
         }
       }

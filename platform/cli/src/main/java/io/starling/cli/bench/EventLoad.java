@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * topics than publishers, publishers share them. The arguments of an event are the publisher, the
  * ticket of the publication, and a text of the length asked for.
  */
-public final class EventLoad implements Load {
+public final class EventLoad extends WindowedLoad {
 
   /**
    * What is asked for.
@@ -53,27 +52,16 @@ public final class EventLoad implements Load {
       long count) {}
 
   private final Settings settings;
-  private final Sessions sessions;
-  private final Tally tally;
   private final PublishOptions options;
-  private final String text;
-  private final Budget budget;
   private final List<Publisher> publishers = new ArrayList<>();
   private final List<WampClient> subscribers = new ArrayList<>();
-  private final AtomicInteger publishersLeft = new AtomicInteger();
-  private final CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
-  private volatile boolean running;
 
   /** Makes a load that closes the sessions. */
   public EventLoad(Settings settings, Sessions sessions) {
+    super(sessions, settings.payloadBytes(), settings.count());
     this.settings = settings;
-    this.sessions = sessions;
-    this.tally = sessions.tally();
     PublishRequest plain = PublishRequest.to("");
     this.options = (settings.acknowledge() ? plain.withAcknowledge() : plain).options();
-    this.text = "x".repeat(settings.payloadBytes());
-    this.budget = new Budget(settings.count());
-    CompletableFuture<?> _ = budget.spent().thenRun(() -> over.complete(null));
   }
 
   @Override
@@ -89,11 +77,6 @@ public final class EventLoad implements Load {
   @Override
   public int messagesPerOperation() {
     return 1;
-  }
-
-  @Override
-  public Tally tally() {
-    return tally;
   }
 
   @Override
@@ -118,13 +101,10 @@ public final class EventLoad implements Load {
     List<WampClient> clients = sessions.open(settings.publishers(), settings.publisherFormats());
     for (int i = 0; i < clients.size(); i++) {
       List<String> topics =
-          CallLoad.share(i, settings.publishers(), settings.topics())
-              .mapToObj(this::topic)
-              .toList();
+          share(i, settings.publishers(), settings.topics()).mapToObj(this::topic).toList();
       Window window = new Window(settings.window(), settings.subscribers());
       publishers.add(new Publisher(i, clients.get(i), topics, window));
     }
-    publishersLeft.set(publishers.size());
     subscribe();
   }
 
@@ -166,11 +146,6 @@ public final class EventLoad implements Load {
   }
 
   @Override
-  public CompletableFuture<?> over() {
-    return over;
-  }
-
-  @Override
   public void expire(long beforeNanos) {
     for (Publisher publisher : publishers) {
       for (Window.Loss loss : publisher.window.expire(beforeNanos)) {
@@ -188,30 +163,13 @@ public final class EventLoad implements Load {
     return publishers.stream().mapToInt(publisher -> publisher.window.size()).sum();
   }
 
-  @Override
-  public void end() {
-    running = false;
-  }
-
-  @Override
-  public void close() {
-    running = false;
-    sessions.close();
-  }
-
   /** One session that publishes. */
-  private final class Publisher {
-    private final int index;
-    private final WampClient client;
+  private final class Publisher extends Sender {
     private final List<String> topics;
-    private final Window window;
-    private volatile boolean isCutOff;
 
     Publisher(int index, WampClient client, List<String> topics, Window window) {
-      this.index = index;
-      this.client = client;
+      super(index, client, window);
       this.topics = topics;
-      this.window = window;
     }
 
     /** For people. */
@@ -223,26 +181,13 @@ public final class EventLoad implements Load {
       return topics.get((int) (number % topics.size()));
     }
 
-    /** Publishes until the window is full. */
-    void fill() {
-      while (running && !isCutOff && publishOnce()) {}
-    }
-
-    private boolean publishOnce() {
-      if (!budget.take()) {
-        return false;
-      }
-      long ticket = window.begin(System.nanoTime());
-      if (ticket == Window.FULL) {
-        budget.giveBack();
-        return false;
-      }
+    @Override
+    void send(long ticket) {
       PublishRequest request =
           new PublishRequest(
               topic(Window.number(ticket)), options, List.of(index, ticket, text), Map.of());
       CompletableFuture<?> _ =
           client.publish(request).whenComplete((_, failure) -> published(ticket, failure));
-      return true;
     }
 
     /** Only a failure ends a publication here; else it waits for its events. */
@@ -257,13 +202,7 @@ public final class EventLoad implements Load {
         if (isOurs) {
           tally.lost(settings.subscribers(), name(Window.number(ticket)) + ": the session ended");
         }
-        // A closed client fails requests at once: without this, the next would come from here.
-        if (!isCutOff) {
-          isCutOff = true;
-          if (publishersLeft.decrementAndGet() == 0) {
-            over.complete(null);
-          }
-        }
+        cutOff();
       }
       if (isOurs) {
         budget.ended(1);
