@@ -94,9 +94,34 @@ public record Listener(
   /** Returns a listener for another protocol over TCP. */
   public static Listener stream(
       String name, StreamProtocol protocol, InetSocketAddress... addresses) {
+    return withDefaults(name, Kind.STREAM, protocol, addresses);
+  }
+
+  /** Returns a listener for HTTP and WebSocket. */
+  public static Listener http(String name, SocketAddress... addresses) {
+    return withDefaults(name, Kind.HTTP, null, addresses);
+  }
+
+  /** Returns a listener for HTTP without WebSockets. */
+  public static Listener adminHttp(String name, HttpRoutes routes, SocketAddress... addresses) {
+    return http(name, addresses).withHttp(HttpSettings.ADMIN).withRoutes(routes);
+  }
+
+  /** Returns a listener for raw sockets over TCP. */
+  public static Listener rawTcp(String name, InetSocketAddress... addresses) {
+    return withDefaults(name, Kind.RAW, null, addresses);
+  }
+
+  /** Returns a listener for raw sockets over a Unix socket. */
+  public static Listener rawUnix(String name, Path path) {
+    return withDefaults(name, Kind.RAW, null, UnixDomainSocketAddress.of(path));
+  }
+
+  private static Listener withDefaults(
+      String name, Kind kind, @Nullable StreamProtocol protocol, SocketAddress... addresses) {
     return new Listener(
         name,
-        Kind.STREAM,
+        kind,
         List.of(addresses),
         Set.of(),
         ALL_FORMATS,
@@ -106,60 +131,6 @@ public record Listener(
         new HttpRoutes(),
         SOCKET_MODE,
         protocol);
-  }
-
-  /** Returns a listener for HTTP and WebSocket. */
-  public static Listener http(String name, SocketAddress... addresses) {
-    return new Listener(
-        name,
-        Kind.HTTP,
-        List.of(addresses),
-        Set.of(),
-        ALL_FORMATS,
-        null,
-        ProxySettings.NONE,
-        HttpSettings.DEFAULT,
-        new HttpRoutes(),
-        SOCKET_MODE);
-  }
-
-  /** Returns a listener for HTTP without WebSockets. */
-  public static Listener adminHttp(String name, HttpRoutes routes, SocketAddress... addresses) {
-    return new Listener(
-        name,
-        Kind.HTTP,
-        List.of(addresses),
-        Set.of(),
-        ALL_FORMATS,
-        null,
-        ProxySettings.NONE,
-        HttpSettings.ADMIN,
-        routes,
-        SOCKET_MODE);
-  }
-
-  /** Returns a listener for raw sockets over TCP. */
-  public static Listener rawTcp(String name, InetSocketAddress... addresses) {
-    return raw(name, List.of(addresses));
-  }
-
-  /** Returns a listener for raw sockets over a Unix socket. */
-  public static Listener rawUnix(String name, Path path) {
-    return raw(name, List.of(UnixDomainSocketAddress.of(path)));
-  }
-
-  private static Listener raw(String name, List<SocketAddress> addresses) {
-    return new Listener(
-        name,
-        Kind.RAW,
-        addresses,
-        Set.of(),
-        ALL_FORMATS,
-        null,
-        ProxySettings.NONE,
-        HttpSettings.DEFAULT,
-        new HttpRoutes(),
-        SOCKET_MODE);
   }
 
   /** Returns the protocols that TLS agrees upon with clients that ask; empty for none. */
