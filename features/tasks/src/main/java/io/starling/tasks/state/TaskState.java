@@ -84,48 +84,21 @@ public record TaskState(
 
   /** Returns this state with the number of the next attempt. */
   public TaskState reserved() {
-    return new TaskState(
-        id,
-        mandate,
-        round,
-        createdMicros,
-        Phase.WAITING,
-        attempt + 1,
-        failures,
-        0,
-        expires,
-        updated,
-        output);
+    return unfinished(Phase.WAITING, attempt + 1, failures, 0, updated, output);
   }
 
   public TaskState running(Lineage produced, long now) {
-    return new TaskState(
-        id,
-        mandate,
-        round,
-        createdMicros,
-        Phase.RUNNING,
-        attempt,
-        failures,
-        0,
-        expires,
-        now,
-        produced);
+    return unfinished(Phase.RUNNING, attempt, failures, 0, now, produced);
   }
 
   public TaskState waiting(int failed, long until, long now) {
+    return unfinished(Phase.WAITING, attempt, failed, until, now, output);
+  }
+
+  private TaskState unfinished(
+      Phase next, int number, int failed, long at, long now, Lineage produced) {
     return new TaskState(
-        id,
-        mandate,
-        round,
-        createdMicros,
-        Phase.WAITING,
-        attempt,
-        failed,
-        until,
-        expires,
-        now,
-        output);
+        id, mandate, round, createdMicros, next, number, failed, at, expires, now, produced);
   }
 
   public TaskState ended(Phase end, int outcomeId, long keptFor, long keptUntil, long now) {
