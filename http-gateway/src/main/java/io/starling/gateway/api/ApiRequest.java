@@ -1,17 +1,5 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.specification.TaskPaths;
-import io.starling.gateway.endpoint.SignatureCheck;
-import io.starling.gateway.endpoint.Endpoint;
-import io.starling.gateway.endpoint.Conditions;
-import io.starling.gateway.endpoint.Arguments;
-import io.starling.gateway.http.Bodies;
-import io.starling.gateway.endpoint.RequestFacts;
-import io.starling.gateway.endpoint.Forwarding;
-import io.starling.gateway.endpoint.Rendered;
-import io.starling.gateway.endpoint.OnDemand;
-import io.starling.gateway.endpoint.SentSecrets;
-import io.starling.gateway.http.Preference;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -20,15 +8,28 @@ import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.json.Json;
+import io.starling.gateway.endpoint.Arguments;
+import io.starling.gateway.endpoint.Conditions;
+import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.gateway.endpoint.Endpoint.Security;
+import io.starling.gateway.endpoint.Forwarding;
+import io.starling.gateway.endpoint.OnDemand;
+import io.starling.gateway.endpoint.Rendered;
+import io.starling.gateway.endpoint.RequestFacts;
+import io.starling.gateway.endpoint.SentSecrets;
+import io.starling.gateway.endpoint.SignatureCheck;
+import io.starling.gateway.http.Bodies;
+import io.starling.gateway.http.Preference;
 import io.starling.gateway.oauth.TokenIssuer;
+import io.starling.gateway.specification.TaskPaths;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.Body;
 import io.starling.kit.endpoint.ContentCodings;
+import io.starling.kit.files.MediaTypes;
 import io.starling.kit.http.Upstreams;
 import io.starling.kit.report.Losses;
 import io.starling.kit.secret.NamedSecrets;
@@ -391,7 +392,7 @@ final class ApiRequest {
       return;
     }
     String contentType = headers.get(HttpHeaderNames.CONTENT_TYPE, "");
-    String mediaType = Bodies.mediaType(contentType);
+    String mediaType = MediaTypes.withoutParameters(contentType);
     // A path that accepts forms gets the form itself.
     boolean isWrapped =
         delivery != null

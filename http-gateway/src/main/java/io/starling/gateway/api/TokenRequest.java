@@ -1,13 +1,14 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.http.Bodies;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.gateway.endpoint.Endpoint.Action;
+import io.starling.gateway.http.Bodies;
 import io.starling.gateway.oauth.OAuthException;
 import io.starling.gateway.oauth.TokenIssuer;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.Body;
+import io.starling.kit.files.MediaTypes;
 import io.starling.kit.session.Credential;
 import io.starling.kit.session.SessionPool;
 import io.starling.router.port.Origin;
@@ -56,7 +57,8 @@ final class TokenRequest {
     this.action = action;
     this.origin = exchange.origin();
     this.authorization = exchange.headers().get(HttpHeaderNames.AUTHORIZATION);
-    this.mediaType = Bodies.mediaType(exchange.headers().get(HttpHeaderNames.CONTENT_TYPE, ""));
+    this.mediaType =
+        MediaTypes.withoutParameters(exchange.headers().get(HttpHeaderNames.CONTENT_TYPE, ""));
     this.body = Body.of(exchange);
   }
 

@@ -1,6 +1,5 @@
 package io.starling.gateway.endpoint;
 
-import io.starling.gateway.http.Bodies;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -12,7 +11,9 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
+import io.starling.gateway.http.Bodies;
 import io.starling.kit.endpoint.ApiError;
+import io.starling.kit.files.MediaTypes;
 import io.starling.kit.http.NoAnswer;
 import io.starling.kit.http.Upstreams;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +134,8 @@ public final class Forwarding {
     return said == null ? otherwise : UriText.of(said, context);
   }
 
-  public static HttpMethod method(@Nullable Expression said, Context context, HttpMethod otherwise) {
+  public static HttpMethod method(
+      @Nullable Expression said, Context context, HttpMethod otherwise) {
     if (said == null) {
       return otherwise;
     }
@@ -166,7 +168,8 @@ public final class Forwarding {
       case String text -> text.getBytes(StandardCharsets.UTF_8);
       case byte[] octets -> octets;
       case null, default -> {
-        if (!Bodies.isJson(Bodies.mediaType(headers.get(HttpHeaderNames.CONTENT_TYPE, "")))) {
+        if (!Bodies.isJson(
+            MediaTypes.withoutParameters(headers.get(HttpHeaderNames.CONTENT_TYPE, "")))) {
           headers.set(HttpHeaderNames.CONTENT_TYPE, Bodies.JSON);
         }
         yield Bodies.json(value);

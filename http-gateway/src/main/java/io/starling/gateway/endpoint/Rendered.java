@@ -1,6 +1,5 @@
 package io.starling.gateway.endpoint;
 
-import io.starling.gateway.http.Bodies;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -10,6 +9,8 @@ import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.expression.ValueText;
 import io.starling.documents.json.Json;
 import io.starling.gateway.endpoint.Endpoint.Reply;
+import io.starling.gateway.http.Bodies;
+import io.starling.kit.files.MediaTypes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -142,7 +143,7 @@ public record Rendered(int status, HttpHeaders headers, byte[] body) {
     if (said == null) {
       headers.set(HttpHeaderNames.CONTENT_TYPE, mediaType);
     }
-    String type = Bodies.mediaType(said == null ? mediaType : said);
+    String type = MediaTypes.withoutParameters(said == null ? mediaType : said);
     if (type.equals(Bodies.MESSAGE_PACK)) {
       return Bodies.messagePack(value);
     }

@@ -6,6 +6,7 @@ import io.starling.documents.expression.Sizes;
 import io.starling.documents.json.Json;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.ContentCodings;
+import io.starling.kit.files.MediaTypes;
 import io.starling.router.port.ValueMemory;
 import io.starling.wamp.message.ProtocolViolation;
 import io.starling.wamp.message.SerializerFormat;
@@ -18,7 +19,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -40,14 +40,6 @@ public final class Bodies {
 
   private Bodies() {}
 
-  /** Returns a media type without its parameters, in lower case. */
-  public static String mediaType(String header) {
-    int parameters = header.indexOf(';');
-    return (parameters < 0 ? header : header.substring(0, parameters))
-        .strip()
-        .toLowerCase(Locale.ROOT);
-  }
-
   /** Returns whether a type is JSON, or a kind of it. */
   public static boolean isJson(String mediaType) {
     return mediaType.equals(JSON) || mediaType.endsWith("+json");
@@ -63,7 +55,7 @@ public final class Bodies {
    * @throws ApiError when it is malformed
    */
   public static @Nullable Object read(byte[] octets, String contentType, LongConsumer memory) {
-    String mediaType = mediaType(contentType);
+    String mediaType = MediaTypes.withoutParameters(contentType);
     memory.accept(octets.length); // For the text that it may be, or for a copy.
     if (mediaType.isEmpty() || isJson(mediaType)) {
       return sound("the body ", () -> Json.read(octets, memory));
@@ -79,8 +71,9 @@ public final class Bodies {
   }
 
   /** Reads a verified webhook's body. Its sender cannot avoid strings that start with U+0000. */
-  public static @Nullable Object readWebhook(byte[] octets, String contentType, LongConsumer memory) {
-    String mediaType = mediaType(contentType);
+  public static @Nullable Object readWebhook(
+      byte[] octets, String contentType, LongConsumer memory) {
+    String mediaType = MediaTypes.withoutParameters(contentType);
     if (!mediaType.isEmpty() && !isJson(mediaType)) {
       return read(octets, contentType, memory);
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.documents.expression.Sizes;
+import io.starling.kit.files.MediaTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -107,7 +108,7 @@ final class MultipartForm {
     String type = header(head, "content-type");
     boolean isBinary =
         parameter(disposition, FILE_NAME) != null
-            || Bodies.mediaType(type).startsWith("multipart/");
+            || MediaTypes.withoutParameters(type).startsWith("multipart/");
     fields
         .computeIfAbsent(name, _ -> new ArrayList<>(1))
         .add(isBinary ? value : Bodies.read(value, type.isEmpty() ? "text/plain" : type, memory));

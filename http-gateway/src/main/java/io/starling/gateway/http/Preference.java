@@ -1,5 +1,6 @@
 package io.starling.gateway.http;
 
+import io.starling.kit.files.MediaTypes;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,8 @@ public final class Preference {
 
   /** Returns whether a type is among those of a list, in which an asterisk stands for anything. */
   public static boolean contains(List<String> allowed, String mediaType) {
-    return allowed.stream().anyMatch(pattern -> rank(Bodies.mediaType(pattern), mediaType) >= 0);
+    return allowed.stream()
+        .anyMatch(pattern -> rank(MediaTypes.withoutParameters(pattern), mediaType) >= 0);
   }
 
   /**
@@ -29,7 +31,7 @@ public final class Preference {
     String best = null;
     double most = 0;
     for (String type : provided) {
-      double weight = weight(accept, Bodies.mediaType(type));
+      double weight = weight(accept, MediaTypes.withoutParameters(type));
       if (weight > most) {
         best = type;
         most = weight;
@@ -43,7 +45,7 @@ public final class Preference {
     int exactness = -1;
     double weight = 0;
     for (String range : accept.split(",", -1)) {
-      int rank = rank(Bodies.mediaType(range), mediaType);
+      int rank = rank(MediaTypes.withoutParameters(range), mediaType);
       if (rank > exactness) {
         exactness = rank;
         weight = quality(range);

@@ -11,6 +11,7 @@ import io.starling.documents.expression.Sizes;
 import io.starling.documents.json.Json;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.ContentCodings;
+import io.starling.kit.files.MediaTypes;
 import io.starling.kit.http.Upstreams.Response;
 import io.starling.router.port.MemoryRefusal;
 import java.nio.ByteBuffer;
@@ -69,7 +70,7 @@ final class ResponseBody {
     if (isJson(response)) {
       return json(response, memory);
     }
-    String type = BodyTemplate.mediaType(contentType(response));
+    String type = MediaTypes.withoutParameters(contentType(response));
     boolean isText =
         type.startsWith("text/")
             || type.endsWith("xml")

@@ -16,6 +16,7 @@ import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ValueText;
+import io.starling.kit.files.MediaTypes;
 import io.starling.kit.http.WebhookSignature;
 import io.starling.kit.secret.Harmless;
 import io.starling.settings.Secret;
@@ -300,7 +301,7 @@ final class ProcedureReader {
         at.error("content_type", "a list of content types can contain only JSON and YAML types");
       }
     }
-    String type = BodyTemplate.mediaType(types.getFirst());
+    String type = MediaTypes.withoutParameters(types.getFirst());
     if (!type.equals(BodyTemplate.FORM)) {
       at.refuse("needs content_type: " + BodyTemplate.FORM, "form_styles");
     }

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.connectors.document.HeaderNames;
 import io.starling.connectors.request.BodyTemplate;
 import io.starling.documents.expression.Sizes;
+import io.starling.kit.files.MediaTypes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -279,7 +280,7 @@ final class OperationImport {
       procedure.put(BODY, "{{call.kwargs.body}}");
       arguments.put(BODY, new Argument(body.schema(), null, body.isRequired()));
     } else {
-      if (BodyTemplate.mediaType(body.contentType()).equals(BodyTemplate.MULTIPART)) {
+      if (MediaTypes.withoutParameters(body.contentType()).equals(BodyTemplate.MULTIPART)) {
         addFiles(fields);
       }
       String others = String.join(", ", arguments.keySet());
@@ -307,7 +308,7 @@ final class OperationImport {
     } else if (!body.contentType().equals("application/json")) {
       procedure.put("content_type", body.contentType());
     }
-    if (BodyTemplate.mediaType(body.contentType()).equals(BodyTemplate.FORM)) {
+    if (MediaTypes.withoutParameters(body.contentType()).equals(BodyTemplate.FORM)) {
       addFormStyles(Objects.requireNonNullElse(fields, Map.of()), body.encoding());
     }
   }

@@ -4,6 +4,7 @@ import static io.starling.wamp.message.Untyped.list;
 import static io.starling.wamp.message.Untyped.object;
 
 import io.starling.connectors.request.BodyTemplate;
+import io.starling.kit.files.MediaTypes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -103,7 +104,7 @@ record RequestBody(
     if (BodyTemplate.isJson(type)) {
       return 0;
     }
-    return switch (BodyTemplate.mediaType(type)) {
+    return switch (MediaTypes.withoutParameters(type)) {
       case BodyTemplate.FORM -> 1;
       case BodyTemplate.MULTIPART -> 2;
       default -> 3;

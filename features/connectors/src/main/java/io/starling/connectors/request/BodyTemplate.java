@@ -6,8 +6,8 @@ import io.starling.documents.expression.BoundedWriter;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.json.Json;
+import io.starling.kit.files.MediaTypes;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -44,21 +44,15 @@ public record BodyTemplate(
   /** The name and the content type of an uploaded file. Each has a default if it is absent. */
   public record FilePart(Expression filename, Expression contentType) {}
 
-  /** Returns a content type without its parameters, in lower case. */
-  public static String mediaType(String contentType) {
-    int end = contentType.indexOf(';');
-    return (end < 0 ? contentType : contentType.substring(0, end)).strip().toLowerCase(Locale.ROOT);
-  }
-
   /** Returns whether a content type is JSON. */
   public static boolean isJson(String contentType) {
-    String type = mediaType(contentType);
+    String type = MediaTypes.withoutParameters(contentType);
     return type.endsWith("/json") || type.endsWith("+json");
   }
 
   /** Returns whether lists and objects are sent as JSON, which is valid YAML too. */
   public static boolean takesJson(String contentType) {
-    return isJson(contentType) || mediaType(contentType).endsWith("yaml");
+    return isJson(contentType) || MediaTypes.withoutParameters(contentType).endsWith("yaml");
   }
 
   private String contentType(Context context) {
@@ -83,9 +77,9 @@ public record BodyTemplate(
     }
     BoundedWriter out = new BoundedWriter(context.memory());
     switch (given) {
-      case Map<?, ?> fields when mediaType(contentType).equals(FORM) ->
+      case Map<?, ?> fields when MediaTypes.withoutParameters(contentType).equals(FORM) ->
           writeForm(context.written(fields), new Pairs(out, "", "&"), context);
-      case Map<?, ?> fields when mediaType(contentType).equals(MULTIPART) ->
+      case Map<?, ?> fields when MediaTypes.withoutParameters(contentType).equals(MULTIPART) ->
           headers.set(
               HttpHeaderNames.CONTENT_TYPE, new Multipart(out, files, context).write(fields));
       case byte[] bytes -> {

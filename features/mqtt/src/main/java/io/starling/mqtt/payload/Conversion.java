@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.starling.kit.files.MediaTypes;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.EncodedPayload.Transcodings.Part;
 import io.starling.wamp.message.EncodedValue;
@@ -20,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,7 @@ public final class Conversion {
     if (contentType == null) {
       return SerializerFormat.JSON;
     }
-    String type = contentType.split(";", -1)[0].strip().toLowerCase(Locale.ROOT);
+    String type = MediaTypes.withoutParameters(contentType);
     if (type.equals("application/cbor") || type.endsWith("+cbor")) {
       return SerializerFormat.CBOR;
     }

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.json.Json;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.Body;
+import io.starling.kit.files.MediaTypes;
 import io.starling.router.port.Origin;
 import io.starling.router.port.ValueMemory;
 import io.starling.transport.http.HttpExchange;
@@ -13,7 +14,6 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -60,7 +60,6 @@ record Request(
     try {
 
       String type = exchange.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
-      int parameters = type.indexOf(';');
       String path = withoutTrailingSlash(exchange.rawPath());
       return new Request(
           exchange.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : exchange.method(),
@@ -71,7 +70,7 @@ record Request(
           exchange.headers().get(HttpHeaderNames.AUTHORIZATION),
           exchange.headers().get(REALM_HEADER),
           ConsoleLogins.Browser.of(exchange),
-          (parameters < 0 ? type : type.substring(0, parameters)).strip().toLowerCase(Locale.ROOT),
+          MediaTypes.withoutParameters(type),
           Body.of(exchange),
           exchange.origin(),
           exchange.headers().get(HttpHeaderNames.ACCEPT, "").contains("text/event-stream"));

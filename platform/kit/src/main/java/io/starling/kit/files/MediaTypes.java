@@ -3,7 +3,7 @@ package io.starling.kit.files;
 import java.util.Locale;
 import java.util.Map;
 
-/** The media types of files, by the ends of their names. */
+/** Media types, from file names and from headers. */
 public final class MediaTypes {
 
   private static final String OTHER = "application/octet-stream";
@@ -46,5 +46,11 @@ public final class MediaTypes {
   public static String of(String name) {
     String end = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     return BY_END.getOrDefault(end, OTHER);
+  }
+
+  /** Returns a content type without its parameters, in lower case. */
+  public static String withoutParameters(String contentType) {
+    int end = contentType.indexOf(';');
+    return (end < 0 ? contentType : contentType.substring(0, end)).strip().toLowerCase(Locale.ROOT);
   }
 }
