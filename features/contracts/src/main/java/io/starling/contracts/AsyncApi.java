@@ -9,6 +9,7 @@ import io.starling.contracts.model.Topic;
 import io.starling.contracts.model.Values;
 import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.Subschemas;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,7 +103,7 @@ final class AsyncApi {
             Map.of("event", message(id + ".payload", topic.payload(), examples)));
     Map<String, Object> parameters = new LinkedHashMap<>();
     for (String name : topic.uri().parameters()) {
-      Map<String, Object> schema = Values.object(topic.parameters().get(name));
+      Map<String, Object> schema = Untyped.members(topic.parameters().get(name));
       Map<String, Object> parameter = new LinkedHashMap<>();
       put(parameter, "description", schema.get("description"));
       put(parameter, "enum", Values.strings(schema.get("enum")));
@@ -154,7 +155,7 @@ final class AsyncApi {
       return schema;
     }
     Map<String, Object> copy =
-        Values.object(Subschemas.map(schema, (_, it) -> converted(it, root, rootId)));
+        Untyped.members(Subschemas.map(schema, (_, it) -> converted(it, root, rootId)));
     copy.keySet().removeAll(List.of("$schema", "discriminator"));
     if (copy.remove("prefixItems") instanceof List<?> prefix) {
       put(copy, "additionalItems", copy.put("items", prefix));
@@ -182,7 +183,7 @@ final class AsyncApi {
   }
 
   private static void addCondition(Map<String, Object> schema, Object condition) {
-    List<Object> all = new ArrayList<>(Values.list(schema.get("allOf")));
+    List<Object> all = new ArrayList<>(Untyped.list(schema.get("allOf")));
     all.add(condition);
     schema.put("allOf", all);
   }
@@ -192,7 +193,7 @@ final class AsyncApi {
     List<String> segments = new ArrayList<>();
     Object at = roots;
     for (String segment : written.split("/", -1)) {
-      boolean isTuple = Values.object(at).get("prefixItems") instanceof List;
+      boolean isTuple = Untyped.members(at).get("prefixItems") instanceof List;
       segments.add(isTuple ? TUPLE_KEYWORDS.getOrDefault(segment, segment) : segment);
       at = at == null ? null : JsonPointers.resolve(at, "#/" + segment);
     }

@@ -2,10 +2,10 @@ package io.starling.contracts;
 
 import io.starling.administration.AdminException;
 import io.starling.contracts.model.TopicTemplate;
-import io.starling.contracts.model.Values;
 import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class RealmClients {
   /** Returns the described procedures that have a callee. */
   List<?> describedProcedures() {
     return switch (call("starling.procedure.list", Payload.EMPTY).join()) {
-      case CallOutcome.Result result -> Values.list(result.args().getFirst());
+      case CallOutcome.Result result -> Untyped.list(result.args().getFirst());
       case CallOutcome.Failure failure -> throw AdminException.invalid(failure.text());
     };
   }
@@ -54,19 +54,19 @@ final class RealmClients {
     Object registration = ask("wamp.registration.match", procedure);
     return registration == null
         ? ""
-        : names(Values.list(ask("wamp.registration.list_callees", registration)));
+        : names(Untyped.list(ask("wamp.registration.list_callees", registration)));
   }
 
   /** Names the subscribers of the topics that a template matches; empty if there are none. */
   String subscribers(TopicTemplate topic) {
     Set<Object> subscriptions =
-        new LinkedHashSet<>(Values.list(ask("wamp.subscription.match", topic.filled(_ -> "_"))));
+        new LinkedHashSet<>(Untyped.list(ask("wamp.subscription.match", topic.filled(_ -> "_"))));
     if (!topic.parameters().isEmpty()) {
       subscriptions.addAll(narrowerSubscriptions(topic));
     }
     Set<Object> sessions = new LinkedHashSet<>();
     for (Object subscription : subscriptions) {
-      sessions.addAll(Values.list(ask("wamp.subscription.list_subscribers", subscription)));
+      sessions.addAll(Untyped.list(ask("wamp.subscription.list_subscribers", subscription)));
     }
     return names(List.copyOf(sessions));
   }
@@ -77,12 +77,12 @@ final class RealmClients {
     if (pairs == null) {
       Payload request = Payload.of(List.of(realm.text()), Map.of("limit", CALLER_PAIRS_MAX));
       pairs =
-          Values.list(Values.object(resultOf(call("starling.traffic", request))).get("callers"));
+          Untyped.list(Untyped.members(resultOf(call("starling.traffic", request))).get("callers"));
       callerPairs = pairs;
     }
     List<String> users =
         pairs.stream()
-            .map(Values::object)
+            .map(Untyped::members)
             .filter(pair -> procedure.equals(pair.get("uri")))
             .map(pair -> String.valueOf(pair.get("authid")))
             .toList();
@@ -107,20 +107,20 @@ final class RealmClients {
     Map<String, Object> paging = Map.of("limit", PAGE);
     while (true) {
       Map<String, Object> page =
-          Values.object(resultOf(call("wamp.subscription.list", Payload.of(List.of(), paging))));
+          Untyped.members(resultOf(call("wamp.subscription.list", Payload.of(List.of(), paging))));
       Map<Object, CompletableFuture<CallOutcome>> details = new LinkedHashMap<>();
-      for (Object id : Values.list(page.get("exact"))) {
+      for (Object id : Untyped.list(page.get("exact"))) {
         details.put(id, call("wamp.subscription.get", Payload.of(id)));
       }
       details.forEach(
           (id, answer) -> {
-            if (Values.object(resultOf(answer)).get("uri") instanceof Uri uri) {
+            if (Untyped.members(resultOf(answer)).get("uri") instanceof Uri uri) {
               topics.put(id, uri);
             }
           });
       LongSummaryStatistics ids =
           page.values().stream()
-              .flatMap(list -> Values.list(list).stream())
+              .flatMap(list -> Untyped.list(list).stream())
               .mapToLong(id -> ((Number) id).longValue())
               .summaryStatistics();
       if (ids.getCount() < PAGE) {
@@ -133,7 +133,7 @@ final class RealmClients {
   private String names(List<?> sessions) {
     List<String> names = new ArrayList<>();
     for (Object id : sessions.subList(0, Math.min(NAMES_MAX, sessions.size()))) {
-      Object user = Values.object(ask("wamp.session.get", id)).getOrDefault("authid", "a client");
+      Object user = Untyped.members(ask("wamp.session.get", id)).getOrDefault("authid", "a client");
       names.add(user + " (session " + id + ")");
     }
     return summary(names, sessions.size());

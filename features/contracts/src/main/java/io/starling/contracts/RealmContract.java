@@ -5,9 +5,9 @@ import io.starling.contracts.model.Contract;
 import io.starling.contracts.model.ContractSchemas;
 import io.starling.contracts.model.Procedure;
 import io.starling.contracts.model.SharedTypes;
-import io.starling.contracts.model.Values;
 import io.starling.kit.schema.Subschemas;
 import io.starling.kit.schema.Violation;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,12 +48,12 @@ final class RealmContract {
     contracts.forEach(merged::addContract);
     tools.forEach(tool -> merged.add(tool.isTopic(), tool.uri().text(), tool.description()));
     for (Object each : served) {
-      Map<String, Object> entry = Values.object(each);
+      Map<String, Object> entry = Untyped.members(each);
       String uri = String.valueOf(entry.get("uri"));
       if ("exact".equals(entry.get("match"))
           && !merged.procedures.containsKey(uri)
           && !uri.startsWith("starling.")) {
-        merged.add(false, uri, Values.object(entry.get("description")));
+        merged.add(false, uri, Untyped.members(entry.get("description")));
       }
     }
     Map<String, Object> document = new LinkedHashMap<>();
@@ -127,20 +127,20 @@ final class RealmContract {
     if (!(schema instanceof Map)) {
       return schema;
     }
-    Map<String, Object> copy = new LinkedHashMap<>(Values.object(schema));
+    Map<String, Object> copy = new LinkedHashMap<>(Untyped.members(schema));
     copy.remove("$schema");
     return copy;
   }
 
   /** A contract's examples need not match the schemas of a tool document. */
   private static Object overridden(Object ofContract, Object ofTool) {
-    Map<String, Object> merged = new LinkedHashMap<>(Values.object(ofContract));
-    if (Values.object(ofTool).containsKey("arguments")) {
+    Map<String, Object> merged = new LinkedHashMap<>(Untyped.members(ofContract));
+    if (Untyped.members(ofTool).containsKey("arguments")) {
       merged.keySet().removeAll(Set.of("examples", "positional", Procedure.ALSO_POSITIONAL));
-    } else if (Values.object(ofTool).containsKey("result")) {
+    } else if (Untyped.members(ofTool).containsKey("result")) {
       merged.remove("examples");
     }
-    merged.putAll(Values.object(ofTool));
+    merged.putAll(Untyped.members(ofTool));
     return merged;
   }
 }

@@ -3,11 +3,11 @@ package io.starling.contracts;
 import io.starling.administration.AdminCall;
 import io.starling.administration.Check;
 import io.starling.administration.Explainer;
-import io.starling.contracts.model.Values;
 import io.starling.contracts.validation.ContractValidator;
 import io.starling.kit.ClusterReports;
 import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.NodeAnswers;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.time.Instant;
 import java.util.Comparator;
@@ -57,8 +57,8 @@ record ViolationReports(ContractValidator validator, ClusterReport cluster) impl
   private static List<Map<String, Object>> merged(NodeAnswers answers, Uri realm) {
     Map<List<?>, Map<String, Object>> rows = new LinkedHashMap<>();
     answers.byNode().values().stream()
-        .flatMap(report -> Values.list(Values.object(report).get(realm.text())).stream())
-        .map(Values::object)
+        .flatMap(report -> Untyped.list(Untyped.members(report).get(realm.text())).stream())
+        .map(Untyped::members)
         .sorted(Comparator.comparingLong(row -> -number(row, "millis")))
         .forEach(
             row ->

@@ -5,6 +5,7 @@ import io.starling.security.directory.Realm;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Role;
 import io.starling.security.model.Source;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the groups of users that a token, a certificate or a dynamic authenticator admits. The
@@ -63,7 +63,7 @@ public record ExternalUsers(MetaApi meta) {
       throw AdminException.of(failure);
     }
     boolean isStored = realm.userByNameOrAlias(user) != null;
-    return items(((Map<?, ?>) outcome.args().getFirst()).get("sessions"))
+    return Untyped.list(((Map<?, ?>) outcome.args().getFirst()).get("sessions")).stream()
         .<Map<?, ?>>map(session -> (Map<?, ?>) session)
         .filter(session -> user.equals(session.get("authid")))
         .filter(session -> session.get("is_external") instanceof Boolean is ? is : !isStored)
@@ -90,7 +90,7 @@ public record ExternalUsers(MetaApi meta) {
               + " authenticator");
     }
     Set<String> groups = new TreeSet<>();
-    for (Object item : items(given).toList()) {
+    for (Object item : Untyped.list(given)) {
       if (!(item instanceof String group) || realm.effectiveGroup(group) == null) {
         throw AdminException.invalid("groups: there is no group " + item + " in " + realm);
       }
@@ -100,9 +100,5 @@ public record ExternalUsers(MetaApi meta) {
       throw AdminException.invalid("groups: expected a list of at least one group");
     }
     return groups;
-  }
-
-  private static Stream<?> items(@Nullable Object list) {
-    return list instanceof List<?> all ? all.stream() : Stream.empty();
   }
 }

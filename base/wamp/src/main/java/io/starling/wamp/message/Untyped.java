@@ -20,6 +20,12 @@ public final class Untyped {
     return value instanceof Map<?, ?> map ? map : Map.of();
   }
 
+  /** Like {@link #object}, for parsed JSON or YAML. The members can include nulls. */
+  @SuppressWarnings("unchecked") // Parsed objects have string keys.
+  public static Map<String, Object> members(@Nullable Object value) {
+    return (Map<String, Object>) object(value);
+  }
+
   /** Returns a modifiable, shallow copy of a map, with its keys as strings and in their order. */
   public static Map<String, @Nullable Object> dict(@Nullable Object value) {
     Map<String, @Nullable Object> dict = new LinkedHashMap<>();

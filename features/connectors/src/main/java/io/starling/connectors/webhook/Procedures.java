@@ -1,5 +1,6 @@
 package io.starling.connectors.webhook;
 
+import io.starling.wamp.message.Untyped;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,17 +20,15 @@ public interface Procedures {
 
   /** Returns the objects that a procedure lists for a realm. */
   default List<Map<String, Object>> rows(String procedure, String realm) {
-    return call(procedure, List.of(realm), Map.of()) instanceof List<?> rows
-        ? rows.stream().map(Procedures::row).toList()
-        : List.of();
+    return Untyped.list(call(procedure, List.of(realm), Map.of())).stream()
+        .map(Procedures::row)
+        .toList();
   }
 
   /** Returns a mutable copy of an object; empty for any other value. */
   static Map<String, Object> row(@Nullable Object value) {
     Map<String, Object> row = new LinkedHashMap<>();
-    if (value instanceof Map<?, ?> map) {
-      map.forEach((key, member) -> row.put(String.valueOf(key), member));
-    }
+    Untyped.object(value).forEach((key, member) -> row.put(String.valueOf(key), member));
     return row;
   }
 }

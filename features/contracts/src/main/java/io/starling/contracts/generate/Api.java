@@ -8,7 +8,7 @@ import io.starling.contracts.model.NamedError;
 import io.starling.contracts.model.Procedure;
 import io.starling.contracts.model.Topic;
 import io.starling.contracts.model.TopicTemplate;
-import io.starling.contracts.model.Values;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -132,7 +132,7 @@ record Api(
       String words = words(topic.uri().text());
       List<Field> parameters = new ArrayList<>();
       for (String name : topic.uri().parameters()) {
-        Object text = Values.object(topic.parameters().get(name)).get("description");
+        Object text = Untyped.members(topic.parameters().get(name)).get("description");
         parameters.add(
             new Field(name, text instanceof String given ? given : "", Shape.Scalar.STRING, true));
       }

@@ -2,6 +2,7 @@ package io.starling.contracts.generate;
 
 import io.starling.contracts.model.Values;
 import io.starling.kit.schema.WampSchema;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -112,7 +113,7 @@ record Conjunction(List<SchemaNode> parts) {
     List<@Nullable Object> allowed = null;
     for (SchemaNode part : parts) {
       if (part.hasAny(List.of("const", "enum"))) {
-        List<@Nullable Object> listed = new ArrayList<>(Values.list(part.get("enum")));
+        List<@Nullable Object> listed = new ArrayList<>(Untyped.list(part.get("enum")));
         if (part.keywords().containsKey("const")) {
           listed.clear();
           listed.add(part.get("const"));
@@ -134,7 +135,7 @@ record Conjunction(List<SchemaNode> parts) {
   Map<String, List<SchemaNode>> properties() {
     Map<String, List<SchemaNode>> properties = new LinkedHashMap<>();
     for (SchemaNode part : parts) {
-      Values.object(part.get("properties"))
+      Untyped.members(part.get("properties"))
           .forEach(
               (key, schema) ->
                   properties.computeIfAbsent(key, _ -> new ArrayList<>()).add(part.at(schema)));
@@ -183,7 +184,7 @@ record Conjunction(List<SchemaNode> parts) {
 
   /** TypeBox writes a record as a pattern that every name matches. */
   private static Object ofEveryName(SchemaNode schema) {
-    Map<String, Object> patterns = Values.object(schema.get("patternProperties"));
+    Map<String, Object> patterns = Untyped.members(schema.get("patternProperties"));
     return patterns.getOrDefault("^(.*)$", patterns.getOrDefault("^.*$", true));
   }
 
@@ -204,7 +205,7 @@ record Conjunction(List<SchemaNode> parts) {
   }
 
   private static List<?> prefixOf(SchemaNode schema) {
-    return Values.list(schema.get("prefixItems"));
+    return Untyped.list(schema.get("prefixItems"));
   }
 
   /** Returns the values of a keyword such as {@code minItems}. */

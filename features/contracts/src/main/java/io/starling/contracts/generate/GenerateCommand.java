@@ -6,7 +6,7 @@ import io.starling.cli.Documents;
 import io.starling.cli.ExitCode;
 import io.starling.cli.Terminal;
 import io.starling.contracts.model.Contract;
-import io.starling.contracts.model.Values;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -147,7 +147,7 @@ public final class GenerateCommand {
     }
     try (AdminOptions.Session session = admin.session()) {
       return Contract.of(
-          Values.object(session.call("contract.export", List.of(job.realm), Map.of())));
+          Untyped.members(session.call("contract.export", List.of(job.realm), Map.of())));
     }
   }
 

@@ -1,6 +1,6 @@
 package io.starling.contracts.generate;
 
-import io.starling.contracts.model.Values;
+import io.starling.wamp.message.Untyped;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class SchemaNode {
   }
 
   Map<String, Object> keywords() {
-    return Values.object(schema);
+    return Untyped.members(schema);
   }
 
   @Nullable Object get(String keyword) {
@@ -54,7 +54,7 @@ final class SchemaNode {
   }
 
   List<SchemaNode> list(String keyword) {
-    return Values.list(get(keyword)).stream().map(this::at).toList();
+    return Untyped.list(get(keyword)).stream().map(this::at).toList();
   }
 
   List<SchemaNode> alternatives() {
@@ -65,7 +65,7 @@ final class SchemaNode {
   List<SchemaNode> branches() {
     return Stream.concat(
             Stream.of("then", "else").map(keywords()::get),
-            Values.object(get("dependentSchemas")).values().stream())
+            Untyped.members(get("dependentSchemas")).values().stream())
         .filter(Map.class::isInstance)
         .map(this::at)
         .toList();

@@ -12,6 +12,7 @@ import io.starling.kit.work.RealmWorkers;
 import io.starling.settings.Schema;
 import io.starling.settings.binding.Location;
 import io.starling.settings.binding.Spelling;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +38,7 @@ public final class ContractReader {
   public static Contract validated(Map<?, ?> document, Findings findings) {
     // YAML has no binary values. This gives its strings the meaning that they have in WAMP's JSON.
     Map<String, Object> copy =
-        Values.object(Json.read(Json.write(Spelling.standard(ContractKeys.class, document))));
+        Untyped.members(Json.read(Json.write(Spelling.standard(ContractKeys.class, document))));
     boolean isImported = SchemaImport.apply(copy, findings);
     Contract contract = stored(copy, findings);
     boolean isEmpty =
@@ -57,12 +58,12 @@ public final class ContractReader {
 
   /** Reads a contract that a node has validated before. */
   public static Contract stored(Map<?, ?> document, Findings findings) {
-    return new ContractReader(findings).contract(Values.object(document));
+    return new ContractReader(findings).contract(Untyped.members(document));
   }
 
   private Contract contract(Map<String, Object> document) {
     ContractKeys keys = new DocumentBinder(findings).locate(document).bind(ContractKeys.class);
-    Map<String, Object> types = Values.object(document.get("types"));
+    Map<String, Object> types = Untyped.members(document.get("types"));
     for (String type : types.keySet()) {
       if (!TYPE_NAME.matcher(type).matches()) {
         findings.fault(
@@ -94,7 +95,7 @@ public final class ContractReader {
     ProcedureKeys keys = value.orEmpty().bind(ProcedureKeys.class);
     String at = Compiler.pointer("/procedures", uri);
     ContractUris.checkProcedure(uri, at, findings);
-    Map<String, Object> entry = Values.object(value.value());
+    Map<String, Object> entry = Untyped.members(value.value());
     List<?> written = Objects.requireNonNullElse(keys.described().positional(), List.of());
     value.require(Values.areStrings(written), "positional", "expected a list of names");
     List<String> positional =
@@ -113,7 +114,7 @@ public final class ContractReader {
         uri,
         keys.described().labels().title(),
         keys.described().labels().description(),
-        keys.described().arguments() == null ? null : Values.object(entry.get("arguments")),
+        keys.described().arguments() == null ? null : Untyped.members(entry.get("arguments")),
         positional,
         keys.described().result(),
         keys.progress(),
@@ -149,8 +150,8 @@ public final class ContractReader {
     String at = Compiler.pointer("/topics", uri);
     TopicTemplate template = TopicTemplate.of(uri);
     ContractUris.checkTopic(template, at, findings);
-    Map<String, Object> entry = Values.object(value.value());
-    Map<String, Object> parameters = Values.object(entry.get("parameters"));
+    Map<String, Object> entry = Untyped.members(value.value());
+    Map<String, Object> parameters = Untyped.members(entry.get("parameters"));
     Set<String> names = Set.copyOf(template.parameters());
     parameters.forEach(
         (name, schema) -> {
@@ -158,7 +159,7 @@ public final class ContractReader {
           if (!names.contains(name)) {
             findings.fault(
                 pointer, "the topic's URI has no parameter {" + Violation.brief(name) + "}");
-          } else if (!"string".equals(Values.object(schema).getOrDefault("type", "string"))) {
+          } else if (!"string".equals(Untyped.members(schema).getOrDefault("type", "string"))) {
             findings.fault(
                 pointer + "/type",
                 "a URI parameter is always a string; restrict its values with the keyword"
@@ -177,6 +178,6 @@ public final class ContractReader {
 
   private static List<Example> examples(List<Location> items, Class<? extends Record> type) {
     items.forEach(item -> item.orEmpty().bind(type));
-    return items.stream().map(item -> new Example(Values.object(item.value()))).toList();
+    return items.stream().map(item -> new Example(Untyped.members(item.value()))).toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.contracts.model;
 
 import io.starling.documents.expression.Compiler;
+import io.starling.wamp.message.Untyped;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ public final class ContractSchemas {
                 all,
                 at + "/errors",
                 (pointer, error) -> {
-                  Map<String, Object> own = new LinkedHashMap<>(Values.object(error));
+                  Map<String, Object> own = new LinkedHashMap<>(Untyped.members(error));
                   own.computeIfPresent(
                       "details", (_, schema) -> replacement.apply(pointer + "/details", schema));
                   return error instanceof Map ? own : error;
@@ -49,7 +50,7 @@ public final class ContractSchemas {
     if (!(all instanceof Map)) {
       return all;
     }
-    Map<String, Object> copy = new LinkedHashMap<>(Values.object(all));
+    Map<String, Object> copy = new LinkedHashMap<>(Untyped.members(all));
     copy.replaceAll((name, value) -> change.apply(Compiler.pointer(at, name), value));
     return copy;
   }
@@ -58,11 +59,11 @@ public final class ContractSchemas {
   static Map<String, Object> of(Map<String, Object> contract) {
     Map<String, Object> schemas = new LinkedHashMap<>();
     for (String section : List.of("procedures", "topics")) {
-      Values.object(contract.get(section))
+      Untyped.members(contract.get(section))
           .forEach(
               (uri, entry) ->
                   map(
-                      Values.object(entry),
+                      Untyped.members(entry),
                       Compiler.pointer("/" + section, uri),
                       (pointer, schema) -> {
                         schemas.put(pointer, schema);

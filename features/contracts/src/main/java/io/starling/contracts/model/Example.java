@@ -1,5 +1,6 @@
 package io.starling.contracts.model;
 
+import io.starling.wamp.message.Untyped;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +14,12 @@ public record Example(Map<String, Object> document) {
 
   /** Returns a call's arguments by name. */
   public Map<String, Object> arguments() {
-    return Values.object(document.get("arguments"));
+    return Untyped.members(document.get("arguments"));
   }
 
   /** Returns a call's progressive results. */
   public List<?> progress() {
-    return Values.list(document.get("progress"));
+    return Untyped.list(document.get("progress"));
   }
 
   /** Returns a call's final result. */
@@ -33,12 +34,12 @@ public record Example(Map<String, Object> document) {
 
   /** Returns the keyword arguments of the {@link #error}. */
   public Map<String, Object> details() {
-    return Values.object(document.get("details"));
+    return Untyped.members(document.get("details"));
   }
 
   /** Returns the values of an event's URI parameters. */
   public Map<String, Object> parameters() {
-    return Values.object(document.get("parameters"));
+    return Untyped.members(document.get("parameters"));
   }
 
   /** Returns an event's value. */

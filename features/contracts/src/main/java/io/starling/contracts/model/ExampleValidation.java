@@ -6,6 +6,7 @@ import io.starling.kit.schema.CheckBudget;
 import io.starling.kit.schema.Violation;
 import io.starling.kit.schema.WampSchema;
 import io.starling.kit.work.RealmWorkers;
+import io.starling.wamp.message.Untyped;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class ExampleValidation {
   }
 
   private void requireObject(@Nullable Object schema, String at) {
-    if (!"object".equals(Values.object(schema).getOrDefault("type", "object"))) {
+    if (!"object".equals(Untyped.members(schema).getOrDefault("type", "object"))) {
       findings.fault(at + "/type", "must be 'object', with a property for each argument");
     }
   }

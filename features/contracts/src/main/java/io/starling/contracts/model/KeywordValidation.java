@@ -4,6 +4,7 @@ import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.kit.schema.Subschemas;
 import io.starling.settings.Suggestion;
+import io.starling.wamp.message.Untyped;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,7 +83,7 @@ final class KeywordValidation {
     } else if (!Subschemas.holdsSchemas(keyword) && !keyword.startsWith("x-")) {
       String unknown = "is not a JSON Schema keyword";
       String hint =
-          Values.object(value).containsKey("type")
+          Untyped.members(value).containsKey("type")
               ? "; put an object's fields under 'properties'"
               : "";
       Suggestion.of(keyword, KNOWN)
@@ -97,7 +98,7 @@ final class KeywordValidation {
     return switch (keyword) {
       case "$schema" -> DIALECT.equals(value) ? null : "expected " + DIALECT;
       case "type" -> {
-        if (Values.list(value).stream().anyMatch(type -> type == null)) {
+        if (Untyped.list(value).stream().anyMatch(type -> type == null)) {
           yield "put quotes around 'null'";
         }
         yield Values.areStrings(value) ? null : "expected a list of names, or one name";

@@ -2,6 +2,7 @@ package io.starling.contracts.model;
 
 import io.starling.documents.expression.Compiler;
 import io.starling.kit.schema.Violation;
+import io.starling.wamp.message.Untyped;
 import io.starling.wamp.serializer.PayloadView;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ public record Procedure(
 
   /** Returns whether a client may repeat a call whose outcome it does not know. */
   public boolean isIdempotent() {
-    return Boolean.TRUE.equals(Values.object(document.get("hints")).get("idempotent"));
+    return Boolean.TRUE.equals(Untyped.members(document.get("hints")).get("idempotent"));
   }
 
   /** Returns a declared error; null if there is none with this URI. */

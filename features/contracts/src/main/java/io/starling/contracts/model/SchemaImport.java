@@ -2,6 +2,7 @@ package io.starling.contracts.model;
 
 import io.starling.documents.Findings;
 import io.starling.kit.schema.StandardForm;
+import io.starling.wamp.message.Untyped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ final class SchemaImport {
     this.types = types;
     types.forEach(
         (name, schema) -> {
-          if (Values.object(schema).get("$id") instanceof String id) {
+          if (Untyped.members(schema).get("$id") instanceof String id) {
             typesById.putIfAbsent(id, SharedTypes.PREFIX + name);
           }
         });
@@ -41,15 +42,15 @@ final class SchemaImport {
 
   /** Replaces the schemas of a contract's document, and returns whether they fit. */
   static boolean apply(Map<String, Object> document, Findings findings) {
-    SchemaImport all = new SchemaImport(Values.object(document.get("types")));
+    SchemaImport all = new SchemaImport(Untyped.members(document.get("types")));
     all.types
         .entrySet()
         .forEach(it -> it.setValue(all.rewritten(it.getValue(), SharedTypes.PREFIX + it.getKey())));
     for (String section : List.of("procedures", "topics")) {
-      for (Map.Entry<String, Object> each : Values.object(document.get(section)).entrySet()) {
+      for (Map.Entry<String, Object> each : Untyped.members(document.get(section)).entrySet()) {
         if (each.getValue() instanceof Map) {
           each.setValue(
-              ContractSchemas.map(Values.object(each.getValue()), it -> all.rewritten(it, "#")));
+              ContractSchemas.map(Untyped.members(each.getValue()), it -> all.rewritten(it, "#")));
         }
       }
     }

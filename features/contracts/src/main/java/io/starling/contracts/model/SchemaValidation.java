@@ -9,6 +9,7 @@ import io.starling.kit.schema.Subschemas;
 import io.starling.kit.schema.Violation;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.settings.Suggestion;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -85,8 +86,8 @@ final class SchemaValidation {
       return;
     }
     schemas.add(schema);
-    isValid &= new KeywordValidation(Values.object(schema), at, findings).run();
-    if (Values.object(schema).get("$ref") instanceof String text) {
+    isValid &= new KeywordValidation(Untyped.members(schema), at, findings).run();
+    if (Untyped.members(schema).get("$ref") instanceof String text) {
       references.add(new Reference(at + "/$ref", text, schema, root));
     }
     Subschemas.forEach(
@@ -168,7 +169,7 @@ final class SchemaValidation {
   }
 
   private void checkDefinitions(String at, Object schema) {
-    Map<String, Object> own = Values.object(Values.object(schema).get("$defs"));
+    Map<String, Object> own = Untyped.members(Untyped.members(schema).get("$defs"));
     for (String name : own.isEmpty() ? Set.<String>of() : contract.shared().usedBy(schema)) {
       if (own.containsKey(name)) {
         fault(

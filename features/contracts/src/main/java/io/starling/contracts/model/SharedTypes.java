@@ -5,6 +5,7 @@ import io.starling.kit.schema.SchemaSet;
 import io.starling.kit.schema.SchemaView;
 import io.starling.kit.schema.Subschemas;
 import io.starling.kit.schema.WampSchema;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -61,7 +62,7 @@ public final class SharedTypes {
   }
 
   private static long valuesIn(@Nullable Object value) {
-    Collection<?> parts = value instanceof Map<?, ?> map ? map.values() : Values.list(value);
+    Collection<?> parts = value instanceof Map<?, ?> map ? map.values() : Untyped.list(value);
     long count = value instanceof String text ? 1 + text.length() / 64 : 1;
     for (Object part : parts) {
       count += valuesIn(part);
@@ -84,8 +85,8 @@ public final class SharedTypes {
     if (own.uses.isEmpty()) {
       return schema;
     }
-    Map<String, Object> result = Values.object(own.schema);
-    Map<String, Object> defs = new LinkedHashMap<>(Values.object(result.get(DEFS)));
+    Map<String, Object> result = Untyped.members(own.schema);
+    Map<String, Object> defs = new LinkedHashMap<>(Untyped.members(result.get(DEFS)));
     reachable(own).forEach((name, type) -> defs.put(name, type.schema));
     result.put(DEFS, defs);
     return result;

@@ -1,10 +1,10 @@
 package io.starling.contracts.schema;
 
-import io.starling.contracts.model.Values;
 import io.starling.contracts.schema.Difference.Verdict;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.Violation;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -263,7 +263,7 @@ final class FieldChanges {
     descend(left, right, it -> it.field(null), field + "/*");
     own.shape
         .all("patternProperties")
-        .flatMap(it -> Values.object(it).keySet().stream())
+        .flatMap(it -> Untyped.members(it).keySet().stream())
         .forEach(pattern -> descend(left, right, it -> it.matching(pattern), field + "/*"));
   }
 
@@ -316,7 +316,7 @@ final class FieldChanges {
           member.tags.put(
               name,
               options.stream()
-                  .flatMap(it -> Values.list(it.values()).stream())
+                  .flatMap(it -> Untyped.list(it.values()).stream())
                   .map(this::text)
                   .collect(Collectors.toSet()));
         }

@@ -1,11 +1,11 @@
 package io.starling.contracts.schema;
 
-import io.starling.contracts.model.Values;
 import io.starling.contracts.schema.Shape.Bound;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.Violation;
+import io.starling.wamp.message.Untyped;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -118,7 +118,7 @@ final class Inclusion {
     if (receiver instanceof Boolean allows) {
       require(sent, allows, "this field");
     } else if (sent.shape.parts().stream().noneMatch(part -> equality.areEqual(part, receiver))) {
-      effort.nested(() -> checkKeywords(sent, Values.object(receiver)));
+      effort.nested(() -> checkKeywords(sent, Untyped.members(receiver)));
     }
   }
 
@@ -130,7 +130,7 @@ final class Inclusion {
     if (schema.get("$ref") instanceof String reference) {
       check(sent, Objects.requireNonNull(JsonPointers.resolve(receiverRoot, reference)));
     }
-    Values.list(schema.get("allOf")).forEach(part -> check(sent, part));
+    Untyped.list(schema.get("allOf")).forEach(part -> check(sent, part));
     for (String union : List.of("anyOf", "oneOf")) {
       if (schema.get(union) instanceof List<?> branches) {
         checkUnion(sent, union, branches);
@@ -171,11 +171,11 @@ final class Inclusion {
   }
 
   private void checkPatterns(Case sent, Map<String, Object> schema) {
-    Map<String, Object> patterns = Values.object(schema.get("patternProperties"));
-    Set<String> names = Values.object(schema.get("properties")).keySet();
+    Map<String, Object> patterns = Untyped.members(schema.get("patternProperties"));
+    Set<String> names = Untyped.members(schema.get("properties")).keySet();
     for (Map<String, Object> part : sent.shape.parts()) {
-      if (Values.object(part.get("patternProperties")).keySet().equals(patterns.keySet())
-          && names.containsAll(Values.object(part.get("properties")).keySet())) {
+      if (Untyped.members(part.get("patternProperties")).keySet().equals(patterns.keySet())
+          && names.containsAll(Untyped.members(part.get("properties")).keySet())) {
         patterns.forEach(
             (pattern, wanted) -> compare(sent.shape.matching(pattern), wanted, sent.field + "/*"));
         compare(

@@ -1,10 +1,10 @@
 package io.starling.contracts.schema;
 
-import io.starling.contracts.model.Values;
 import io.starling.contracts.schema.Shape.Bound;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.CheckBudget;
 import io.starling.kit.schema.WampSchema;
+import io.starling.wamp.message.Untyped;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -132,7 +132,7 @@ public final class SampleValues {
   /** Returns the value that a schema's annotations suggest; null if they suggest none. */
   private static @Nullable Object suggestion(Shape shape) {
     for (Map<String, Object> part : shape.parts()) {
-      List<?> examples = Values.list(part.get("examples"));
+      List<?> examples = Untyped.list(part.get("examples"));
       Object given = examples.isEmpty() ? part.get("default") : examples.getFirst();
       Object value = given == null ? FORMATS.get(String.valueOf(part.get("format"))) : given;
       if (value != null) {
@@ -205,7 +205,7 @@ public final class SampleValues {
 
   private Object text(Shape shape) {
     for (Map<String, Object> part : shape.parts()) {
-      List<?> examples = Values.list(part.get("examples"));
+      List<?> examples = Untyped.list(part.get("examples"));
       if (shape.has("pattern") && !examples.isEmpty() && pick(examples) instanceof String text) {
         return text;
       }

@@ -1,9 +1,9 @@
 package io.starling.contracts.schema;
 
-import io.starling.contracts.model.Values;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.Subschemas;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -79,7 +79,7 @@ final class SchemaEquality {
       Object schema, Object root, IdentityHashMap<Object, Outline> outlines) {
     Outline outline = outlines.get(schema);
     if (outline == null) {
-      Map<String, Object> own = new TreeMap<>(Values.object(schema));
+      Map<String, Object> own = new TreeMap<>(Untyped.members(schema));
       own.keySet()
           .removeIf(
               keyword ->
@@ -89,11 +89,11 @@ final class SchemaEquality {
       if (own.remove("$ref") instanceof String reference) {
         parts.put("/$ref", Objects.requireNonNull(JsonPointers.resolve(root, reference)));
       }
-      List<?> tuple = Values.list(own.get("prefixItems"));
+      List<?> tuple = Untyped.list(own.get("prefixItems"));
       own.replaceAll((keyword, value) -> Subschemas.holdsSchemas(keyword) ? "" : value);
       own.replace(
           "prefixItems",
-          tuple.stream().map(it -> Values.object(it).getOrDefault("title", "")).toList());
+          tuple.stream().map(it -> Untyped.members(it).getOrDefault("title", "")).toList());
       outline =
           new Outline(outlines.size(), Json.write(schema instanceof Map ? own : schema), parts);
       outlines.put(schema, outline);

@@ -4,6 +4,7 @@ import io.starling.contracts.model.Values;
 import io.starling.kit.schema.CheckBudget;
 import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.WampSchema;
+import io.starling.wamp.message.Untyped;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -62,8 +63,8 @@ record Shape(List<Map<String, Object>> parts) {
     if (schema instanceof Boolean allows) {
       return allows ? List.of(new Shape(List.of())) : List.of();
     }
-    Map<String, Object> own = Values.object(schema);
-    List<Object> required = new ArrayList<>(Values.list(own.get("allOf")));
+    Map<String, Object> own = Untyped.members(schema);
+    List<Object> required = new ArrayList<>(Untyped.list(own.get("allOf")));
     if (own.get("$ref") instanceof String reference) {
       required.add(Objects.requireNonNull(JsonPointers.resolve(root, reference)));
     }
@@ -190,7 +191,7 @@ record Shape(List<Map<String, Object>> parts) {
   /** Returns the names in {@code properties} and {@code required}. */
   Set<String> declared() {
     Set<String> names = new LinkedHashSet<>();
-    all("properties").forEach(properties -> names.addAll(Values.object(properties).keySet()));
+    all("properties").forEach(properties -> names.addAll(Untyped.members(properties).keySet()));
     names.addAll(required());
     return names;
   }
@@ -202,7 +203,7 @@ record Shape(List<Map<String, Object>> parts) {
     names.addAll(conditions.declared());
     Stream.of(this, conditions)
         .flatMap(it -> Stream.concat(it.all("dependentRequired"), it.all("dependentSchemas")))
-        .flatMap(it -> Values.object(it).entrySet().stream())
+        .flatMap(it -> Untyped.members(it).entrySet().stream())
         .forEach(
             it -> {
               names.add(it.getKey());
@@ -218,14 +219,14 @@ record Shape(List<Map<String, Object>> parts) {
       Map<String, Object> part = found.get(i);
       Stream.of("if", "then", "else", "not")
           .filter(part::containsKey)
-          .forEach(it -> found.add(Values.object(part.get(it))));
-      Values.object(part.get("dependentSchemas"))
+          .forEach(it -> found.add(Untyped.members(part.get(it))));
+      Untyped.members(part.get("dependentSchemas"))
           .values()
-          .forEach(it -> found.add(Values.object(it)));
+          .forEach(it -> found.add(Untyped.members(it)));
       if (i >= parts.size()) {
         Stream.of("allOf", "anyOf", "oneOf")
-            .flatMap(it -> Values.list(part.get(it)).stream())
-            .forEach(it -> found.add(Values.object(it)));
+            .flatMap(it -> Untyped.list(part.get(it)).stream())
+            .forEach(it -> found.add(Untyped.members(it)));
       }
     }
     return new Shape(found.subList(parts.size(), found.size()));
@@ -234,7 +235,7 @@ record Shape(List<Map<String, Object>> parts) {
   /** Returns the schemas that {@code patternProperties} has for a pattern. */
   List<Object> matching(String pattern) {
     return all("patternProperties")
-        .map(it -> Values.object(it).get(pattern))
+        .map(it -> Untyped.members(it).get(pattern))
         .filter(Objects::nonNull)
         .toList();
   }
@@ -259,7 +260,7 @@ record Shape(List<Map<String, Object>> parts) {
   List<Object> field(@Nullable String name) {
     List<Object> schemas = new ArrayList<>();
     for (Map<String, Object> part : parts) {
-      Object schema = name == null ? null : Values.object(part.get("properties")).get(name);
+      Object schema = name == null ? null : Untyped.members(part.get("properties")).get(name);
       if (schema == null && !part.containsKey("patternProperties")) {
         schema = part.get("additionalProperties");
       }
@@ -272,13 +273,13 @@ record Shape(List<Map<String, Object>> parts) {
 
   /** Returns the index from which all items have the same schemas. */
   int prefixLength() {
-    return all("prefixItems").mapToInt(items -> Values.list(items).size()).max().orElse(0);
+    return all("prefixItems").mapToInt(items -> Untyped.list(items).size()).max().orElse(0);
   }
 
   List<Object> item(int index) {
     List<Object> schemas = new ArrayList<>();
     for (Map<String, Object> part : parts) {
-      List<?> prefix = Values.list(part.get("prefixItems"));
+      List<?> prefix = Untyped.list(part.get("prefixItems"));
       Object schema = index < prefix.size() ? prefix.get(index) : part.get("items");
       if (schema != null) {
         schemas.add(schema);

@@ -1,8 +1,8 @@
 package io.starling.contracts.schema;
 
-import io.starling.contracts.model.Values;
 import io.starling.kit.schema.JsonPointers;
 import io.starling.kit.schema.Subschemas;
+import io.starling.wamp.message.Untyped;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,18 +40,19 @@ final class Simplification {
     if (!(schema instanceof Map)) {
       return schema;
     }
-    Map<String, Object> own = Values.object(Subschemas.map(schema, (_, part) -> simplified(part)));
+    Map<String, Object> own =
+        Untyped.members(Subschemas.map(schema, (_, part) -> simplified(part)));
     own.remove("propertyNames", Map.of("type", "string"));
     List<Shape> shapes =
         own.containsKey(UNEVALUATED) ? Shape.of(root, List.of(schema), effort) : List.of();
     if (shapes.size() == 1
         && VARYING.stream().noneMatch(shapes.getFirst()::has)
         && shapes.getFirst().all(UNEVALUATED).count() == 1) {
-      Map<String, Object> properties = new LinkedHashMap<>(Values.object(own.get("properties")));
+      Map<String, Object> properties = new LinkedHashMap<>(Untyped.members(own.get("properties")));
       shapes
           .getFirst()
           .all("properties")
-          .flatMap(it -> Values.object(it).keySet().stream())
+          .flatMap(it -> Untyped.members(it).keySet().stream())
           .forEach(name -> properties.putIfAbsent(name, true));
       effort.spend(properties.size());
       own.put("properties", properties);

@@ -7,6 +7,7 @@ import io.starling.documents.json.Json;
 import io.starling.kit.schema.CheckBudget;
 import io.starling.kit.schema.WampSchema;
 import io.starling.testing.FullTier;
+import io.starling.wamp.message.Untyped;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,9 +91,9 @@ class SchemaImportTest {
     try (var files =
         Files.newDirectoryStream(Path.of(System.getProperty("schema.suite")), "*.json")) {
       for (Path file : files) {
-        for (Object group : Values.list(Json.read(Files.readString(file)))) {
-          for (Object test : Values.list(Values.object(group).get("tests"))) {
-            outcomes.merge(outcome(Values.object(group), Values.object(test)), 1, Integer::sum);
+        for (Object group : Untyped.list(Json.read(Files.readString(file)))) {
+          for (Object test : Untyped.list(Untyped.members(group).get("tests"))) {
+            outcomes.merge(outcome(Untyped.members(group), Untyped.members(test)), 1, Integer::sum);
           }
         }
       }

@@ -1,7 +1,7 @@
 package io.starling.contracts.schema;
 
-import io.starling.contracts.model.Values;
 import io.starling.kit.schema.Subschemas;
+import io.starling.wamp.message.Untyped;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,13 +97,14 @@ record RandomSchemas(RandomGenerator random, boolean hasHardKeywords) {
         return deeper;
       }
     }
-    Map<String, Object> copy = new LinkedHashMap<>(Values.object(schema));
+    Map<String, Object> copy = new LinkedHashMap<>(Untyped.members(schema));
     switch (random.nextInt(6)) {
       case 0 -> copy.remove(copy.isEmpty() ? "" : pick(copy.keySet().stream().sorted().toList()));
       case 1 -> copy = Map.of(pick(List.of("anyOf", "oneOf")), List.of(schema, schema(0)));
-      case 2 -> copy = Values.object(schema(0));
+      case 2 -> copy = Untyped.members(schema(0));
       case 3 -> {
-        Map<String, Object> properties = new LinkedHashMap<>(Values.object(copy.get("properties")));
+        Map<String, Object> properties =
+            new LinkedHashMap<>(Untyped.members(copy.get("properties")));
         properties.put(pick(NAMES), schema(0));
         copy.put("properties", properties);
       }

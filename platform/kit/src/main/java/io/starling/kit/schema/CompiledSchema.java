@@ -1,5 +1,6 @@
 package io.starling.kit.schema;
 
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -90,7 +91,7 @@ final class CompiledSchema {
     written =
         schema instanceof Missing(String reference)
             ? Map.of(Failure.NOTHING, reference)
-            : Subschemas.members(schema);
+            : Untyped.members(schema);
     isFalse = Boolean.FALSE.equals(schema) || schema instanceof Missing;
     isBinary = WampSchema.isBinary(written);
     types = ValueType.named(written.get("type"), isBinary);

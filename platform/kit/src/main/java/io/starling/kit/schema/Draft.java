@@ -2,6 +2,7 @@ package io.starling.kit.schema;
 
 import dev.harrel.jsonschema.SpecificationVersion;
 import io.starling.documents.json.Json;
+import io.starling.wamp.message.Untyped;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -131,9 +132,9 @@ enum Draft {
   }
 
   private static void upgradeDependencies(Map<String, Object> keywords) {
-    for (var each : Subschemas.members(keywords.remove("dependencies")).entrySet()) {
+    for (var each : Untyped.members(keywords.remove("dependencies")).entrySet()) {
       String keyword = each.getValue() instanceof List ? "dependentRequired" : "dependentSchemas";
-      Subschemas.members(keywords.computeIfAbsent(keyword, _ -> new LinkedHashMap<>()))
+      Untyped.members(keywords.computeIfAbsent(keyword, _ -> new LinkedHashMap<>()))
           .put(each.getKey(), each.getValue());
     }
   }

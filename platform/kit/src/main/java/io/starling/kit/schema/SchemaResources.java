@@ -1,6 +1,7 @@
 package io.starling.kit.schema;
 
 import io.starling.documents.expression.Compiler;
+import io.starling.wamp.message.Untyped;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +73,7 @@ final class SchemaResources {
     if (!(schema instanceof Map) || places.containsKey(schema)) {
       return;
     }
-    Map<String, Object> keywords = new LinkedHashMap<>(Subschemas.members(schema));
+    Map<String, Object> keywords = new LinkedHashMap<>(Untyped.members(schema));
     Draft draft = inherited == null ? null : inherited.of(keywords);
     if (draft != null) {
       draft.upgrade(keywords);

@@ -1,5 +1,6 @@
 package io.starling.kit.schema;
 
+import io.starling.wamp.message.Untyped;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,7 +19,7 @@ public final class SchemaSyntax {
    * @throws IllegalArgumentException if the budget is used up
    */
   public static @Nullable Violation error(Object schema) {
-    Object named = Subschemas.members(schema).get("$schema");
+    Object named = Untyped.members(schema).get("$schema");
     Draft draft = named == null ? Draft.V2020 : Draft.named(named);
     if (draft == null) {
       return Violation.at("", "$schema names an unknown dialect");
@@ -36,7 +37,7 @@ public final class SchemaSyntax {
 
   /** Checks the patterns that the draft's meta-schema marks as regular expressions. */
   private static @Nullable Violation patternError(Object schema, Draft draft) {
-    Map<String, Object> keywords = new LinkedHashMap<>(Subschemas.members(schema));
+    Map<String, Object> keywords = new LinkedHashMap<>(Untyped.members(schema));
     draft.upgrade(keywords);
     if (draft.isBefore(Draft.V2019)) {
       keywords.remove("$defs");
@@ -48,7 +49,7 @@ public final class SchemaSyntax {
       }
       at = "/patternProperties";
       if (draft != Draft.V4) {
-        Subschemas.members(keywords.get("patternProperties")).keySet().forEach(LinearPattern::of);
+        Untyped.members(keywords.get("patternProperties")).keySet().forEach(LinearPattern::of);
       }
     } catch (IllegalArgumentException unsupported) {
       return Violation.at(at, Violation.brief(String.valueOf(unsupported.getMessage())));

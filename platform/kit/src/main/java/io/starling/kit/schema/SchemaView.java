@@ -1,5 +1,6 @@
 package io.starling.kit.schema;
 
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -38,7 +39,7 @@ public record SchemaView(Object root, @Nullable Object schema) {
   public Map<String, SchemaView> properties() {
     Map<String, SchemaView> found = new LinkedHashMap<>();
     all("properties")
-        .flatMap(it -> Subschemas.members(it).entrySet().stream())
+        .flatMap(it -> Untyped.members(it).entrySet().stream())
         .forEach(it -> found.putIfAbsent(it.getKey(), new SchemaView(root, it.getValue())));
     return found;
   }
@@ -46,7 +47,7 @@ public record SchemaView(Object root, @Nullable Object schema) {
   /** Returns the names of the required properties. */
   public Set<String> required() {
     return all("required")
-        .flatMap(SchemaView::items)
+        .flatMap(it -> Untyped.list(it).stream())
         .map(String::valueOf)
         .collect(Collectors.toSet());
   }
@@ -54,14 +55,14 @@ public record SchemaView(Object root, @Nullable Object schema) {
   /** Returns the schemas under {@code anyOf} and {@code oneOf}. */
   public Stream<SchemaView> alternatives() {
     return Stream.of("anyOf", "oneOf")
-        .flatMap(it -> items(get(it)))
+        .flatMap(it -> Untyped.list(get(it)).stream())
         .map(it -> new SchemaView(root, it));
   }
 
   /** Returns the names of the properties of any part or alternative, however many there are. */
   public Set<String> possibleProperties() {
     return parts(Integer.MAX_VALUE, "allOf", "anyOf", "oneOf").stream()
-        .flatMap(it -> Subschemas.members(it.get("properties")).keySet().stream())
+        .flatMap(it -> Untyped.members(it.get("properties")).keySet().stream())
         .collect(Collectors.toSet());
   }
 
@@ -70,21 +71,18 @@ public record SchemaView(Object root, @Nullable Object schema) {
   }
 
   private List<Map<String, Object>> parts(int max, String... combinations) {
-    List<Map<String, Object>> parts = new ArrayList<>(List.of(Subschemas.members(schema)));
+    List<Map<String, Object>> parts = new ArrayList<>(List.of(Untyped.members(schema)));
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; i < parts.size(); i++) {
       Map<String, Object> part = parts.get(i);
       Object target = part.get("$ref") instanceof String it ? JsonPointers.resolve(root, it) : null;
       Stream.concat(
-              Stream.ofNullable(target), Stream.of(combinations).flatMap(it -> items(part.get(it))))
+              Stream.ofNullable(target),
+              Stream.of(combinations).flatMap(it -> Untyped.list(part.get(it)).stream()))
           .limit(max - parts.size())
           .filter(seen::add)
-          .forEach(it -> parts.add(Subschemas.members(it)));
+          .forEach(it -> parts.add(Untyped.members(it)));
     }
     return parts;
-  }
-
-  private static Stream<?> items(@Nullable Object value) {
-    return value instanceof List<?> list ? list.stream() : Stream.of();
   }
 }

@@ -3,6 +3,7 @@ package io.starling.kit.schema;
 import io.starling.documents.json.Json;
 import io.starling.kit.schema.SchemaResources.Place;
 import io.starling.kit.work.RealmWorkers;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -96,13 +97,13 @@ public final class StandardForm {
     }
     if (!copies.isEmpty()) {
       copies.putAll(definitions(result));
-      Subschemas.members(result).put("$defs", copies);
+      Untyped.members(result).put("$defs", copies);
     }
     return result;
   }
 
   private static Map<String, Object> definitions(Object schema) {
-    return Subschemas.members(Subschemas.members(schema).get("$defs"));
+    return Untyped.members(Untyped.members(schema).get("$defs"));
   }
 
   private Object linked(Object schema, List<String> outerScope) {
@@ -113,7 +114,7 @@ public final class StandardForm {
     RealmWorkers.checkTime();
     List<String> scope = resources.enter(outerScope, place);
     Map<String, Object> own =
-        Subschemas.members(Subschemas.map(place.keywords(), (_, part) -> linked(part, scope)));
+        Untyped.members(Subschemas.map(place.keywords(), (_, part) -> linked(part, scope)));
     own.keySet().removeAll(IDENTIFIERS);
     if (own.get("discriminator") instanceof Map) {
       own.remove("discriminator"); // It repeats the tags, with references that would be stale.

@@ -1,6 +1,7 @@
 package io.starling.kit.schema;
 
 import io.starling.documents.expression.Compiler;
+import io.starling.wamp.message.Untyped;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -71,8 +72,8 @@ public final class Subschemas {
   public static Object withReferences(
       Object schema, Function<String, @Nullable String> replacement) {
     Object copy = map(schema, (_, part) -> withReferences(part, replacement));
-    if (members(copy).get("$ref") instanceof String reference) {
-      members(copy).compute("$ref", (_, _) -> replacement.apply(reference));
+    if (Untyped.members(copy).get("$ref") instanceof String reference) {
+      Untyped.members(copy).compute("$ref", (_, _) -> replacement.apply(reference));
     }
     return copy;
   }
@@ -82,7 +83,7 @@ public final class Subschemas {
     if (!(schema instanceof Map)) {
       return schema;
     }
-    Map<String, Object> copy = new LinkedHashMap<>(members(schema));
+    Map<String, Object> copy = new LinkedHashMap<>(Untyped.members(schema));
     copy.replaceAll(
         (keyword, value) ->
             value != null && holdsSchemas(keyword)
@@ -102,16 +103,10 @@ public final class Subschemas {
       return parts;
     }
     if (NAMED.contains(keyword) && value instanceof Map) {
-      Map<String, Object> parts = new LinkedHashMap<>(members(value));
+      Map<String, Object> parts = new LinkedHashMap<>(Untyped.members(value));
       parts.replaceAll((name, part) -> replacement.apply(Compiler.pointer(pointer, name), part));
       return parts;
     }
     return replacement.apply(pointer, value);
-  }
-
-  /** Returns the members of an object; none for any other value. */
-  @SuppressWarnings("unchecked") // Parsed objects have string keys.
-  static Map<String, Object> members(@Nullable Object value) {
-    return value instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
   }
 }
