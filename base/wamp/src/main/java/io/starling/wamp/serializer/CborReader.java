@@ -277,13 +277,6 @@ final class CborReader extends TokenReader {
   }
 
   @Override
-  void finish() {
-    if (at != end) {
-      throw followed(at);
-    }
-  }
-
-  @Override
   void skip() {
     int outermost = depth + 1;
     skipToken(head());

@@ -159,13 +159,6 @@ final class MessagePackReader extends TokenReader {
   }
 
   @Override
-  void finish() {
-    if (at != end) {
-      throw followed(at);
-    }
-  }
-
-  @Override
   void skip() {
     int outermost = depth + 1;
     skipToken();

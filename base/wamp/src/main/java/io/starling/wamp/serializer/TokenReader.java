@@ -206,7 +206,11 @@ abstract class TokenReader {
   abstract boolean skipEmptyDict();
 
   /** Checks that nothing but insignificant bytes follow. */
-  abstract void finish();
+  void finish() {
+    if (at != end) {
+      throw followed(at);
+    }
+  }
 
   /**
    * Returns the elements or pairs of the container just entered, {@link #UNKNOWN} if only its end
