@@ -366,24 +366,15 @@ public record HttpSettings(
 
   /** Returns the same settings with another time for a request. */
   public HttpSettings withRequestTimeout(Duration other) {
-    return new HttpSettings(
-        webSocketPath,
-        origins,
-        longPoll,
-        eventStream,
-        http2,
-        compression,
-        batched,
-        keptHeaders,
-        bodySize,
-        other,
-        idleTimeout,
-        strangers,
-        extraPaths);
+    return withTimeouts(other, idleTimeout);
   }
 
   /** Returns the same settings with another time between requests. */
   public HttpSettings withIdleTimeout(Duration other) {
+    return withTimeouts(requestTimeout, other);
+  }
+
+  private HttpSettings withTimeouts(Duration request, Duration idle) {
     return new HttpSettings(
         webSocketPath,
         origins,
@@ -394,8 +385,8 @@ public record HttpSettings(
         batched,
         keptHeaders,
         bodySize,
-        requestTimeout,
-        other,
+        request,
+        idle,
         strangers,
         extraPaths);
   }
