@@ -225,7 +225,11 @@ class RealmIsolationTest extends TwoTenants {
   }
 
   private void doEverythingInTheirRealm() {
-    for (String procedure : NodeInternals.procedures(node).names()) {
+    for (String procedure :
+        NodeInternals.procedures(node).uris().stream()
+            .filter(uri -> uri.startsWith("starling."))
+            .sorted()
+            .toList()) {
       if (procedure.startsWith("starling.realm.")
           || procedure.equals("starling.listener.suspend")) { // Others end the caller's session.
         continue;

@@ -293,15 +293,6 @@ public final class AdminProcedures implements Services {
     return declared;
   }
 
-  /** Returns the names under {@code starling.}, in alphabetical order. */
-  public List<String> names() {
-    return procedures.keySet().stream()
-        .map(Uri::text)
-        .filter(name -> name.startsWith(OURS))
-        .sorted()
-        .toList();
-  }
-
   /** Returns all names, aliases too. */
   public Set<String> uris() {
     return procedures.keySet().stream().map(Uri::text).collect(Collectors.toUnmodifiableSet());

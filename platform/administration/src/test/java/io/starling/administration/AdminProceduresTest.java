@@ -151,7 +151,8 @@ class AdminProceduresTest extends AdminProceduresFixture {
 
   @Test
   void everyProcedureThatChangesSomethingHasATopic() {
-    assertThat(procedures.names())
+    assertThat(
+            procedures.uris().stream().filter(uri -> uri.startsWith("starling.")).sorted().toList())
         .filteredOn(
             name ->
                 name.matches(
