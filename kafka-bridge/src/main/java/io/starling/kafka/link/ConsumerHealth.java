@@ -20,7 +20,7 @@ public final class ConsumerHealth {
 
   static final Duration PERIOD = Duration.ofSeconds(1);
 
-  private static final Logger LOG = LoggerFactory.getLogger(ConsumerHealth.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ConsumerThread.class);
 
   /** Enough to reconnect, to create a topic, or for a new consumer to meet an earlier error. */
   private static final long SETTLING_NANOS = Duration.ofSeconds(5).toNanos();
