@@ -126,8 +126,8 @@ def test_a_signal_during_the_start_of_a_step_stops_it(tmp_path, monkeypatch):
     monkeypatch.setattr(subprocess, 'Popen', interrupted_start)
     handler = signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
-        with pytest.raises(KeyboardInterrupt):
-            process.run('sleep 100', tmp_path, tmp_path / 'log', DEADLINE)
+        with pytest.raises(KeyboardInterrupt), process.started('sleep 100', tmp_path, tmp_path / 'log'):
+            pass
     finally:
         signal.signal(signal.SIGTERM, handler)
     assert started[0].poll() is not None

@@ -1,11 +1,9 @@
 """The command line of dev/run long."""
 
 import argparse
-import signal
-import sys
 from collections.abc import Iterable, Sequence
 
-from runner.long.execution import OUTPUT, run_steps
+from runner.long.execution import OUTPUT, exit_on_signals, run_steps
 from runner.long.needs import BUILD, SETUP
 from runner.long.parts import PARTS, STEPS, with_providers
 from runner.long.step import PART_MINUTES_MAX
@@ -49,8 +47,5 @@ def main(arguments: Sequence[str]) -> int:
     if options.list_parts:
         print(*parts, sep='\n')
         return 0
-    # A step has its own session and does not receive these signals. The exit stops it.
-    for number in (signal.SIGHUP, signal.SIGINT, signal.SIGTERM):
-        if signal.getsignal(number) != signal.SIG_IGN:
-            signal.signal(number, lambda received, _: sys.exit(128 + received))
+    exit_on_signals()
     return run_steps(with_providers([step for part in parts for step in PARTS[part]] + [STEPS[name] for name in options.step]), ROOT)

@@ -1,4 +1,4 @@
-"""Runs a command with a timeout, and stops the processes that it leaves. It needs Linux."""
+"""Starts a command, and stops the processes that it leaves. It needs Linux."""
 
 import contextlib
 import os
@@ -12,17 +12,14 @@ GRACE_SECONDS = 30
 POLL_SECONDS = 0.1
 
 
-def run(command: str, directory: pathlib.Path, log: pathlib.Path, timeout_seconds: float) -> int | None:
-    """Returns the exit code, or None after a timeout."""
+@contextlib.contextmanager
+def started(command: str, directory: pathlib.Path, log: pathlib.Path) -> Iterator[subprocess.Popen[bytes]]:
     with log.open('wb') as output, contextlib.ExitStack() as stack:
         with _signals_deferred():
             leader = stack.enter_context(subprocess.Popen(
                 ['bash', '-c', command], cwd=directory, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT, start_new_session=True))
             stack.callback(_stop, leader.pid)
-        try:
-            return leader.wait(timeout_seconds)
-        except subprocess.TimeoutExpired:
-            return None
+        yield leader
 
 
 @contextlib.contextmanager
