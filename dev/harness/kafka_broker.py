@@ -1,8 +1,10 @@
 """A Kafka broker from the class path that the build leaves."""
 
+import os
 import pathlib
 
-CLASS_PATH = pathlib.Path(__file__).resolve().parents[2] / 'kafka-bridge/target/broker.classpath'
+_BUILT_CHECKOUT = pathlib.Path(os.environ.get('STARLING_E2E_BUILD', pathlib.Path(__file__).resolve().parents[2]))
+CLASS_PATH = _BUILT_CHECKOUT / 'kafka-bridge/target/broker.classpath'
 PROPERTIES = '''
 process.roles=broker,controller
 node.id=1

@@ -7,7 +7,7 @@ import uuid
 
 import pytest
 
-from e2e.containers.podman import DEADLINE, IMAGE, ROOT, TREE, build_image, podman
+from e2e.containers.podman import DEADLINE, EXISTING_IMAGE, IMAGE, ROOT, TREE, build_image, podman
 
 # The files of this machine are too many to be copied to /run and /tmp, as podman would.
 # Root needs two capabilities that it has on a real machine. Without SYS_ADMIN, systemd silently skips the unit's sandbox.
@@ -23,10 +23,11 @@ Environment="STARLING_JAVA_OPTS=-XX:TieredStopAtLevel=1 -XX:AOTCache=/built/node
 
 
 @pytest.fixture(scope='session')
-def image():
-    build_image()
-    yield IMAGE
-    podman('rmi', '--force', IMAGE, check=False)
+def image(request):
+    if not EXISTING_IMAGE:
+        build_image()
+        request.addfinalizer(lambda: podman('rmi', '--force', IMAGE, check=False))
+    return IMAGE
 
 
 @pytest.fixture(scope='session')

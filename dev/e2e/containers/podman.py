@@ -10,7 +10,9 @@ from harness.polling import until
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 TREE = pathlib.Path(os.environ.get('STARLING_HOME', ROOT / 'distribution/target/starling')).resolve()
-IMAGE = 'localhost/starling-e2e'
+EXISTING_IMAGE = os.environ.get('STARLING_E2E_IMAGE')
+"""An image of TREE, without a tag. The suites test it instead of building their own."""
+IMAGE = EXISTING_IMAGE or 'localhost/starling-e2e'
 # All of Podman's containers share one control group, which can get as little CPU time as one thread of the tests outside it.
 # Installing the package needs about 30 s of CPU time.
 DEADLINE = 600

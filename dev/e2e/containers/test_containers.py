@@ -6,18 +6,21 @@ import re
 import subprocess
 
 import pytest
-from e2e.containers.podman import DEADLINE, IMAGE, QUICK_START, ROOT, Container, podman
+from e2e.containers.podman import DEADLINE, IMAGE, QUICK_START, Container, podman
 
 pytestmark = pytest.mark.usefixtures('image')
 
 LOGIN = ('--realm', 'realm1', '--authid', 'app', '--secret-file', '/data/first-password')
 
 
-def test_the_image_is_small_and_has_no_shell_and_no_root():
+def test_the_image_is_small_and_has_no_shell_and_no_root(tmp_path):
     image, = json.loads(podman('image', 'inspect', IMAGE))
     files = podman('run', '--rm', '--entrypoint=/opt/starling/runtime/bin/java', IMAGE, '-version', check=False)
 
-    cache_size = (ROOT / 'docker/target/root/image/opt/starling/lib/node.aot').stat().st_size
+    with Container(arguments=['version']) as container:
+        podman('wait', container.name)
+        podman('cp', f'{container.name}:/opt/starling/lib/node.aot', tmp_path)
+    cache_size = (tmp_path / 'node.aot').stat().st_size
     assert image['Size'] - cache_size < 140_000_000
     assert cache_size < 98_000_000
     assert image['Config']['User'] == '10001:0'
