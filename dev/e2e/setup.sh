@@ -3,7 +3,7 @@
 # `setup.sh full` installs only what the full tier needs.
 # `setup.sh programs` does that too, and omits what a build that runs at the same time would also download: Maven libraries, and the npm packages of the console and the client.
 # `setup.sh release` adds what `dev/run release` needs.
-# `setup.sh long` adds what `dev/run long` needs, which includes `release` and `engines`. Outside a container, Debian starts nginx, NATS and Redis as services, which no test uses.
+# `setup.sh long` adds what `dev/run long` and `dev/run release-check` need, which includes `release` and `engines`. Outside a container, Debian starts nginx, NATS, Redis and a registry as services, which no test uses.
 # `setup.sh engines` brings Docker and Kubernetes, too. Safe to run again. What cannot be installed is said here, and the suites that need it say so again when they run.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -45,8 +45,8 @@ case ${1:-} in
   *) for_all_suites=true ;;
 esac
 ! $for_all_suites || debian_packages+=(aardvark-dns binutils buildah gcc libc6-dev lintian netavark podman prometheus runc)
-[[ ${1:-} != release ]] || debian_packages+=(pydoctor)
-[[ ${1:-} != long ]] || debian_packages+=(debootstrap gnuplot-nox libfaketime nats-server nginx pydoctor python3-cryptography redis-server wrk)
+[[ ${1:-} != release ]] || debian_packages+=(docker-registry pydoctor)
+[[ ${1:-} != long ]] || debian_packages+=(debootstrap docker-registry gnuplot-nox libfaketime nats-server nginx pydoctor python3-cryptography redis-server wrk)
 
 missing_packages() {
   local package

@@ -1,4 +1,4 @@
-"""Installs each file of a release in a clean place, and runs the quick start there. dev/run release starts these tests."""
+"""Installs each file of a release in a clean place, and runs the quick start there. dev/release/try starts these tests."""
 
 import contextlib
 import gzip
@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import shutil
+import socket
 import subprocess
 import sys
 import time
@@ -17,13 +18,15 @@ from stamp import python_version
 
 HERE = pathlib.Path(__file__).resolve().parent
 RELEASE = pathlib.Path(os.environ['RELEASE'])
-VERSION = os.environ['RELEASE_VERSION']
+VERSION = next(RELEASE.glob('starling-chart-*.tgz')).stem.removeprefix('starling-chart-')
 DEADLINE = 600
 REGISTER = ('register', 'com.example.echo', '--echo')
 CALL = ('call', 'com.example.echo', '2', 'hello')
 ECHOED = '{"args":[2,"hello"],"kwargs":{}}\n'
 
-needs_podman = pytest.mark.skipif(not shutil.which('podman'), reason='NOT RUN: podman is not installed')
+
+def needs(program):
+    return pytest.mark.skipif(not shutil.which(program), reason=f'NOT RUN: {program} is not installed')
 
 
 def file(pattern):
@@ -139,7 +142,7 @@ def test_maven_artifacts(url, tmp_path):
     assert 'Tests run: 2, Failures: 0, Errors: 0' in (project / 'target/surefire-reports/HelloTest.txt').read_text()
 
 
-@needs_podman
+@needs('podman')
 def test_image(tmp_path):
     """Unpacks the archive first, because the Podman of Debian 12 cannot load any gzipped image."""
     image = f'localhost/starling:{VERSION}'
@@ -148,14 +151,13 @@ def test_image(tmp_path):
     run('podman', 'load', '--input', tmp_path / 'image.tar')
     try:
         with container('--read-only', '--cap-drop=all', image) as inside:
-            await_success(*inside, 'starling', 'health')
-            run('podman', 'healthcheck', 'run', inside[-1])
+            await_success('podman', 'healthcheck', 'run', inside[-1])
             quick_start([*inside, 'starling'], ['--realm=realm1', '--authid=app', '--secret-file=/data/first-password'])
     finally:
         run('podman', 'rmi', image)
 
 
-@needs_podman
+@needs('podman')
 @pytest.mark.skipif(os.geteuid() != 0, reason='NOT RUN: only root can start a container from the files of this machine')
 def test_debian_package():
     """The container sees this machine's files through an overlay, so the installation changes nothing here."""
@@ -172,9 +174,66 @@ def test_debian_package():
         assert VERSION in run(*inside, 'curl', '--silent', '--fail', 'http://127.0.0.1:18081/manual/')
 
 
-@pytest.mark.skipif(not shutil.which('helm'), reason='NOT RUN: helm is not installed')
+@needs('helm')
 def test_chart():
     """Only renders the chart. `dev/e2e/run.sh kubernetes` installs it in a cluster."""
     chart = file(f'starling-chart-{VERSION}.tgz')
     run('helm', 'lint', '--kube-version=1.34.0', chart)
     assert f'image: "{os.environ.get("IMAGE", "starling")}:{VERSION}"' in run('helm', 'template', '--kube-version=1.34.0', 'wamp', chart)
+
+
+@pytest.fixture
+def registry(tmp_path, monkeypatch):
+    """Runs a registry on loopback, with a certificate that Podman and Helm trust."""
+    with socket.create_server(('127.0.0.1', 0)) as free:
+        address = f'127.0.0.1:{free.getsockname()[1]}'
+    run('openssl', 'req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=registry', '-addext', 'subjectAltName=IP:127.0.0.1',
+        '-keyout', 'key.pem', '-out', 'certificate.pem', cwd=tmp_path)
+    monkeypatch.setenv('SSL_CERT_FILE', str(tmp_path / 'certificate.pem'))
+    (tmp_path / 'registry.yml').write_text(json.dumps({
+        'version': '0.1', 'storage': {'filesystem': {'rootdirectory': str(tmp_path / 'registry')}},
+        'http': {'addr': address, 'tls': {'certificate': 'certificate.pem', 'key': 'key.pem'}}}))
+    with (tmp_path / 'registry.txt').open('w') as log, subprocess.Popen(
+            ['docker-registry', 'serve', 'registry.yml'], cwd=tmp_path, stdout=log, stderr=log) as server:
+        try:
+            await_success('grep', 'listening on', log.name)
+            yield address
+        finally:
+            server.terminate()
+
+
+@pytest.fixture
+def other_processor(tmp_path_factory):
+    """Returns a release folder with a tiny image for s390x, in place of the second runner's files."""
+    folder = tmp_path_factory.mktemp('s390x')
+    archive = folder / f'starling-{VERSION}-image-s390x.tar'
+    image = run('podman', 'import', '--quiet', '--arch=s390x', file('starling-chart-*.tgz')).strip()
+    try:
+        run('podman', 'save', '--format=docker-archive', '--output', archive, image)
+    finally:
+        run('podman', 'rmi', image)
+    run('gzip', archive)
+    return folder
+
+
+@needs('docker-registry')
+@needs('helm')
+@needs('podman')
+def test_publication(registry, other_processor, tmp_path):
+    name = f'{registry}/owner/starling'
+    image = f'{name}:{VERSION}'
+
+    run(HERE / 'publish', VERSION, name, RELEASE, other_processor)
+
+    listed, = json.loads(run('podman', 'search', '--list-tags', '--format=json', name))
+    assert set(listed['Tags']) == ({VERSION} if '-' in VERSION else {VERSION, 'latest'})
+    manifests = json.loads(run('podman', 'manifest', 'inspect', image))['manifests']
+    assert {each['platform']['architecture'] for each in manifests} == {run('dpkg', '--print-architecture').strip(), 's390x'}
+    run('podman', 'pull', image)
+    try:
+        with container(image) as inside:
+            await_success('podman', 'healthcheck', 'run', inside[-1])
+    finally:
+        run('podman', 'rmi', image)
+    run('helm', 'pull', f'oci://{registry}/owner/charts/starling', '--version', VERSION, cwd=tmp_path)
+    assert (tmp_path / f'starling-{VERSION}.tgz').read_bytes() == file('starling-chart-*.tgz').read_bytes()

@@ -20,7 +20,7 @@ STARTED_BY = {
     'dev/e2e/frameworks/projects/javascript/jest/shop.test.js': ('dev/e2e/frameworks/test_javascript.py', 'jest'),
     'dev/e2e/testcontainers/ConfiguredTest.java': ('dev/e2e/containers/test_testcontainers.py', 'ConfiguredTest'),
     'dev/release/hello/src/test/java/HelloTest.java': ('dev/release/test_installed.py', "HERE / 'hello'"),
-    'dev/release/test_installed.py': ('dev/scripts/release', 'test_installed.py'),
+    'dev/release/test_installed.py': ('dev/release/try', 'test_installed.py'),
     'distribution/src/main/dist/starter/common/test/post.test.ts': ('dev/e2e/js/examples/starter.test.mjs', 'passes its test'),
     'distribution/src/main/dist/starter/postgres/common/test/post.test.ts': ('dev/e2e/js/examples/starter.test.mjs', 'initWithPostgres'),
     'distribution/src/main/dist/starter/java/service/src/test/java/app/MessagesTest.java': ('dev/e2e/js/examples/spring.test.mjs', 'JUnit test'),
