@@ -14,19 +14,59 @@ defaults:
     shell: bash
 
 env:
+  MAINTAINER: ${{ vars.MAINTAINER }}
   PRERELEASE: ${{ contains(github.ref_name, '-') }}
+  RELEASE_TAG: ${{ github.ref_name }}
+  REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
 
 jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
-  build:
-    strategy:
-      matrix:
-        include:
-          - {architecture: amd64, runner: ubuntu-24.04}
-          - {architecture: arm64, runner: ubuntu-24.04-arm}
-    runs-on: ${{ matrix.runner }}
+  # The later jobs publish the files that this job has tested.
+  release-check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: debian:12
+      options: --privileged --init
+      volumes:
+        - /var/lib/containers
+    steps:
+      - run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git procps python3 systemd unzip xz-utils
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # The rolling upgrade builds the last release.
+          persist-credentials: false
+      - run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          git config --global --add safe.directory "$GITHUB_WORKSPACE/.git"
+      - uses: ./.github/actions/tools
+      - run: dev/e2e/setup.sh long
+      - run: IMAGE=ghcr.io/${GITHUB_REPOSITORY,,} dev/run release-check
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-release-check
+          path: |
+            target/release-check/*.txt
+            target/release-check/suite-*
+      - uses: actions/upload-artifact@v4
+        with:
+          name: amd64
+          path: target/release-check/files
+      - name: Build the site for the path of GitHub Pages
+        env:
+          SITE_BASE: ${{ vars.SITE_BASE || format('/{0}/', github.event.repository.name) }}
+        run: |
+          sources=$PWD/target/release-check/sources
+          SITE_REFERENCES=$sources/distribution/target/starling/manual/api "$sources/dev/run" site target/site
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: target/site
+
+  arm64:
+    runs-on: ubuntu-24.04-arm
     timeout-minutes: 60
     container:
       image: debian:12
@@ -38,35 +78,19 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          git config --global --add safe.directory "$GITHUB_WORKSPACE/.git"
       - uses: ./.github/actions/tools
       - run: dev/e2e/setup.sh release
-      - name: Build and try all files
-        env:
-          CONTAINERS_CONF: dev/e2e/containers/containers.conf
-          MAINTAINER: ${{ vars.MAINTAINER }}
-          RELEASE_TAG: ${{ github.ref_name }}
-          REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
-        run: CONTAINERS_CONF=$PWD/$CONTAINERS_CONF IMAGE=ghcr.io/${GITHUB_REPOSITORY,,} dev/run release target/release
+      - run: CONTAINERS_CONF=$PWD/dev/e2e/containers/containers.conf IMAGE=ghcr.io/${GITHUB_REPOSITORY,,} dev/run release target/release
       - uses: actions/upload-artifact@v4
         with:
-          name: ${{ matrix.architecture }}
+          name: arm64
           path: target/release
-      - name: Build the site for the path of GitHub Pages
-        if: matrix.architecture == 'amd64'
-        env:
-          SITE_BASE: ${{ vars.SITE_BASE || format('/{0}/', github.event.repository.name) }}
-        run: |
-          tar xf target/release/*-manual.tar.gz -C target
-          python3 dev/release/stamp.py . "${GITHUB_REF_NAME#v}"
-          SITE_REFERENCES=$PWD/target/manual/api dev/run site target/site
-      - if: matrix.architecture == 'amd64'
-        uses: actions/upload-pages-artifact@v4
-        with:
-          path: target/site
 
   github:
-    needs: [test, build]
+    needs: [test, release-check, arm64]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -87,30 +111,26 @@ jobs:
             --notes "See [the changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)." ./* ../SHA256SUMS
 
   image-and-chart:
-    needs: [test, build]
+    needs: [test, release-check, arm64]
     runs-on: ubuntu-24.04
     permissions:
+      contents: read
       packages: write
     steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@v5
         with: {pattern: 'a*64'}
       - env:
           TOKEN: ${{ github.token }}
         run: |
-          version=${GITHUB_REF_NAME#v}
-          image=ghcr.io/${GITHUB_REPOSITORY,,}
           podman login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
-          podman manifest create both
-          for architecture in amd64 arm64; do
-            podman manifest add both "docker-archive:$architecture/starling-$version-image-$architecture.tar.gz"
-          done
-          podman manifest push --all --format v2s2 both "docker://$image:$version"
-          [[ $PRERELEASE == true ]] || podman manifest push --all --format v2s2 both "docker://$image:latest"
-          helm push "amd64/starling-chart-$version.tgz" "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+          dev/release/publish "${RELEASE_TAG#v}" "ghcr.io/${GITHUB_REPOSITORY,,}" amd64 arm64
 
   maven-central:
-    needs: [test, build]
+    needs: [test, release-check, arm64]
     runs-on: ubuntu-24.04
     environment: release
     steps:
@@ -131,7 +151,7 @@ jobs:
             'https://central.sonatype.com/api/v1/publisher/upload?publishingType=AUTOMATIC'
 
   npm:
-    needs: [test, build]
+    needs: [test, release-check, arm64]
     runs-on: ubuntu-24.04
     environment: release
     permissions:
@@ -146,7 +166,7 @@ jobs:
         run: npm publish ./starling-wamp-client-*.tgz --access public --provenance --tag "$CHANNEL"
 
   pypi:
-    needs: [test, build]
+    needs: [test, release-check, arm64]
     runs-on: ubuntu-24.04
     environment: release
     permissions:
@@ -158,7 +178,7 @@ jobs:
       - uses: pypa/gh-action-pypi-publish@release/v1
 
   site:
-    needs: [test, build]
+    needs: [test, release-check, arm64]
     if: ${{ !contains(github.ref_name, '-') }}
     runs-on: ubuntu-24.04
     environment: github-pages

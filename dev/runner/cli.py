@@ -4,6 +4,7 @@
     dev/run NAME --help      describes one, with its arguments
     dev/run NAME ARGUMENTS   starts it
     dev/run long [PART]      runs the long test tier; see dev/run long --help
+    dev/run release-check    checks that the last commit can be released
 
 Most of them need a packaged node: ./mvnw -B package -DskipTests -P-minimal
 """
@@ -14,6 +15,7 @@ import sys
 
 from runner.catalog import GROUPS, TOOLS
 from runner.long import command as long_tier
+from runner.long import release_check
 from runner.tool import Tool, UsageError
 
 USAGE_ERROR = 2
@@ -43,6 +45,8 @@ def main(name: str = '--help', *arguments: str) -> int:
         return 0
     if name == 'long':
         return long_tier.main(arguments)
+    if name == 'release-check':
+        return release_check.main(arguments)
     try:
         tool = find(name)
         if arguments[:1] in (('-h',), ('--help',)) and (description := tool.describe()) is not None:

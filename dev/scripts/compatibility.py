@@ -106,7 +106,7 @@ def main() -> int:
                             cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False).stdout[:8]
     if not commit:
         parser.error(f'{arguments.commit} is not a commit of this repository')
-    if not (ROOT / TREE).exists():
+    if not arguments.build_only and not (ROOT / TREE).exists():
         parser.error('build the node first: ./mvnw -B package -DskipTests -P-minimal')
     release = ROOT / 'target/compatibility' / commit
     reports = release.with_name(f'{commit}-reports')

@@ -60,7 +60,7 @@ def test_pages_and_comments_use_existing_names():
     mentions = run('grep', '-hoIE', r'(`|^ +|@code )dev/run [a-z][a-z-]*', program='git', cwd=ROOT, check=True).stdout
     names = {mention.split()[-1] for mention in mentions.splitlines()}
     assert names
-    assert names <= {*TOOLS, 'long'}
+    assert names <= {*TOOLS, 'long', 'release-check'}
 
 
 @pytest.mark.parametrize('name,suggestion', [('durabilty', 'durability'), ('kafka', 'kafka-trial')])

@@ -54,7 +54,7 @@ LIBRARIES = Prerequisite(
 _HISTORY = Prerequisite(f'commit {LAST_RELEASE} (run git fetch --unshallow)', lambda: _succeeds('git', 'cat-file', '-e', LAST_RELEASE))
 RELEASE = _output(
     f'target/compatibility/{LAST_RELEASE}/target/built',
-    Step('build-last-release', f'dev/run compatibility {LAST_RELEASE} --build-only', 9, [NODE, _HISTORY]))
+    Step('build-last-release', f'dev/run compatibility {LAST_RELEASE} --build-only', 9, [_HISTORY]))
 CLIENT_CLASS_PATH = _output(
     'clients/java/target/analysis.classpath',
     Step('client-class-path', './mvnw -B -q -pl clients/java -am test-compile dependency:build-classpath -Dmdep.outputFile=target/analysis.classpath', 1))
