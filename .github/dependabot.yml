@@ -26,7 +26,7 @@ updates:
     groups:
       tools: {dependency-type: development}
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/tools]
     schedule: {interval: monthly}
     commit-message: {prefix: ci}
   - package-ecosystem: docker

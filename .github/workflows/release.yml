@@ -34,7 +34,7 @@ jobs:
         - /var/lib/containers
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git procps python3 systemd unzip xz-utils
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The rolling upgrade builds the last release.
           persist-credentials: false
@@ -45,13 +45,13 @@ jobs:
       - run: dev/e2e/setup.sh long
       - run: IMAGE=ghcr.io/${GITHUB_REPOSITORY,,} dev/run release-check
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-release-check
           path: |
             target/release-check/*.txt
             target/release-check/suite-*
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: amd64
           path: target/release-check/files
@@ -61,7 +61,7 @@ jobs:
         run: |
           sources=$PWD/target/release-check/sources
           SITE_REFERENCES=$sources/distribution/target/starling/manual/api "$sources/dev/run" site target/site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
 
@@ -75,7 +75,7 @@ jobs:
         - /var/lib/containers
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git procps python3 systemd unzip xz-utils
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: |
@@ -84,7 +84,7 @@ jobs:
       - uses: ./.github/actions/tools
       - run: dev/e2e/setup.sh release
       - run: CONTAINERS_CONF=$PWD/dev/e2e/containers/containers.conf IMAGE=ghcr.io/${GITHUB_REPOSITORY,,} dev/run release target/release
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: arm64
           path: target/release
@@ -95,9 +95,9 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: {name: amd64, path: release}
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: {name: arm64, path: arm64}
       - env:
           GH_REPO: ${{ github.repository }}
@@ -117,10 +117,10 @@ jobs:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: {pattern: 'a*64'}
       - env:
           TOKEN: ${{ github.token }}
@@ -134,7 +134,7 @@ jobs:
     runs-on: ubuntu-24.04
     environment: release
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: {name: amd64}
       - env:
           GPG_PRIVATE_KEY: ${{ secrets.GPG_PRIVATE_KEY }}
@@ -157,9 +157,9 @@ jobs:
     permissions:
       id-token: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: {name: amd64}
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with: {node-version: 24, check-latest: true} # Trusted publishing needs npm 11.5.1 or later.
       - env:
           CHANNEL: ${{ env.PRERELEASE == 'true' && 'next' || 'latest' }}
@@ -172,7 +172,7 @@ jobs:
     permissions:
       id-token: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: {name: amd64}
       - run: mkdir dist && mv ./*.whl dist
       - uses: pypa/gh-action-pypi-publish@release/v1
@@ -186,4 +186,4 @@ jobs:
       id-token: write
       pages: write
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
