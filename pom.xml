@@ -79,8 +79,8 @@
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <json-schema.version>1.8.2</json-schema.version>
-    <jackson.version>2.23.0</jackson.version>
-    <jackson3.version>3.3.0</jackson3.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jackson3.version>3.3.1</jackson3.version>
     <jctools.version>4.0.7</jctools.version>
     <jcstress.version>0.16</jcstress.version>
     <graphql-java.version>26.2</graphql-java.version>
@@ -88,8 +88,8 @@
     <junit.version>6.1.3</junit.version>
     <amqp-client.version>5.38.0</amqp-client.version>
     <kafka.version>4.4.0</kafka.version>
-    <logback.version>1.6.8</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- The version that Micrometer uses. The convergence check fails if they differ. -->
     <prometheus.version>1.10.0</prometheus.version>
     <msgpack.version>0.9.12</msgpack.version>
@@ -99,7 +99,7 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <protobuf.version>4.34.0</protobuf.version>
     <roaringbitmap.version>1.3.0</roaringbitmap.version>
     <slf4j.version>2.0.20</slf4j.version>
