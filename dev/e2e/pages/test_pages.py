@@ -106,6 +106,49 @@ def test_administration_over_http(terminal):
     assert 'com.shop' in listed
 
 
+# --- docs/migration.md
+
+
+def start_after_bondy(terminal: Terminal, *realms: object) -> None:
+    (terminal.home / 'conf').mkdir()
+    (terminal.home / 'conf/security_config.json').write_text(json.dumps([{'uri': 'com.shop'}, *realms]), encoding='utf-8')
+    start_configured(terminal, find('docs/migration.md', 'yaml', 'security').text)
+    name, value = find('docs/migration.md', 'sh', 'export').text.split()[1].split('=')
+    terminal.environment[name] = value
+
+
+def check_bondys_scripts(terminal: Terminal) -> None:
+    (terminal.home / 'password').write_text('open sesame\n', encoding='utf-8')
+    over_wamp, over_http = terminal.type(find('docs/migration.md', 'sh', 'starling call').text)
+    assert 'com.shop' in over_wamp
+    assert 'com.shop' in over_http
+
+
+def test_bondys_scripts_in_the_built_in_master_realm(terminal: Terminal) -> None:
+    start_after_bondy(terminal)
+    terminal.type(find('docs/migration.md', 'sh', 'starling user').text)
+    check_bondys_scripts(terminal)
+
+
+@pytest.mark.long
+def test_bondys_scripts_in_a_master_realm_from_its_file(terminal: Terminal) -> None:
+    group = 'bondy.administrators'
+    everything = {'roles': [group, 'anonymous'], 'permissions': ['wamp.call'], 'uri': '', 'match': 'prefix'}
+    start_after_bondy(terminal, {
+        'uri': 'com.leapsight.bondy',
+        'authmethods': ['wampcra', 'password', 'anonymous'],
+        'groups': [{'name': group}],
+        'users': [{'username': 'admin', 'password': 'open sesame', 'groups': [group]}],
+        'sources': [
+            {'usernames': 'all', 'authmethod': 'wampcra'},
+            {'usernames': 'all', 'authmethod': 'password'},
+            {'usernames': ['anonymous'], 'authmethod': 'anonymous'}],
+        'grants': [everything, json.loads(find('docs/migration.md', 'json').text)]})
+    check_bondys_scripts(terminal)
+    assert 'com.shop' in terminal.run('starling realm list --authid admin --secret-file password')
+    assert 'not_authorized' in terminal.run('! starling call bondy.realm.list --realm com.leapsight.bondy 2>&1')
+
+
 # --- docs/logins.md
 
 
@@ -411,7 +454,7 @@ def test_every_snippet_is_tried():
         ('docs/consumers.md', 'sh'): 2, ('docs/consumers.md', 'js'): 1, ('docs/consumers.md', 'python'): 1,
         ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/other-clients.md', 'python'): 1, ('docs/monitoring.md', 'js'): 1, ('docs/monitoring.md', 'python'): 1,
         ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/logins.md', 'sh'): 1, ('docs/security.md', 'sh'): 1, ('docs/security.md', 'js'): 1, ('docs/python-client.md', 'python'): 7, ('docs/presence.md', 'js'): 1,
-        ('docs/typescript-client.md', 'ts'): 6, ('docs/typescript-client.md', 'tsx'): 2,
+        ('docs/typescript-client.md', 'ts'): 6, ('docs/typescript-client.md', 'tsx'): 2, ('docs/migration.md', 'sh'): 3, ('docs/migration.md', 'json'): 1,
         ('docs/call-policies.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1, ('docs/postgres.md', 'sh'): 2,
         ('docs/graphql.md', 'graphql'): 1, ('docs/graphql.md', 'sh'): 2, ('docs/graphql.md', 'js'): 1,
         ('docs/rabbitmq.md', 'sh'): 2, ('docs/rabbitmq.md', 'python'): 1, ('docs/edge.md', 'json'): 2, ('docs/edge.md', 'sh'): 3, ('docs/mqtt.md', 'sh'): 4, ('docs/mqtt.md', 'js'): 1, ('docs/mqtt.md', 'python'): 1})
