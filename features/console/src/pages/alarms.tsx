@@ -85,14 +85,15 @@ function Origin({ alarm: { name, subject, nodes, severity, raised_at } }: { alar
   )
 }
 
-function Description({ alarm: { summary, text } }: { alarm: Alarm }) {
+function Description({ alarm: { name, summary, text }, isBrief }: { alarm: Alarm; isBrief: boolean }) {
   return (
     <>
       {summary && (
         <p>
           <strong>
             <Advice text={summary} />
-          </strong>
+          </strong>{' '}
+          {!isBrief && <Advice text={advice[name] ?? ''} />}
         </p>
       )}
       <p>
@@ -112,7 +113,7 @@ function Consequences({ alarms }: { alarms: Alarm[] }) {
       <ul class="alarms" aria-label="Consequences">
         {alarms.map((alarm) => (
           <li key={keyOf(alarm)} class="note">
-            <Description alarm={alarm} />
+            <Description alarm={alarm} isBrief />
             <Origin alarm={alarm} />
           </li>
         ))}
@@ -128,12 +129,7 @@ export function AlarmList({ alarms, isBrief = false }: { alarms: RootAlarm[]; is
       <ul class="alarms" aria-label="Alarms">
         {alarms.map((alarm) => (
           <li key={keyOf(alarm)} class={`note ${moodOf(alarm.severity)}`}>
-            <Description alarm={alarm} />
-            {!isBrief && alarm.name in advice && (
-              <p>
-                <Advice text={advice[alarm.name] ?? ''} />
-              </p>
-            )}
+            <Description alarm={alarm} isBrief={isBrief} />
             <Origin alarm={alarm} />
             {alarm.consequences.length > 0 && <Consequences alarms={alarm.consequences} />}
           </li>

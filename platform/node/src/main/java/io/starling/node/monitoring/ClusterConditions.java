@@ -60,7 +60,8 @@ public final class ClusterConditions {
         String name = member.name();
         down.put(
             name,
-            name
+            "node "
+                + name
                 + " is down: start it. If it will not return, run: "
                 + member.forgetCommand(cluster.members()));
       }
