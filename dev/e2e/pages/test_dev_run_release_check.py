@@ -46,10 +46,9 @@ def test_a_changed_checkout_is_refused(shell):
     assert shell('touch new; dev/run release-check') == (1, 'dev/run release-check: commit or remove these changes first:\n?? new\n')
 
 
-@pytest.mark.parametrize('change,message', [('touch new', '?? new'), (COMMIT, 'is no longer at')])
-def test_a_change_during_the_run_stops_it(shell, change, message):
-    exit_code, output = shell(f"echo '{change}' >target/build; dev/run release-check")
-    assert exit_code == 1 and message in output
+@pytest.mark.parametrize('change', ['touch new', COMMIT])
+def test_results_after_a_change_of_the_checkout_do_not_count(shell, change):
+    assert remaining(shell(f"echo '{change}' >target/use; dev/run release-check --jobs 1")) == ['use', 'other']
 
 
 @pytest.mark.parametrize('script', ['false', 'echo SKIPPED: no podman'])

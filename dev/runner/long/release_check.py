@@ -25,11 +25,9 @@ def _git(*arguments: str) -> str:
     return subprocess.run(['git', *arguments], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=True).stdout.rstrip()
 
 
-def _clean_commit() -> str:
+def _changes() -> str:
     """The tests run from the checkout, so it must equal the commit."""
-    if changes := _git('status', '--porcelain', '--untracked-files=normal'):
-        sys.exit(f'dev/run release-check: commit or remove these changes first:\n{changes}')
-    return _git('rev-parse', 'HEAD')
+    return _git('status', '--porcelain', '--untracked-files=normal')
 
 
 def _remaining(commit: str) -> list[str]:
@@ -45,9 +43,10 @@ def _discard_results(names: Collection[str]) -> None:
 
 def _check(commit: str, names: Collection[str], jobs: int) -> int:
     def record_pass(step: Step) -> None:
-        if _clean_commit() != commit:
-            sys.exit(f'dev/run release-check: the checkout is no longer at {commit}')
-        record(step).write_text(commit, encoding='utf-8')
+        is_unchanged = _git('rev-parse', 'HEAD') == commit and not _changes()
+        if not is_unchanged:
+            print(f'The checkout has changed, so the result of {step.name} does not count.')
+        record(step).write_text(commit if is_unchanged else '', encoding='utf-8')
 
     print(f'Checking commit {commit}.', flush=True)
     os.environ.update(ENVIRONMENT)
@@ -72,4 +71,6 @@ def main(arguments: Sequence[str]) -> int:
     if options.list:
         print(*STEPS, sep='\n')
         return 0
-    return _check(_clean_commit(), options.step or STEPS, options.jobs)
+    if changes := _changes():
+        sys.exit(f'dev/run release-check: commit or remove these changes first:\n{changes}')
+    return _check(_git('rev-parse', 'HEAD'), options.step or STEPS, options.jobs)
