@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * ClusterNode cluster =
- *     ClusterNode.create(settings, bind, identity, memory, generation, listener, replicator);
+ *     new ClusterNode(settings, bind, identity, memory, generation, listener, replicator);
  * Router router = new Router(limits, ports(cluster.routes()), ...);
  * NettyTransport transport = NettyTransport.start(router, ...);
  * cluster.start(router, transport);
@@ -67,7 +67,15 @@ public final class ClusterNode implements AutoCloseable {
   private volatile boolean isClosed;
   private volatile Set<UUID> released = Set.of();
 
-  private ClusterNode(
+  /**
+   * Makes a node's part in a cluster; it has no socket yet.
+   *
+   * @param bind where the node listens for others; a port 0 is chosen by the system
+   * @param memory where the node keeps who the members are
+   * @param listener is told what becomes of them, once the node has started
+   * @param replicator keeps the node's store equal to those of others; closed with the node's part
+   */
+  public ClusterNode(
       ClusterSettings settings,
       List<InetSocketAddress> bind,
       NodeIdentity self,
@@ -84,25 +92,6 @@ public final class ClusterNode implements AutoCloseable {
     this.listener = listener;
     this.ids = new IdSource(self.id(), new SecureRandom());
     replicator.amongMembers(this::others);
-  }
-
-  /**
-   * Makes a node's part in a cluster; it has no socket yet.
-   *
-   * @param bind where the node listens for others; a port 0 is chosen by the system
-   * @param memory where the node keeps who the members are
-   * @param listener is told what becomes of them, once the node has started
-   * @param replicator keeps the node's store equal to those of others; closed with the node's part
-   */
-  public static ClusterNode create(
-      ClusterSettings settings,
-      List<InetSocketAddress> bind,
-      NodeIdentity self,
-      MemberMemory memory,
-      OwnGeneration generation,
-      MemberListener listener,
-      Replicator replicator) {
-    return new ClusterNode(settings, bind, self, memory, generation, listener, replicator);
   }
 
   /**

@@ -96,7 +96,7 @@ public record ClusterStage(
     lockouts.tell(replicator::notice, replicator::noticeSoon);
     replicator.onNotice(notice -> lockouts.hear(notice, System.nanoTime()));
     ClusterNode node =
-        ClusterNode.create(
+        new ClusterNode(
             configuration.cluster(),
             bind,
             new NodeIdentity(storage.nodeName(), store.self().node(), store.epoch(), version, zone),
