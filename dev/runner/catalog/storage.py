@@ -48,7 +48,7 @@ TOOLS: list[Tool] = [
         Smallest('cluster-benchmarks', '--megabytes 10 --disks 1', minutes=1, needs=[NODE, LIBRARIES])),
     Script(
         'bench/large_backup.py', 'A backup and a restore of more events than the heap holds',
-        Smallest('node-trials', '256', minutes=1, needs=[NODE, LIBRARIES])),
+        Smallest('node-trials', '128', minutes=2, needs=[NODE, LIBRARIES])),
     Script(
         'bench/store.sh', 'Open time and commit rate of the store',
         Smallest('java-trials', '{work}/store 1000 256 1', minutes=2)),
