@@ -22,6 +22,8 @@ public final class MemberVersions {
   private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
   private volatile int oldest = Capability.CURRENT_PROTOCOL;
 
+  public MemberVersions() {}
+
   /** Records a new link. Only the node calls this, on the cluster's thread. */
   public void linked(String member, int protocol) {
     protocols.put(member, protocol);
