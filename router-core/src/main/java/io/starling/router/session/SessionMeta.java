@@ -18,6 +18,7 @@ import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,7 +102,8 @@ final class SessionMeta {
     if (!call.has(0)) {
       return session -> true;
     }
-    Set<String> roles = Set.copyOf(call.texts(0));
+    // Set.copyOf takes quadratic time for names with similar hash codes.
+    Set<String> roles = new HashSet<>(call.texts(0));
     return session -> Authrole.isOneOf(session.principal().authrole(), roles);
   }
 

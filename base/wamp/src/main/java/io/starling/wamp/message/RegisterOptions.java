@@ -1,6 +1,7 @@
 package io.starling.wamp.message;
 
 import io.starling.wamp.uri.MatchPolicy;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -69,7 +70,8 @@ public record RegisterOptions(
     }
     Map<String, Object> changed = new HashMap<>(attributes);
     changed.compute(FORCE, (key, old) -> force ? true : null);
-    return withAttributes(Map.copyOf(changed));
+    // Map.copyOf takes quadratic time for keys with similar hash codes.
+    return withAttributes(changed.isEmpty() ? Map.of() : Collections.unmodifiableMap(changed));
   }
 
   /** Returns these options with another way to match. */
