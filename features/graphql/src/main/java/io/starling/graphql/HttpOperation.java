@@ -55,7 +55,7 @@ final class HttpOperation {
       Pattern.compile("(?i)application/json\\s*(;\\s*charset=\"?utf-?8\"?\\s*)?;?");
   private static final Pattern ZERO_QUALITY = Pattern.compile("q=0(\\.0*)?\\s*(;|$)");
 
-  /** Larger bodies are parsed on a worker thread. Larger responses stay charged until sent. */
+  /** Larger responses stay charged until sent. */
   private static final int SMALL = 16 << 10;
 
   private final HttpExchange exchange;
@@ -168,13 +168,12 @@ final class HttpOperation {
   }
 
   private void serve(Endpoint endpoint, Caller caller, Body body) {
-    boolean isLarge = body.octets().length > SMALL;
     Memory memory = endpoint.openMemory();
     exchange.onAbandoned(memory::close);
     endpoint.counts().add(Counts.Of.OPERATIONS, 1);
     Supplier<Request> reading = () -> read(body, memory);
     var _ =
-        (isLarge
+        (body.isLarge()
                 ? endpoint.onWorker(memory, reading)
                 : CompletableFuture.supplyAsync(reading, Runnable::run))
             .thenCompose(request -> execute(request, endpoint, caller, memory))

@@ -9,7 +9,9 @@ import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
 import io.starling.kit.testing.HttpApi;
 import io.starling.kit.testing.SmallNode;
+import io.starling.kit.work.RealmWorkers;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.uri.Uri;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
@@ -20,7 +22,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
@@ -42,8 +46,10 @@ class HttpBridgeTest {
             - {roles: [anonymous], permissions: [wamp.call], uri: public.echo}
             - {roles: [backend], permissions: [wamp.call, wamp.publish], uri: shop., match: prefix}
             - {roles: [temporary], permissions: [wamp.call], uri: shop.echo}
+        - {uri: busy, groups: [{name: backend}]}
       http-bridge:
         endpoints:
+          - {type: caller, path: /busy, realm: busy, role: backend}
           - {type: caller, path: /call, realm: shop, role: backend}
           - {type: caller, path: /public, realm: shop, role: anonymous}
           - {type: caller, path: /temporary, realm: shop, role: temporary}
@@ -126,6 +132,25 @@ class HttpBridgeTest {
     assertThat(post("/call", open)).contains("wamp.error.not_authorized");
     assertThat(post("/call", "{\"procedure\": \"starling.realm.list\"}"))
         .contains("wamp.error.not_authorized");
+  }
+
+  @Test
+  void onlyASmallBodyIsParsedOnTheEventLoop() {
+    String large = ECHO + " ".repeat(16 << 10);
+    CompletableFuture<Object> released = new CompletableFuture<>();
+    AtomicBoolean isFull = new AtomicBoolean();
+    try {
+      while (!isFull.get()) {
+        RealmWorkers.shared()
+            .execute(Uri.of("busy"), "the test", released::join, () -> isFull.set(true));
+      }
+
+      assertThat(post("/busy", ECHO)).startsWith("200");
+      assertThat(post("/busy", large)).startsWith("503");
+      assertThat(post("/call", large)).isEqualTo(ECHOED);
+    } finally {
+      released.complete(null);
+    }
   }
 
   @Test

@@ -51,6 +51,7 @@ import org.slf4j.LoggerFactory;
 public final class AdminApi {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdminApi.class);
+  private static final int ADMINISTRATION_BODY_MAX = 64 << 10;
 
   /** Calls the procedure that the body names. */
   public static final HttpPath CALL = HttpPath.of("POST /services/call", null, "");
@@ -297,7 +298,9 @@ public final class AdminApi {
     if (realm.equals(settings.masterRealm())) {
       return values.open();
     }
-    return request.body().isLarge() ? values.open(realm) : values.openAdministration(realm);
+    return request.body().exceeds(ADMINISTRATION_BODY_MAX)
+        ? values.open(realm)
+        : values.openAdministration(realm);
   }
 
   private void serve(Request request, ProgressEvents events, Consumer<Answer> respond) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Body {
 
-  /** Longer ones are read, and sent on, on threads of their own. */
-  private static final int LARGE = 64 << 10;
+  /** Longer bodies are parsed and encoded on a worker, because HTTP takes no turns on a loop. */
+  private static final int LARGE = 16 << 10;
 
   private static final char REPLACEMENT = '\uFFFD';
 
@@ -81,8 +81,13 @@ public final class Body {
 
   /** Returns whether it takes a while to read it, or to encode what is made of it. */
   public boolean isLarge() {
+    return exceeds(LARGE);
+  }
+
+  /** Returns whether it holds more than a number of bytes. */
+  public boolean exceeds(int bytes) {
     byte[] present = octets;
-    return present != null && present.length > LARGE;
+    return present != null && present.length > bytes;
   }
 
   /** Returns what was sent. */
