@@ -332,6 +332,11 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    channelClosed();
+  }
+
+  /** Ends the session, once its waiting input has been handled. Idempotent. */
+  void channelClosed() {
     if (deferEnd()) {
       isChannelGone = true;
       output.release();

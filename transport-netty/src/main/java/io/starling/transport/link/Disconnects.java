@@ -22,8 +22,15 @@ final class Disconnects {
    * Closes a channel whose input has ended, without a TLS shutdown. It cannot wait if its output
    * has ended too, because every poll would then report it again.
    */
-  static void close(Channel channel, DeferredWork deferred) {
-    Runnable close = () -> channel.unsafe().close(channel.unsafe().voidPromise());
+  static void close(ChannelLink link) {
+    Channel channel = link.channel;
+    DeferredWork deferred = link.loop.deferred();
+    Runnable close =
+        () -> {
+          channel.unsafe().close(channel.unsafe().voidPromise());
+          // Netty reports the close in a later task, where the turn would not count its cost.
+          link.channelClosed();
+        };
     if (channel instanceof DuplexChannel duplex && duplex.isOutputShutdown()) {
       close.run();
     } else if (!deferred.tryRun(close)) {

@@ -220,7 +220,7 @@ abstract class ReadingLink extends ChannelLink {
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     ReferenceCountUtil.release(event);
     if (event instanceof ChannelInputShutdownEvent) {
-      Disconnects.close(channel, loop.deferred());
+      Disconnects.close(this);
     }
   }
 

@@ -3,7 +3,6 @@ package io.starling.transport.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.Origin;
 import io.starling.router.port.SharedFrames;
@@ -411,8 +410,8 @@ public final class StreamLink extends ReadingLink {
   }
 
   @Override
-  public void channelInactive(ChannelHandlerContext context) {
+  void channelClosed() {
     loop.readClock();
-    super.channelInactive(context);
+    super.channelClosed();
   }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
@@ -125,6 +127,22 @@ class TurnsTest {
     assertThat(events(subscriber)).isEqualTo(ALL);
     busy.runPendingTasks();
     assertThat(node.loop.core().connections()).isOne();
+  }
+
+  @Test
+  void aSessionEndsInTheTurnThatClosesItsConnection() {
+    ChannelPipeline pipeline = join().pipeline();
+    pipeline.addFirst(
+        new ChannelInboundHandlerAdapter() {
+          @Override
+          public void channelInactive(ChannelHandlerContext context) {
+            // A real channel reports this only after the turn.
+          }
+        });
+
+    pipeline.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+
+    assertThat(node.loop.core().connections()).isZero();
   }
 
   @Test
