@@ -36,8 +36,8 @@ TOOLS: list[Tool] = [
         'bench/compare.sh', 'CPU time per routed message, compared with NATS',
         CoveredBy('headline')),
     Script(
-        'bench/drift.sh', 'CPU time per routed message, compared with an earlier version',
-        Smallest('routing-benchmarks', f'{TREE}', minutes=2, variables='ROUNDS=1 DURATION=1 WARMUP=1', needs=[NODE, GENERATOR])),
+        'bench/drift.py', 'CPU time per routed message, compared with an earlier version',
+        Smallest('routing-benchmarks', f'{TREE} --rounds 1 --warm-up 1', minutes=2, needs=[NODE, GENERATOR])),
     Script(
         'bench/latency.py', 'Latency percentiles beside NATS, and during a replay, a backup and logins',
         Smallest('cluster-benchmarks', '--rate 100 --seconds 1 --rounds 1 --warm-up 0', minutes=4, needs=[NODE, LIBRARIES, NATS]), has_help=True),
