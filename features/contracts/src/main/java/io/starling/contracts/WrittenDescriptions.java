@@ -7,6 +7,7 @@ import io.starling.contracts.model.Procedure;
 import io.starling.contracts.model.Topic;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Validator;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ final class WrittenDescriptions implements Descriptions {
     if (procedures.isEmpty() && topics.isEmpty()) {
       realms.remove(realm);
     } else {
-      realms.put(realm, new OfRealm(Map.copyOf(procedures), Map.copyOf(topics)));
+      realms.put(realm, new OfRealm(Copies.ofMap(procedures), Copies.ofMap(topics)));
     }
     version.incrementAndGet();
   }

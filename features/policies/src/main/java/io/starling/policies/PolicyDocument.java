@@ -11,6 +11,7 @@ import io.starling.settings.DocumentKeys;
 import io.starling.settings.Key;
 import io.starling.settings.Key.Exposure;
 import io.starling.settings.binding.Location;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -205,7 +205,7 @@ record PolicyDocument(
     }
 
     Split.Route build() {
-      return new Split.Route(Set.copyOf(users), Set.copyOf(groups), to);
+      return new Split.Route(Copies.ofSet(users), Copies.ofSet(groups), to);
     }
   }
 
@@ -254,7 +254,7 @@ record PolicyDocument(
     }
 
     Ejection build() {
-      Set<Uri> uris = errors.stream().map(Uri::of).collect(Collectors.toUnmodifiableSet());
+      Set<Uri> uris = Copies.ofSet(errors.stream().map(Uri::of).toList());
       return new Ejection(failures, time, maxTime, minTimeout, uris);
     }
   }

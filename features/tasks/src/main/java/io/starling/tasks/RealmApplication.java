@@ -34,13 +34,13 @@ import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Mandate;
 import io.starling.tasks.state.Payloads;
 import io.starling.wamp.message.CallOptions;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.TraceContext;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -187,8 +187,8 @@ final class RealmApplication implements Application {
           Rights shared =
               switch (grantee.kind()) {
                 case ANONYMOUS, OPERATOR -> Rights.ANONYMOUS;
-                case USER -> new Rights(grantee.subject(), Set.copyOf(grantee.roles()));
-                case EXTERNAL -> Rights.vouched(grantee.subject(), Set.copyOf(grantee.roles()));
+                case USER -> new Rights(grantee.subject(), Copies.ofSet(grantee.roles()));
+                case EXTERNAL -> Rights.vouched(grantee.subject(), Copies.ofSet(grantee.roles()));
               };
           return grantee.clientId().isEmpty()
               ? shared

@@ -17,6 +17,7 @@ import io.starling.router.port.UriPatterns;
 import io.starling.settings.Schema;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -223,7 +224,7 @@ public final class RuleReader {
     return new ProducerRule(
         rule.names("client_id") ? client(client, rule) : null,
         realm(keys.realm(), rule),
-        Set.copyOf(keys.topics()));
+        Copies.ofSet(keys.topics()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.starling.router.policy;
 
+import io.starling.wamp.message.Copies;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +45,7 @@ public final class Split {
   /** Creates a split. The first route that matches a caller applies, and otherwise the weights. */
   public Split(String label, Map<String, Integer> weights, Sticky sticky, List<Route> routes) {
     this.label = label;
-    this.weights = Map.copyOf(weights);
+    this.weights = Copies.ofMap(weights);
     this.sticky = sticky;
     this.routes = List.copyOf(routes);
     Stream<String> named = Stream.concat(weights.keySet().stream(), routes.stream().map(Route::to));

@@ -1,5 +1,6 @@
 package io.starling.router.port;
 
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.EventDetails;
 import io.starling.wamp.message.Receivers;
@@ -7,7 +8,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Passes an event's receiver lists to a bridge inside the node, so that they also apply to the
@@ -60,7 +60,7 @@ public final class EventReceivers {
             lists.excludeAuthid(),
             lists.excludeAuthrole(),
             null,
-            addressed.stream().filter(isSameUser).collect(Collectors.toUnmodifiableSet()),
+            Copies.ofSet(addressed.stream().filter(isSameUser).toList()),
             lists.eligibleAuthrole());
   }
 }

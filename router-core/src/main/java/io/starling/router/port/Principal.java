@@ -2,6 +2,7 @@ package io.starling.router.port;
 
 import io.starling.router.heap.HeapSize;
 import io.starling.wamp.message.Authrole;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.message.Receivers;
 import java.util.List;
 import java.util.Map;
@@ -259,7 +260,7 @@ public record Principal(
 
     private Rights(String subject, Set<String> roles, boolean isVouched) {
       this.subject = subject;
-      this.roles = Set.copyOf(roles);
+      this.roles = Copies.ofSet(roles);
       this.isVouched = isVouched;
       this.shared = this;
       this.excessBytes = Math.max(0, HeapSize.of(subject) + HeapSize.of(roles) - ORDINARY_BYTES);

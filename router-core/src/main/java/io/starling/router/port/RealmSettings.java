@@ -1,6 +1,7 @@
 package io.starling.router.port;
 
 import io.starling.router.port.RoutingSettings.UriStrictness;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.serializer.Conformance;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -130,7 +131,7 @@ public record RealmSettings(Uri uri, RoutingSettings routing, Quotas quotas) {
 
   /** Returns the custom attributes that are relayed. */
   public Set<String> relayedAttributes() {
-    return Set.copyOf(routing.relayCustomAttributes());
+    return Copies.ofSet(routing.relayCustomAttributes());
   }
 
   /** Returns the longest time limit of a call. */

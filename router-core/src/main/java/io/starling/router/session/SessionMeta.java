@@ -14,11 +14,11 @@ import io.starling.router.meta.Signature;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Authrole;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,8 +102,7 @@ final class SessionMeta {
     if (!call.has(0)) {
       return session -> true;
     }
-    // Set.copyOf takes quadratic time for names with similar hash codes.
-    Set<String> roles = new HashSet<>(call.texts(0));
+    Set<String> roles = Copies.ofSet(call.texts(0));
     return session -> Authrole.isOneOf(session.principal().authrole(), roles);
   }
 

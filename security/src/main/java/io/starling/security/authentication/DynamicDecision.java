@@ -5,6 +5,7 @@ import io.starling.router.port.CallOutcome;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Kdf;
 import io.starling.security.model.PasswordRecord;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.Uri;
 import java.util.Base64;
 import java.util.HashSet;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,7 +162,7 @@ record DynamicDecision(
         switch (roles == null ? claim.defaultRole() : roles) {
           case String role -> Set.of(role);
           case List<?> list when list.stream().allMatch(String.class::isInstance) ->
-              list.stream().map(String.class::cast).collect(Collectors.toUnmodifiableSet());
+              Copies.ofSet(list.stream().map(String.class::cast).toList());
           case null, default -> Set.of();
         };
     if (names.isEmpty()

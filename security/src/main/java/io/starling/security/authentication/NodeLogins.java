@@ -11,6 +11,7 @@ import io.starling.security.model.Role;
 import io.starling.security.model.User;
 import io.starling.wamp.auth.ChannelBinding;
 import io.starling.wamp.message.Authrole;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -138,7 +139,7 @@ public final class NodeLogins {
     if (hello.authExtra().get(AS_EXTERNAL_USER) instanceof List<?> given) {
       List<String> groups = given.stream().map(String::valueOf).toList();
       boolean isAnonymous = groups.equals(List.of(Role.ANONYMOUS.toString())); // Never a group.
-      Rights rights = isAnonymous ? Rights.ANONYMOUS : Rights.vouched(authid, Set.copyOf(groups));
+      Rights rights = isAnonymous ? Rights.ANONYMOUS : Rights.vouched(authid, Copies.ofSet(groups));
       String role = Authrole.of(BindingDenials.chosen(groups));
       String endpoint = (String) hello.authExtra().get(ENDPOINT);
       return new Principal(authid, role, NAME, NAME, Map.of(), rights, endpoint, created);

@@ -1,6 +1,7 @@
 package io.starling.security.authentication;
 
 import io.starling.router.port.Principal;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.Uri;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
@@ -36,12 +37,12 @@ final class RightsCache {
 
   /** Returns the rights of a user with these roles in a realm. */
   Principal.Rights of(Uri realm, String subject, Set<String> roles) {
-    return of(new Key(realm, subject, Set.copyOf(roles), false));
+    return of(new Key(realm, subject, Copies.ofSet(roles), false));
   }
 
   /** Returns the rights of somebody who is no user of the realm, with these groups of it. */
   Principal.Rights ofVouched(Uri realm, String subject, Set<String> groups) {
-    return of(new Key(realm, subject, Set.copyOf(groups), true));
+    return of(new Key(realm, subject, Copies.ofSet(groups), true));
   }
 
   private Principal.Rights of(Key key) {

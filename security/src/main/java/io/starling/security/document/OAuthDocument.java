@@ -10,6 +10,7 @@ import io.starling.settings.DocumentKeys.Unknown;
 import io.starling.settings.Key;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
+import io.starling.wamp.message.Copies;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -78,12 +79,12 @@ final class OAuthDocument {
           "list one issuer for each allowed tenant, with its id in place of {tenantid}");
     }
     Keys keys = keys(given, section);
-    Set<String> audiences = Set.copyOf(given.audiences());
+    Set<String> audiences = Copies.ofSet(given.audiences());
     if (audiences.isEmpty()) {
       section.error("audiences", "missing: the audience that tokens must be issued for");
     }
     Set<String> algorithms =
-        Set.copyOf(section.convert("algorithms", given.algorithms(), OAuthDocument::algorithm));
+        Copies.ofSet(section.convert("algorithms", given.algorithms(), OAuthDocument::algorithm));
     if (section.has("groups_claim") && section.has("role_claim")) {
       section.error("role_claim", "is an alias of groups_claim; set only one of them");
     }

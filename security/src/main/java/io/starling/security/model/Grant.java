@@ -1,5 +1,6 @@
 package io.starling.security.model;
 
+import io.starling.wamp.message.Copies;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +26,7 @@ public record Grant(Role role, Resource resource, Effect effect, Set<String> per
 
   /** Refuses an empty set of permissions ({@link IllegalArgumentException}). */
   public Grant {
-    permissions = Set.copyOf(permissions);
+    permissions = Copies.ofSet(permissions);
     if (permissions.isEmpty()) {
       throw new IllegalArgumentException("a grant without permissions");
     }

@@ -1,5 +1,6 @@
 package io.starling.security.model;
 
+import io.starling.wamp.message.Copies;
 import java.util.Map;
 import java.util.Set;
 
@@ -14,7 +15,7 @@ public record Group(String name, Set<String> groups, Map<String, Object> meta) {
 
   /** Copies its arguments. */
   public Group {
-    groups = Set.copyOf(groups);
-    meta = Map.copyOf(meta);
+    groups = Copies.ofSet(groups);
+    meta = Copies.ofMap(meta);
   }
 }

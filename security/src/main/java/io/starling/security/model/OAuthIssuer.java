@@ -1,5 +1,6 @@
 package io.starling.security.model;
 
+import io.starling.wamp.message.Copies;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -54,10 +55,10 @@ public record OAuthIssuer(
 
   /** Copies its arguments. */
   public OAuthIssuer {
-    audiences = Set.copyOf(audiences);
-    groups = Map.copyOf(groups);
-    algorithms = Set.copyOf(algorithms);
-    requiredClaims = Map.copyOf(requiredClaims);
+    audiences = Copies.ofSet(audiences);
+    groups = Copies.ofMap(groups);
+    algorithms = Copies.ofSet(algorithms);
+    requiredClaims = Copies.ofMap(requiredClaims);
     agentScopes = List.copyOf(agentScopes);
   }
 

@@ -1,5 +1,6 @@
 package io.starling.security.model;
 
+import io.starling.wamp.message.Copies;
 import java.util.List;
 import java.util.Set;
 
@@ -35,7 +36,7 @@ public record RealmContent(
     groups = List.copyOf(groups);
     sources = List.copyOf(sources);
     grants = List.copyOf(grants);
-    unresolved = Set.copyOf(unresolved);
+    unresolved = Copies.ofSet(unresolved);
   }
 
   /** Returns the same, which may use some more names. */

@@ -1,5 +1,6 @@
 package io.starling.security.model;
 
+import io.starling.wamp.message.Copies;
 import java.net.InetAddress;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public record Source(
 
   /** Copies its arguments. */
   public Source {
-    meta = Map.copyOf(meta);
+    meta = Copies.ofMap(meta);
   }
 
   /** What makes it this source and no other: of two with the same the later counts. */

@@ -1,5 +1,6 @@
 package io.starling.security.model;
 
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +33,10 @@ public record User(
   /** Copies its arguments. */
   public User {
     passwords = List.copyOf(passwords);
-    authorizedKeys = Set.copyOf(authorizedKeys);
-    groups = Set.copyOf(groups);
-    aliases = Set.copyOf(aliases);
-    meta = Map.copyOf(meta);
+    authorizedKeys = Copies.ofSet(authorizedKeys);
+    groups = Copies.ofSet(groups);
+    aliases = Copies.ofSet(aliases);
+    meta = Copies.ofMap(meta);
   }
 
   /** Returns a user who cannot prove anything, in no group. */

@@ -2,6 +2,7 @@ package io.starling.security.ticket;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.starling.security.token.SecretStore;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.Uri;
 import java.text.ParseException;
 import java.time.Instant;
@@ -80,7 +81,7 @@ final class TicketForm {
           required(kept, KEY_ID),
           Instant.ofEpochSecond(JSONObjectUtils.getLong(kept, "iat")),
           Instant.ofEpochSecond(JSONObjectUtils.getLong(kept, "exp")),
-          roles == null ? Set.of() : Set.copyOf(roles));
+          roles == null ? Set.of() : Copies.ofSet(roles));
     } catch (ParseException e) {
       throw new IllegalArgumentException("this is not a stored ticket", e);
     }

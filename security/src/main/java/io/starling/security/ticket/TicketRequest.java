@@ -1,5 +1,6 @@
 package io.starling.security.ticket;
 
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Set;
@@ -46,7 +47,7 @@ public record TicketRequest(
 
   /** Checks that a client is named exactly when there is one. */
   public TicketRequest {
-    roles = Set.copyOf(roles);
+    roles = Copies.ofSet(roles);
     if (scope.isForClient() != (clientId != null)) {
       throw new IllegalArgumentException("scope " + scope + ", client " + clientId);
     }

@@ -1,7 +1,6 @@
 package io.starling.wamp.message;
 
 import io.starling.wamp.uri.MatchPolicy;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -70,8 +69,7 @@ public record RegisterOptions(
     }
     Map<String, Object> changed = new HashMap<>(attributes);
     changed.compute(FORCE, (key, old) -> force ? true : null);
-    // Map.copyOf takes quadratic time for keys with similar hash codes.
-    return withAttributes(changed.isEmpty() ? Map.of() : Collections.unmodifiableMap(changed));
+    return withAttributes(Copies.ofMap(changed));
   }
 
   /** Returns these options with another way to match. */

@@ -7,6 +7,7 @@ import io.starling.security.token.VerifyingKey;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
 import io.starling.wamp.auth.Hashes;
+import io.starling.wamp.message.Copies;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ final class ProviderBuilder {
             .substring(0, 16),
         returnUrls(client.redirectUri()),
         keys.nameClaim(),
-        Set.copyOf(keys.defaultGroups()),
+        Copies.ofSet(keys.defaultGroups()),
         new ProviderSettings.Lifetimes(keys.maxLifetime(), keys.idleTimeout(), keys.outageGrace()),
         keys.refreshInterval(),
         cookie(client.redirectUri()),
@@ -113,7 +114,7 @@ final class ProviderBuilder {
       at.error("issuer", "leave out /.well-known/openid-configuration, which the router adds");
     }
     Set<String> algorithms =
-        keys.algorithms() == null ? VerifyingKey.ALGORITHMS : Set.copyOf(keys.algorithms());
+        keys.algorithms() == null ? VerifyingKey.ALGORITHMS : Copies.ofSet(keys.algorithms());
     if (!VerifyingKey.ALGORITHMS.containsAll(algorithms)) {
       at.error(
           "algorithms", "allowed: " + String.join(", ", new TreeSet<>(VerifyingKey.ALGORITHMS)));

@@ -3,6 +3,7 @@ package io.starling.mqtt.persistent.state;
 import io.starling.mqtt.packet.Packet;
 import io.starling.router.port.Principal;
 import io.starling.wamp.message.Authrole;
+import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.UriEscapes;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ public record ReadRights(Set<String> roles, boolean isVouched) {
 
   /** Copies the roles. */
   public ReadRights {
-    roles = Set.copyOf(roles);
+    roles = Copies.ofSet(roles);
   }
 
   /** Returns the rights of a connected client. */
@@ -73,7 +74,7 @@ public record ReadRights(Set<String> roles, boolean isVouched) {
 
   /** Returns the subjects that a user can have at the next login, judging by the last authrole. */
   public static Stream<Principal.Rights> possibleSubjects(Owner owner, boolean hasAccount) {
-    Set<String> last = Set.copyOf(Authrole.split(owner.role()));
+    Set<String> last = Copies.ofSet(Authrole.split(owner.role()));
     return (hasAccount ? Stream.of(last, Set.of("all")) : Stream.of(last))
         .map(roles -> new ReadRights(roles, !hasAccount).subjectOf(owner));
   }

@@ -1,5 +1,6 @@
 package io.starling.mqtt.persistent.state;
 
+import io.starling.wamp.message.Copies;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ public record SubscriptionSet(
   public SubscriptionSet {
     subscriptions = List.copyOf(subscriptions);
     stamps = List.copyOf(stamps);
-    removals = removals.isEmpty() ? Map.of() : Map.copyOf(removals);
+    removals = removals.isEmpty() ? Map.of() : Copies.ofMap(removals);
   }
 
   /** Returns an empty set that removes all subscriptions up to a stamp in a merge. */
