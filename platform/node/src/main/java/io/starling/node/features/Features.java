@@ -9,6 +9,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
+import io.starling.node.host.CloseStack;
 import io.starling.router.Router;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.Outlet;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -175,11 +177,18 @@ public final class Features implements Feature {
 
   @Override
   public void closeStorage() {
-    all.reversed().forEach(Feature::closeStorage);
+    closeEach(Feature::closeStorage);
   }
 
   @Override
   public void close() {
-    all.reversed().forEach(Feature::close);
+    closeEach(Feature::close);
+  }
+
+  /** A feature that fails must not leave the others open while the store closes. */
+  private void closeEach(Consumer<Feature> close) {
+    try (CloseStack stack = new CloseStack()) {
+      all.forEach(feature -> stack.push(CloseStack.Layer.FEATURES, () -> close.accept(feature)));
+    }
   }
 }
