@@ -1,7 +1,7 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.StoredObject;
 import io.starling.documents.json.Json;
+import io.starling.openid.provider.StoredObject;
 import io.starling.security.authentication.CookieLogins;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.auth.Hashes;

@@ -1,12 +1,12 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.RunningProvider;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.Cors;
+import io.starling.openid.provider.RunningProvider;
 import io.starling.router.port.LoginCookies;
 import io.starling.router.port.Origin;
 import io.starling.transport.http.HttpExchange;

@@ -1,7 +1,7 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.Messages;
 import io.starling.openid.provider.CookieScope;
+import io.starling.openid.provider.Messages;
 import io.starling.openid.provider.ProviderSettings;
 import io.starling.router.port.LoginCookies;
 import io.starling.security.authentication.LoginSecret;

@@ -1,18 +1,18 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.ProviderError;
-import io.starling.openid.provider.LoginRefused;
-import io.starling.openid.provider.CookieScope;
-import io.starling.openid.provider.ProviderHealth;
-import io.starling.openid.provider.RunningProvider;
-import io.starling.openid.provider.ProviderSettings;
-import io.starling.openid.provider.ProviderClient;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.secret.SecretMask;
 import io.starling.openid.LoginAttempts.Attempt;
+import io.starling.openid.provider.CookieScope;
+import io.starling.openid.provider.LoginRefused;
+import io.starling.openid.provider.ProviderClient;
+import io.starling.openid.provider.ProviderError;
+import io.starling.openid.provider.ProviderHealth;
 import io.starling.openid.provider.ProviderHealth.Outcome;
 import io.starling.openid.provider.ProviderHealth.Refusal;
+import io.starling.openid.provider.ProviderSettings;
+import io.starling.openid.provider.RunningProvider;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.AuthMethod;

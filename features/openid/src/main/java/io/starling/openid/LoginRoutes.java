@@ -1,13 +1,13 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.RunningProvider;
-import io.starling.openid.provider.ProviderError;
-import io.starling.openid.provider.ProviderHealth;
-import io.starling.openid.provider.Providers;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
+import io.starling.openid.provider.ProviderError;
+import io.starling.openid.provider.ProviderHealth;
 import io.starling.openid.provider.ProviderHealth.Refusal;
+import io.starling.openid.provider.Providers;
+import io.starling.openid.provider.RunningProvider;
 import io.starling.security.durable.QuotaExceeded;
 import io.starling.security.token.TokenException;
 import io.starling.security.token.TokenVerifier;

@@ -1,10 +1,10 @@
 package io.starling.openid;
 
+import io.starling.documents.json.Json;
 import io.starling.openid.provider.Grant;
 import io.starling.openid.provider.LoginRefused;
 import io.starling.openid.provider.ProviderSettings;
 import io.starling.openid.provider.StoredObject;
-import io.starling.documents.json.Json;
 import io.starling.security.durable.QuotaExceeded;
 import io.starling.security.ticket.RevokedCredentials;
 import io.starling.security.token.CookieCredential;

@@ -1,9 +1,9 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.Grant;
-import io.starling.openid.provider.ProviderSettings;
 import io.starling.openid.BrowserLogin.OpenId;
 import io.starling.openid.BrowserLogin.Remembered;
+import io.starling.openid.provider.Grant;
+import io.starling.openid.provider.ProviderSettings;
 import io.starling.security.authentication.CookieLogins.Kind;
 import io.starling.security.authentication.CookieLogins.Login;
 import io.starling.security.directory.Realm;

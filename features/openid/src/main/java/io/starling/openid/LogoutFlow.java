@@ -1,15 +1,15 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.CookieScope;
-import io.starling.openid.provider.RunningProvider;
-import io.starling.openid.provider.Grant;
-import io.starling.openid.provider.ProviderSettings;
-import io.starling.openid.provider.WebUrls;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.openid.LoginTable.Hint;
+import io.starling.openid.provider.CookieScope;
+import io.starling.openid.provider.Grant;
+import io.starling.openid.provider.ProviderSettings;
 import io.starling.openid.provider.ProviderSettings.Logout;
+import io.starling.openid.provider.RunningProvider;
+import io.starling.openid.provider.WebUrls;
 import io.starling.settings.Secret;
 import java.io.IOException;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.Grant;
-import io.starling.openid.provider.RunningProvider;
-import io.starling.openid.provider.Providers;
 import io.starling.openid.BrowserLogin.OpenId;
+import io.starling.openid.provider.Grant;
+import io.starling.openid.provider.Providers;
+import io.starling.openid.provider.RunningProvider;
 import io.starling.security.token.Token;
 import io.starling.settings.Secret;
 import java.io.IOException;

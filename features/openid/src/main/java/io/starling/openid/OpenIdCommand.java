@@ -1,7 +1,5 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.BondyProviders;
-import io.starling.openid.provider.ProviderKind;
 import io.starling.cli.AdminOptions;
 import io.starling.cli.DocumentCommand;
 import io.starling.cli.Documents;
@@ -9,6 +7,8 @@ import io.starling.cli.GeneratedId;
 import io.starling.cli.PageOptions;
 import io.starling.cli.Terminal;
 import io.starling.documents.DocumentText;
+import io.starling.openid.provider.BondyProviders;
+import io.starling.openid.provider.ProviderKind;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;

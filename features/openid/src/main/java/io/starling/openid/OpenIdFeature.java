@@ -1,10 +1,5 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.RunningProvider;
-import io.starling.openid.provider.Grant;
-import io.starling.openid.provider.ProviderSettings;
-import io.starling.openid.provider.Providers;
-import io.starling.openid.provider.ProviderKind;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.administration.AdminProcedure;
 import io.starling.kit.Condition;
@@ -21,7 +16,12 @@ import io.starling.kit.job.JobRunner;
 import io.starling.kit.report.ClusterReport;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
+import io.starling.openid.provider.Grant;
 import io.starling.openid.provider.ProviderHealth.Refusal;
+import io.starling.openid.provider.ProviderKind;
+import io.starling.openid.provider.ProviderSettings;
+import io.starling.openid.provider.Providers;
+import io.starling.openid.provider.RunningProvider;
 import io.starling.router.Router;
 import io.starling.security.authentication.CookieLogins;
 import io.starling.security.directory.Change;

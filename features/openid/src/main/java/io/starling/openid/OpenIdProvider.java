@@ -1,12 +1,12 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.ProviderHealth;
-import io.starling.openid.provider.ProviderKind;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
+import io.starling.openid.provider.ProviderHealth;
+import io.starling.openid.provider.ProviderKind;
 import io.starling.settings.Key;
 import java.time.InstantSource;
 import java.util.List;

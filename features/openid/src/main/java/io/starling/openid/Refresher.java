@@ -1,13 +1,13 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.LoginRefused;
-import io.starling.openid.provider.RunningProvider;
-import io.starling.openid.provider.Grant;
-import io.starling.openid.provider.ProviderClient;
-import io.starling.openid.provider.Tokens;
 import io.starling.kit.job.Job;
+import io.starling.openid.provider.Grant;
+import io.starling.openid.provider.LoginRefused;
+import io.starling.openid.provider.ProviderClient;
 import io.starling.openid.provider.ProviderHealth.Outcome;
 import io.starling.openid.provider.ProviderHealth.Refusal;
+import io.starling.openid.provider.RunningProvider;
+import io.starling.openid.provider.Tokens;
 import io.starling.settings.Secret;
 import io.starling.wamp.retry.Backoff;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.CookieScope;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.starling.openid.provider.CookieScope;
 import io.starling.router.port.LoginCookies;
 import io.starling.router.port.Principal;
 import io.starling.security.authentication.Roles;

@@ -1,11 +1,11 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.RunningProvider;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.Credential;
 import io.starling.kit.session.SessionPool;
+import io.starling.openid.provider.RunningProvider;
 import io.starling.router.port.LoginCookies;
 import io.starling.router.port.Origin;
 import io.starling.security.authentication.CookieLogins;

@@ -1,9 +1,9 @@
 package io.starling.openid;
 
-import io.starling.openid.provider.Grant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.openid.provider.Grant;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.settings.Secret;

@@ -1,13 +1,13 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.SpanId;
-import io.starling.bridge.document.Direction;
-import io.starling.bridge.document.BridgeDocument;
 import io.starling.bridge.document.BridgeAdvice;
-import io.starling.bridge.document.StoredBridge;
-import io.starling.bridge.document.SpanEdit;
-import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.BridgeDocument;
+import io.starling.bridge.document.Direction;
 import io.starling.bridge.document.DurableEntry;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.SpanEdit;
+import io.starling.bridge.document.SpanId;
+import io.starling.bridge.document.StoredBridge;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.Edit;
 import io.starling.kit.history.Backlog;

@@ -1,11 +1,11 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.Share;
-import io.starling.bridge.document.SpanDocument;
-import io.starling.bridge.document.StoredBridge;
-import io.starling.bridge.document.SpanId;
 import io.starling.administration.Check;
 import io.starling.administration.Explainer;
+import io.starling.bridge.document.Share;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.SpanId;
+import io.starling.bridge.document.StoredBridge;
 import io.starling.kit.document.Document;
 import io.starling.router.memory.TopicMatch;
 import io.starling.router.port.Fate;

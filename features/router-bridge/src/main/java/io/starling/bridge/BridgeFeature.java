@@ -1,9 +1,5 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.Direction;
-import io.starling.bridge.document.SpanDocument;
-import io.starling.bridge.document.StoredBridge;
-import io.starling.bridge.document.DurableEntry;
 import static io.starling.administration.AdminProcedure.ofMaster;
 import static io.starling.administration.Argument.text;
 
@@ -12,6 +8,10 @@ import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
+import io.starling.bridge.document.Direction;
+import io.starling.bridge.document.DurableEntry;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.StoredBridge;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;

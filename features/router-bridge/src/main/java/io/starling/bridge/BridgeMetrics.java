@@ -1,8 +1,8 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.SpanId;
 import io.starling.bridge.crossing.Traffic;
 import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.SpanId;
 import io.starling.bridge.document.StoredBridge;
 import io.starling.kit.Feature.Measure;
 import io.starling.kit.Metric;

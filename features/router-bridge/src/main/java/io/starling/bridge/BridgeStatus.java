@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.SpanId;
 import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.SpanId;
 import io.starling.bridge.document.StoredBridge;
 import io.starling.kit.document.Document;
 import io.starling.kit.history.Pending;

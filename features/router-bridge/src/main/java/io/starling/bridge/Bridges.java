@@ -1,13 +1,13 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.SpanId;
-import io.starling.bridge.document.Direction;
+import io.starling.bridge.crossing.RunIds;
 import io.starling.bridge.document.BridgeDocument;
 import io.starling.bridge.document.BridgeKind;
-import io.starling.bridge.document.StoredBridge;
-import io.starling.bridge.crossing.RunIds;
-import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.Direction;
 import io.starling.bridge.document.DurableEntry;
+import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.SpanId;
+import io.starling.bridge.document.StoredBridge;
 import io.starling.kit.ClusterNodes;
 import io.starling.kit.ClusterReports;
 import io.starling.kit.Messaging;

@@ -1,9 +1,9 @@
 package io.starling.bridge;
 
+import io.starling.administration.HistoryReader;
 import io.starling.bridge.crossing.BridgeLosses;
 import io.starling.bridge.crossing.Traffic;
 import io.starling.bridge.document.SpanId;
-import io.starling.administration.HistoryReader;
 import io.starling.kit.RealmStore;
 import io.starling.kit.history.BacklogGauge;
 import io.starling.kit.history.BacklogLosses;

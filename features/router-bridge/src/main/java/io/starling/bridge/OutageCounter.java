@@ -1,10 +1,10 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.Share;
-import io.starling.bridge.document.Names;
+import io.starling.bridge.crossing.BridgeLosses;
 import io.starling.bridge.crossing.Traffic;
 import io.starling.bridge.document.Delivery;
-import io.starling.bridge.crossing.BridgeLosses;
+import io.starling.bridge.document.Names;
+import io.starling.bridge.document.Share;
 import io.starling.bridge.document.SpanDocument;
 import io.starling.client.Event;
 import io.starling.client.SubscribeRequest;

@@ -1,7 +1,7 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.SpanId;
 import io.starling.bridge.document.SpanDocument;
+import io.starling.bridge.document.SpanId;
 import io.starling.bridge.document.StoredBridge;
 import io.starling.documents.json.Json;
 import io.starling.kit.RealmStore;

@@ -2,8 +2,8 @@ package io.starling.bridge;
 
 import io.starling.bridge.crossing.Progress;
 import io.starling.bridge.document.Direction;
-import io.starling.bridge.document.SpanDocument;
 import io.starling.bridge.document.DurableEntry;
+import io.starling.bridge.document.SpanDocument;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

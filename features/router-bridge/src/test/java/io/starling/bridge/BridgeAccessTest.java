@@ -1,12 +1,12 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.BridgeKind;
 import static io.starling.bridge.TwoSites.OPEN;
 import static io.starling.bridge.TwoSites.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.bridge.document.BridgeKind;
 import io.starling.client.WampClient;
 import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;

@@ -1,10 +1,10 @@
 package io.starling.bridge;
 
-import io.starling.bridge.document.BridgeKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.bridge.document.BridgeKind;
 import io.starling.client.WampClient;
 import io.starling.testing.FullTier;
 import java.io.IOException;

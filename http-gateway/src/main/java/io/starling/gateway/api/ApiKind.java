@@ -1,11 +1,11 @@
 package io.starling.gateway.api;
 
+import io.starling.documents.expression.Compiler;
 import io.starling.gateway.endpoint.SignatureCheck;
+import io.starling.gateway.specification.ApiKeys;
 import io.starling.gateway.specification.KeptApi;
 import io.starling.gateway.specification.Specification;
 import io.starling.gateway.specification.SpecificationReader;
-import io.starling.gateway.specification.ApiKeys;
-import io.starling.documents.expression.Compiler;
 import io.starling.gateway.specification.SpecificationReader.Surroundings;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentKind;

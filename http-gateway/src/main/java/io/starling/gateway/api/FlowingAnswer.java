@@ -1,9 +1,5 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.http.Bodies;
-import io.starling.gateway.endpoint.SentSecrets;
-import io.starling.gateway.endpoint.Forwarding;
-import io.starling.gateway.endpoint.Rendered;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -11,6 +7,10 @@ import io.starling.documents.expression.Context;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
+import io.starling.gateway.endpoint.Forwarding;
+import io.starling.gateway.endpoint.Rendered;
+import io.starling.gateway.endpoint.SentSecrets;
+import io.starling.gateway.http.Bodies;
 import io.starling.kit.http.AnswerReader;
 import io.starling.kit.http.Upstreams;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.endpoint.SignatureCheck;
-import io.starling.gateway.endpoint.Endpoint;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Security;
+import io.starling.gateway.endpoint.SignatureCheck;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.ActingSession;
 import io.starling.kit.session.Credential;

@@ -1,10 +1,10 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.endpoint.PathPattern;
-import io.starling.gateway.specification.Specification;
 import io.starling.gateway.endpoint.Endpoint;
+import io.starling.gateway.endpoint.PathPattern;
 import io.starling.gateway.endpoint.PathTable;
 import io.starling.gateway.endpoint.PathTable.Place;
+import io.starling.gateway.specification.Specification;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

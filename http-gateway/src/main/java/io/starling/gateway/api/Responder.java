@@ -1,6 +1,5 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.endpoint.Rendered;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -16,6 +15,7 @@ import io.starling.documents.expression.Context;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
+import io.starling.gateway.endpoint.Rendered;
 import io.starling.kit.endpoint.Answer;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.endpoint.Cors;

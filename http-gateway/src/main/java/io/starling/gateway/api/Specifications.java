@@ -1,15 +1,15 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.specification.Specification;
-import io.starling.gateway.specification.KeptApi;
-import io.starling.gateway.openapi.OpenApi;
-import io.starling.gateway.endpoint.PathTable;
 import static io.starling.administration.AdminProcedure.ofRealm;
 import static io.starling.administration.Argument.text;
 
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminProcedure;
 import io.starling.gateway.api.PathClaims.Taken;
+import io.starling.gateway.endpoint.PathTable;
+import io.starling.gateway.openapi.OpenApi;
+import io.starling.gateway.specification.KeptApi;
+import io.starling.gateway.specification.Specification;
 import io.starling.gateway.specification.SpecificationReader.Surroundings;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentContext;

@@ -1,12 +1,12 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.endpoint.Arguments;
-import io.starling.gateway.specification.TaskPaths;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.ValueText;
+import io.starling.gateway.endpoint.Arguments;
 import io.starling.gateway.endpoint.Endpoint.Action;
+import io.starling.gateway.specification.TaskPaths;
 import io.starling.kit.session.ActingSession;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.TaskUris;

@@ -1,8 +1,5 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.specification.TaskPaths;
-import io.starling.gateway.endpoint.StatusCodes;
-import io.starling.gateway.endpoint.Rendered;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.Unpooled;
@@ -10,6 +7,9 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Context;
 import io.starling.documents.json.Json;
+import io.starling.gateway.endpoint.Rendered;
+import io.starling.gateway.endpoint.StatusCodes;
+import io.starling.gateway.specification.TaskPaths;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.session.RunningCall;
 import io.starling.router.port.CallOutcome;

@@ -1,8 +1,8 @@
 package io.starling.gateway.endpoint;
 
-import io.starling.gateway.http.Target;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.gateway.endpoint.Endpoint.Action;
+import io.starling.gateway.http.Target;
 import io.starling.kit.session.ActingSession;
 import io.starling.router.port.CallOutcome;
 import io.starling.transport.http.HttpExchange;
@@ -129,7 +129,8 @@ public final class RequestFacts {
    *
    * @param id of the request
    */
-  public static Map<String, @Nullable Object> outcome(String id, Action action, CallOutcome outcome) {
+  public static Map<String, @Nullable Object> outcome(
+      String id, Action action, CallOutcome outcome) {
     Map<String, @Nullable Object> told = new HashMap<>();
     told.put("request_id", id);
     told.put("args", outcome.args());

@@ -1,8 +1,8 @@
 package io.starling.gateway.endpoint;
 
-import io.starling.gateway.http.Bodies;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.documents.expression.Expression;
+import io.starling.gateway.http.Bodies;
 import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.session.Credential;

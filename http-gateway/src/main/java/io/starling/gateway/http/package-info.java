@@ -1,6 +1,4 @@
-/**
- * HTTP syntax: request targets, media types and bodies. Independent of API specifications.
- */
+/** HTTP syntax: request targets, media types and bodies. Independent of API specifications. */
 @NullMarked
 package io.starling.gateway.http;
 

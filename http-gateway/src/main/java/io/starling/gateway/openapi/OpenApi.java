@@ -1,16 +1,16 @@
 package io.starling.gateway.openapi;
 
-import io.starling.gateway.endpoint.SignatureCheck;
-import io.starling.gateway.endpoint.Endpoint;
-import io.starling.gateway.endpoint.PathPattern;
-import io.starling.gateway.specification.Specification;
-import io.starling.gateway.specification.SpecificationReader;
-import io.starling.gateway.endpoint.PathTable;
 import io.starling.documents.expression.Expression.Constant;
-import io.starling.gateway.openapi.CalledProcedure.Part;
+import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Security;
+import io.starling.gateway.endpoint.PathPattern;
+import io.starling.gateway.endpoint.PathTable;
+import io.starling.gateway.endpoint.SignatureCheck;
+import io.starling.gateway.openapi.CalledProcedure.Part;
+import io.starling.gateway.specification.Specification;
+import io.starling.gateway.specification.SpecificationReader;
 import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package io.starling.gateway.openapi;
 
-import io.starling.gateway.specification.TaskPaths;
-import io.starling.gateway.endpoint.Endpoint;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.Expression.Below;
 import io.starling.documents.expression.Expression.Constant;
@@ -11,10 +9,12 @@ import io.starling.documents.expression.Expression.Path;
 import io.starling.documents.expression.Expression.Pipe;
 import io.starling.documents.expression.Expression.Text;
 import io.starling.documents.expression.Function;
-import io.starling.gateway.openapi.CalledProcedure.Part;
+import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
+import io.starling.gateway.openapi.CalledProcedure.Part;
+import io.starling.gateway.specification.TaskPaths;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

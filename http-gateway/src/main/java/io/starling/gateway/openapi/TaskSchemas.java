@@ -1,9 +1,9 @@
 package io.starling.gateway.openapi;
 
-import io.starling.gateway.specification.TaskPaths;
 import io.starling.documents.json.Json;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
+import io.starling.gateway.specification.TaskPaths;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON Schemas of the task operations' responses, for OpenAPI. */

@@ -1,6 +1,4 @@
-/**
- * Describes an API as an OpenAPI document.
- */
+/** Describes an API as an OpenAPI document. */
 @NullMarked
 package io.starling.gateway.openapi;
 

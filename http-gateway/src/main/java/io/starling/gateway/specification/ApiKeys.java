@@ -1,9 +1,9 @@
 package io.starling.gateway.specification;
 
-import io.starling.gateway.endpoint.SecurityKeys;
 import static io.starling.settings.Severity.WARNING;
 
 import io.starling.documents.expression.Expression;
+import io.starling.gateway.endpoint.SecurityKeys;
 import io.starling.settings.DocumentKeys;
 import io.starling.settings.DocumentKeys.Unknown;
 import io.starling.settings.Key;

@@ -1,13 +1,13 @@
 package io.starling.gateway.specification;
 
-import io.starling.gateway.endpoint.StatusCodes;
-import io.starling.gateway.endpoint.RequestFacts;
 import io.starling.documents.DocumentBinder;
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.Compiler.Definition;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.MemoryLimit;
+import io.starling.gateway.endpoint.RequestFacts;
+import io.starling.gateway.endpoint.StatusCodes;
 import io.starling.settings.Schema;
 import io.starling.settings.Suggestion;
 import io.starling.settings.binding.Location;

@@ -1,12 +1,5 @@
 package io.starling.gateway.specification;
 
-import io.starling.gateway.endpoint.Conditions;
-import io.starling.gateway.endpoint.SignatureCheck;
-import io.starling.gateway.endpoint.Endpoint;
-import io.starling.gateway.endpoint.Arguments;
-import io.starling.gateway.endpoint.RequestFacts;
-import io.starling.gateway.endpoint.Forwarding;
-import io.starling.gateway.endpoint.StatusCodes;
 import static io.starling.documents.DocumentBinder.pointer;
 import static io.starling.settings.Severity.WARNING;
 
@@ -14,11 +7,18 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.Findings;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.Expression.Constant;
-import io.starling.gateway.specification.ApiKeys.ActionKeys;
+import io.starling.gateway.endpoint.Arguments;
+import io.starling.gateway.endpoint.Conditions;
+import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.gateway.endpoint.Endpoint.Security;
+import io.starling.gateway.endpoint.Forwarding;
+import io.starling.gateway.endpoint.RequestFacts;
+import io.starling.gateway.endpoint.SignatureCheck;
+import io.starling.gateway.endpoint.StatusCodes;
+import io.starling.gateway.specification.ApiKeys.ActionKeys;
 import io.starling.kit.http.Upstream;
 import io.starling.router.port.UriPatterns;
 import io.starling.settings.Severity;

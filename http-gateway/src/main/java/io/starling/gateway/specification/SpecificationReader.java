@@ -1,10 +1,5 @@
 package io.starling.gateway.specification;
 
-import io.starling.gateway.endpoint.SignatureCheck;
-import io.starling.gateway.endpoint.Endpoint;
-import io.starling.gateway.endpoint.PathPattern;
-import io.starling.gateway.endpoint.SecurityKeys;
-import io.starling.gateway.endpoint.PathTable;
 import static io.starling.settings.Severity.WARNING;
 import static java.util.Objects.requireNonNullElse;
 
@@ -12,10 +7,15 @@ import io.starling.documents.DocumentBinder;
 import io.starling.documents.Findings;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.documents.expression.MemoryLimit;
+import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Media;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Security;
+import io.starling.gateway.endpoint.PathPattern;
+import io.starling.gateway.endpoint.PathTable;
 import io.starling.gateway.endpoint.PathTable.Place;
+import io.starling.gateway.endpoint.SecurityKeys;
+import io.starling.gateway.endpoint.SignatureCheck;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
 import io.starling.wamp.uri.Uri;

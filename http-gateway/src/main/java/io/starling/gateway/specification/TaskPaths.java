@@ -1,13 +1,13 @@
 package io.starling.gateway.specification;
 
-import io.starling.gateway.endpoint.Conditions;
-import io.starling.gateway.endpoint.Endpoint;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.Expression.Constant;
 import io.starling.documents.expression.Expression.Path;
 import io.starling.documents.expression.Expression.Pipe;
 import io.starling.documents.expression.Expression.Step;
 import io.starling.documents.expression.Function;
+import io.starling.gateway.endpoint.Conditions;
+import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Action.UseTask.Verb;
 import io.starling.gateway.endpoint.Endpoint.Media;

@@ -1,14 +1,14 @@
 package io.starling.gateway.specification;
 
+import io.starling.documents.expression.Expression.Constant;
 import io.starling.gateway.endpoint.Conditions;
 import io.starling.gateway.endpoint.Endpoint;
-import io.starling.gateway.endpoint.PathTable;
-import io.starling.documents.expression.Expression.Constant;
 import io.starling.gateway.endpoint.Endpoint.Action;
 import io.starling.gateway.endpoint.Endpoint.Action.Token.Kind;
 import io.starling.gateway.endpoint.Endpoint.Operation;
 import io.starling.gateway.endpoint.Endpoint.Reply;
 import io.starling.gateway.endpoint.Endpoint.Security;
+import io.starling.gateway.endpoint.PathTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.starling.gateway.specification;
 
-import io.starling.gateway.endpoint.Arguments;
 import static io.starling.documents.expression.Compiler.pointer;
 
 import io.starling.documents.Findings;
@@ -9,6 +8,7 @@ import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.Expression.Constant;
 import io.starling.documents.expression.Expression.Members;
 import io.starling.documents.expression.ExpressionException;
+import io.starling.gateway.endpoint.Arguments;
 import io.starling.settings.Suggestion;
 import java.util.Collections;
 import java.util.LinkedHashMap;

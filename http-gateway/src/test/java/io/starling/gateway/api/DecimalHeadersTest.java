@@ -1,12 +1,12 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.endpoint.Rendered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.json.Json;
+import io.starling.gateway.endpoint.Rendered;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,5 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.endpoint.Endpoint;
-import io.starling.gateway.http.Bodies;
-import io.starling.gateway.endpoint.Forwarding;
-import io.starling.gateway.endpoint.Rendered;
-import io.starling.gateway.specification.SpecificationReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +7,12 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression.Constant;
+import io.starling.gateway.endpoint.Endpoint;
 import io.starling.gateway.endpoint.Endpoint.Reply;
+import io.starling.gateway.endpoint.Forwarding;
+import io.starling.gateway.endpoint.Rendered;
+import io.starling.gateway.http.Bodies;
+import io.starling.gateway.specification.SpecificationReader;
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.kit.http.Upstreams;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.specification.SpecificationReader;
-import io.starling.gateway.specification.Specification;
-import io.starling.gateway.endpoint.Endpoint;
-import io.starling.gateway.endpoint.PathTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.json.Json;
+import io.starling.gateway.endpoint.Endpoint;
+import io.starling.gateway.endpoint.PathTable;
+import io.starling.gateway.specification.Specification;
+import io.starling.gateway.specification.SpecificationReader;
 import io.starling.kit.document.ParsedDocuments;
 import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;

@@ -1,14 +1,14 @@
 package io.starling.gateway.api;
 
-import io.starling.gateway.specification.SpecificationReader;
-import io.starling.gateway.specification.Specification;
-import io.starling.gateway.specification.KeptApi;
-import io.starling.gateway.endpoint.PathTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.documents.DocumentText;
 import io.starling.documents.json.Json;
+import io.starling.gateway.endpoint.PathTable;
+import io.starling.gateway.specification.KeptApi;
+import io.starling.gateway.specification.Specification;
+import io.starling.gateway.specification.SpecificationReader;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.document.DocumentEditor.Plan;
 import io.starling.kit.document.DocumentEditor.Request;

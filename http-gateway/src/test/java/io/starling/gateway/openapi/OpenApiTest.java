@@ -1,12 +1,12 @@
 package io.starling.gateway.openapi;
 
-import io.starling.gateway.specification.SpecificationReader;
-import io.starling.gateway.specification.Specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.documents.DocumentText;
 import io.starling.documents.Findings;
 import io.starling.documents.json.Json;
+import io.starling.gateway.specification.Specification;
+import io.starling.gateway.specification.SpecificationReader;
 import io.starling.gateway.specification.SpecificationReader.Surroundings;
 import java.util.List;
 import java.util.Map;

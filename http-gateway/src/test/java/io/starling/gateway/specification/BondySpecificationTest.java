@@ -1,12 +1,12 @@
 package io.starling.gateway.specification;
 
-import io.starling.gateway.api.GatewayNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
+import io.starling.gateway.api.GatewayNode;
 import io.starling.kit.testing.HttpApi;
 import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;

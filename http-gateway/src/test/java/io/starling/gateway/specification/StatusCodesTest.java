@@ -1,8 +1,8 @@
 package io.starling.gateway.specification;
 
-import io.starling.gateway.endpoint.StatusCodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.gateway.endpoint.StatusCodes;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

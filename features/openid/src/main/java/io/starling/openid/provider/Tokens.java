@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lifetime of the access token
  */
-public record Tokens(Secret access, @Nullable Secret refresh, @Nullable Secret id, Duration lifetime) {
+public record Tokens(
+    Secret access, @Nullable Secret refresh, @Nullable Secret id, Duration lifetime) {
 
   /** Returns the tokens in a JSON or form response, or null if it has none. */
   static @Nullable Tokens in(Upstreams.Response response) {

@@ -1,10 +1,10 @@
 package io.starling.bridge.crossing;
 
-import io.starling.bridge.StrangeRouter;
-import io.starling.bridge.BridgeTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.bridge.BridgeTest;
+import io.starling.bridge.StrangeRouter;
 import io.starling.client.WampClient;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.testing.SmallNode;
