@@ -336,7 +336,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   }
 
   /** Ends the session, once its waiting input has been handled. Idempotent. */
-  void channelClosed() {
+  final void channelClosed() {
     if (deferEnd()) {
       isChannelGone = true;
       output.release();

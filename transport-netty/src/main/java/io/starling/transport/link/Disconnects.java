@@ -28,6 +28,7 @@ final class Disconnects {
     Runnable close =
         () -> {
           channel.unsafe().close(channel.unsafe().voidPromise());
+          link.loop.readClock();
           // Netty reports the close in a later task, where the turn would not count its cost.
           link.channelClosed();
         };

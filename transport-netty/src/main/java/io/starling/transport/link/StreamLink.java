@@ -3,6 +3,7 @@ package io.starling.transport.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.Origin;
 import io.starling.router.port.SharedFrames;
@@ -410,8 +411,8 @@ public final class StreamLink extends ReadingLink {
   }
 
   @Override
-  void channelClosed() {
+  public void channelInactive(ChannelHandlerContext context) {
     loop.readClock();
-    super.channelClosed();
+    super.channelInactive(context);
   }
 }
