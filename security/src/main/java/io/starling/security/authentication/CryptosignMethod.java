@@ -3,6 +3,7 @@ package io.starling.security.authentication;
 import io.starling.router.port.Authenticator.Attempt;
 import io.starling.router.port.Authenticator.Challenge;
 import io.starling.router.port.Authenticator.Step;
+import io.starling.security.token.Ed25519;
 import io.starling.wamp.auth.ChannelBinding;
 import io.starling.wamp.auth.RandomBytes;
 import java.security.MessageDigest;

@@ -5,6 +5,7 @@ import io.starling.router.port.CallOutcome;
 import io.starling.security.model.AuthMethod;
 import io.starling.security.model.Kdf;
 import io.starling.security.model.PasswordRecord;
+import io.starling.security.token.Ed25519;
 import io.starling.wamp.message.Copies;
 import io.starling.wamp.uri.Uri;
 import java.util.Base64;

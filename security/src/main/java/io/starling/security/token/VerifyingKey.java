@@ -11,7 +11,6 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.SignedJWT;
 import java.text.ParseException;
@@ -20,8 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
-import org.bouncycastle.crypto.signers.Ed25519Signer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,7 +147,9 @@ public final class VerifyingKey {
     }
     try {
       return switch (key) {
-        case OctetKeyPair pair -> hasSigned(pair, token);
+        case OctetKeyPair pair ->
+            Ed25519.verify(
+                pair.getDecodedX(), token.getSigningInput(), token.getSignature().decode());
         case RSAKey rsa -> verify(new RSASSAVerifier(rsa.toRSAPublicKey()), token);
         case ECKey ec -> verify(new ECDSAVerifier(ec.toECPublicKey()), token);
         default -> false;
@@ -162,18 +161,5 @@ public final class VerifyingKey {
 
   private static boolean verify(JWSVerifier verifier, SignedJWT token) throws JOSEException {
     return verifier.verify(token.getHeader(), token.getSigningInput(), token.getSignature());
-  }
-
-  private static boolean hasSigned(OctetKeyPair key, SignedJWT token) {
-    try {
-      Base64URL signature = token.getSignature();
-      Ed25519Signer verifier = new Ed25519Signer();
-      verifier.init(false, new Ed25519PublicKeyParameters(key.getDecodedX()));
-      byte[] signed = token.getSigningInput();
-      verifier.update(signed, 0, signed.length);
-      return verifier.verifySignature(signature.decode());
-    } catch (IllegalArgumentException _) {
-      return false; // It is no point of the curve.
-    }
   }
 }

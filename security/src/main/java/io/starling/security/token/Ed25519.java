@@ -1,4 +1,4 @@
-package io.starling.security.authentication;
+package io.starling.security.token;
 
 import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
 import org.bouncycastle.crypto.signers.Ed25519Signer;
@@ -8,15 +8,15 @@ import org.bouncycastle.crypto.signers.Ed25519Signer;
  * its code the JVM opens the library's signed jar and digests its manifest, which took a tenth of
  * the start of a node.
  */
-final class Ed25519 {
+public final class Ed25519 {
 
-  static final int KEY_BYTES = 32;
-  static final int SIGNATURE_BYTES = 64;
+  public static final int KEY_BYTES = 32;
+  public static final int SIGNATURE_BYTES = 64;
 
   private Ed25519() {}
 
   /** Returns whether a signature of a message is that of a public key. */
-  static boolean verify(byte[] key, byte[] message, byte[] signature) {
+  public static boolean verify(byte[] key, byte[] message, byte[] signature) {
     try {
       Ed25519Signer verifier = new Ed25519Signer();
       verifier.init(false, new Ed25519PublicKeyParameters(key));
