@@ -21,6 +21,9 @@ def check_excluded_sessions(addresses: Mapping[str, Any], upgraded: Collection[s
             return {name: opened.enter_context(wire.Session(wire.WebSocket(address))) for name, address in addresses.items()}
 
         publishers, followers, subscribers = connect(), connect(), connect()
+        for name in addresses.keys() - upgraded:
+            # On a reverted disk, the old version takes the end of its own log for `now`, until it has written an event.
+            publishers[name].publish(EXCLUDING_TOPIC, [], eligible_authid=['no-user'])
         for name in addresses:
             followers[name].subscribe(EXCLUDING_TOPIC, x_after='now')
             subscribers[name].subscribe(EXCLUDING_TOPIC)

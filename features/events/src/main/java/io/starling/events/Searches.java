@@ -57,7 +57,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
       EventLog events = new EventLog(log);
       Place start = rewound(place, log, log.equals(mine));
       PageRequest from = new PageRequest(start, request.bytes(), request.topics());
-      DiskRun run = events.after(from, keys, log.equals(mine), since);
+      DiskRun run = events.after(from, keys, log.equals(mine) && !mayEndEarly(log, start), since);
       if (!place.hasHistory()) { // The reader may be a node of an older release.
         runs.add(run.withoutMarks());
       } else {
@@ -70,6 +70,17 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
             (sequence, last) ->
                 runs.add(DiskRun.empty(sequence, Math.max(last, place.of(sequence)) + 1, last)));
     return runs;
+  }
+
+  /**
+   * Returns whether a new reader would start at the end of a log that may have lost its last
+   * events. The log then counts as a replica, so the reader starts after the longest replica.
+   */
+  private static boolean mayEndEarly(LocalLog log, Place place) throws IOException {
+    return log.isInDoubt()
+        && !place.has(log.sequence())
+        && place.newSequencesSince() > 0
+        && new EventLog(log).next(place) > log.latest();
   }
 
   /** Returns what each log has before a position, newest first. */

@@ -431,6 +431,20 @@ class CopyingTest {
   }
 
   @Test
+  void aReaderFromNowSkipsTheEventsThatARevertedDiskHasLost() {
+    setTheDiskBackFrom20To10(other::leave);
+
+    Place now = pageAfter(Place.at(Long.MAX_VALUE), publisher, List.of(other), 0).start();
+    other.comeBack();
+    publisher.publish(21, 25);
+    assertThat(publisher.published()).isEmpty();
+
+    assertThat(pageAfter(now.completed(), publisher, List.of(other), 0).events())
+        .extracting(placed -> placed.event().id())
+        .isEqualTo(ids(21, 25));
+  }
+
+  @Test
   @Execution(CONCURRENT)
   void whatADiskHasLostDoesNotPassForACopyOfWhatCameSince() {
     setTheDiskBackFrom20To10(other::leave);
