@@ -14,10 +14,10 @@ import java.util.TreeSet;
 
 /**
  * Completes what a packaged tree tells of its components: {@code ListComponents TREE CONSOLE}. The
- * list in {@code legal/sbom.cdx.json}, which Maven has made of the libraries, gets the Java runtime
- * and what the console is made of, and {@code legal/THIRD-PARTY.txt} tells the licenses for people.
- * Maven makes the list only online, and not in a minimal build. Without the list, the second file
- * says how to get it.
+ * list in {@code legal/sbom.cdx.json}, which Maven has made of the libraries, gets the Java
+ * runtime, the testkit and the console's packages. {@code legal/THIRD-PARTY.txt} lists the licenses
+ * for people. Maven makes the list only online, and not in a minimal build. Without the list, the
+ * second file says how to get it.
  *
  * <p>Runs with the libraries of the tree, of which it uses our JSON.
  */
@@ -25,6 +25,7 @@ final class ListComponents {
   private static final String RUNTIME = "OpenJDK";
   private static final String RUNTIME_LICENSE = "GPL-2.0-only WITH Classpath-exception-2.0";
 
+  private static final String TESTKIT = "starling-testkit";
   private static final String OF_NPM = "pkg:npm/";
 
   private ListComponents() {}
@@ -47,10 +48,12 @@ final class ListComponents {
     List<Object> components = new ArrayList<>((List<?>) document.get("components"));
     // An offline build leaves the list of the build before, which has it already.
     components.removeIf(component -> RUNTIME.equals(object(component).get("name")));
+    components.removeIf(component -> TESTKIT.equals(object(component).get("name")));
     components.removeIf(
         component -> String.valueOf(object(component).get("purl")).startsWith(OF_NPM));
     components.replaceAll(component -> asPackaged(object(component), tree.resolve("lib")));
     components.add(runtime(tree));
+    components.add(testkit(tree, object(object(document.get("metadata")).get("component"))));
     components.addAll(ofConsole(Path.of(args[1])));
     document.put("components", components);
     Files.writeString(file, Json.write(document) + "\n");
@@ -106,6 +109,19 @@ final class ListComponents {
     component.put("licenses", List.of(Map.of("expression", RUNTIME_LICENSE)));
     component.put("purl", "pkg:generic/openjdk@" + version);
     return component;
+  }
+
+  /** Maven omits the testkit, because the node does not depend on it. */
+  private static Map<?, ?> testkit(Path tree, Map<?, ?> product) {
+    String version = String.valueOf(product.get("version"));
+    Map<String, Object> component = new LinkedHashMap<>();
+    component.put("type", "library");
+    component.put("group", "io.starling");
+    component.put("name", TESTKIT);
+    component.put("version", version);
+    component.put("licenses", product.get("licenses"));
+    component.put("purl", "pkg:maven/io.starling/" + TESTKIT + "@" + version + "?type=jar");
+    return asPackaged(component, tree.resolve("clients/maven/io/starling", TESTKIT, version));
   }
 
   /** Returns the packages that the console contains; none where it was left out. */
