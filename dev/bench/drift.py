@@ -14,7 +14,6 @@ import statistics
 import subprocess
 import sys
 import time
-import urllib.request
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -44,9 +43,7 @@ class Sample(NamedTuple):
 
 
 def sample(node: Node) -> Sample:
-    with urllib.request.urlopen(f"http://{node.ready['listeners']['admin-http']}/metrics", timeout=60) as response:
-        lines = response.read().decode().splitlines()
-    messages = sum(float(line.split()[-1]) for line in lines if line.startswith(('starling_results_total', 'starling_events_total')))
+    messages = node.metric('starling_results_total', 'starling_events_total')
     return Sample(seconds_without_compiler(node.pid), compiler_seconds([node.pid]), messages)
 
 

@@ -9,6 +9,7 @@ import signal
 import subprocess
 import tempfile
 import time
+import urllib.request
 from collections.abc import Callable, Collection, Mapping
 from typing import Any, Self
 
@@ -132,6 +133,15 @@ class Node:
         done = run_command(*arguments, *self.login, f'--timeout={COMMAND_DEADLINE}s', command=self.command, deadline=COMMAND_DEADLINE)
         assert done.returncode == 0, f'{arguments}: {done.stdout}{done.stderr}'
         return done.stdout
+
+    def metric(self, *names: str, label: str = '') -> float:
+        """Adds up the series that have one of the names, and contain `label`."""
+        prefixes = tuple(name + separator for name in names for separator in ' {')
+        return sum(float(line.split()[-1]) for line in self.metrics_page().decode().splitlines() if line.startswith(prefixes) and label in line)
+
+    def metrics_page(self) -> bytes:
+        with urllib.request.urlopen(f"http://{self.ready['listeners']['admin-http']}/metrics", timeout=COMMAND_DEADLINE) as response:
+            return bytes(response.read())
 
     def send_signal(self, number: signal.Signals) -> None:
         self._started().send_signal(number)

@@ -29,7 +29,6 @@ from e2e.cluster.excluded_sessions import EXCLUDING_TOPIC, check_excluded_sessio
 from e2e.cluster.nodes import Home, HomeNode, cluster_port
 from e2e.python.peer import Peer
 from harness.polling import until
-from harness.wire import http_get
 
 PROCEDURE = 'com.example.upgraded'
 NEIGHBORS = 2
@@ -61,10 +60,6 @@ class Upgraded(HomeNode):
     def users(self):
         realm, = json.loads(self.administer('export', 'realm1', '--json'))
         return {user['username'] for user in realm['users']}
-
-    def metric(self, name):
-        lines = http_get(self.address('admin-http'), '/metrics')[2].decode().splitlines()
-        return sum(float(line.split()[-1]) for line in lines if line.replace('{', ' ').startswith(f'{name} '))
 
 
 class Backend:

@@ -18,7 +18,6 @@ from e2e.cluster.machines import Switch
 from e2e.network.hosts import CLUSTER_PORT
 from harness.node import Node
 from harness.toolchain import SMALL_NODE
-from harness.wire import http_get
 
 FAULTS = ['kill', 'freeze', 'partition', 'wipe', 'kill-all']
 NAMES = 'abcdefgh'
@@ -40,9 +39,8 @@ class Broker(Node):
         self.switch, self.name = switch, name
         self.java_options, self.wrapper = os.environ.get('STARLING_JAVA_OPTS', SMALL_NODE), switch.on(name)
 
-    def metric(self, name: str, label: str = '') -> float:
-        lines = self.switch.within(self.name, lambda: http_get(('127.0.0.1', ADMIN_PORT), '/metrics'))[2].decode().splitlines()
-        return sum(float(line.rpartition(' ')[2]) for line in lines if line.startswith(name + '{') and label in line)
+    def metrics_page(self) -> bytes:
+        return bytes(self.switch.within(self.name, super().metrics_page))
 
 
 class Client(paho.Client):  # type: ignore[misc]
@@ -117,7 +115,7 @@ def await_that(condition: Callable[[], object], what: str) -> None:
 def start(brokers: Sequence[Broker]) -> None:
     with concurrent.futures.ThreadPoolExecutor() as pool:
         list(pool.map(Broker.start, [broker for broker in brokers if not broker.is_running()]))
-    await_that(lambda: all(broker.metric('starling_cluster_members', 'state="up"') == len(brokers) for broker in brokers), 'all nodes are up')
+    await_that(lambda: all(broker.metric('starling_cluster_members', label='state="up"') == len(brokers) for broker in brokers), 'all nodes are up')
 
 
 @contextlib.contextmanager
