@@ -43,8 +43,13 @@ public record TrustLevels(
 
   /** Copies the maps in their order. */
   public TrustLevels {
-    authids = Collections.unmodifiableMap(new LinkedHashMap<>(authids));
-    authroles = Collections.unmodifiableMap(new LinkedHashMap<>(authroles));
+    authids = copy(authids);
+    authroles = copy(authroles);
+  }
+
+  /** Each message checks for empty maps, and a wrapper would add a virtual call to that. */
+  private static Map<String, Integer> copy(Map<String, Integer> levels) {
+    return levels.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(levels));
   }
 
   /** Refuses negative levels. */
