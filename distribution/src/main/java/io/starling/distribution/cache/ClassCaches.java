@@ -34,9 +34,9 @@ public final class ClassCaches {
 
   /**
    * Records which methods are busy, but not their types and branches. With those, a node would stay
-   * optimized for the training's traffic instead of its own.
+   * optimized for the training's traffic instead of its own. The interpreter records them too.
    */
-  private static final String BUSY_METHODS_ONLY = "-XX:TieredStopAtLevel=2";
+  private static final String BUSY_METHODS_ONLY = "-XX:TieredStopAtLevel=2 -XX:-ProfileInterpreter";
 
   /** Without the optimizing compiler, a JVM needs less CPU time. */
   private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1";
