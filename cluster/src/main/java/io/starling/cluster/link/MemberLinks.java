@@ -13,6 +13,8 @@ import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.MemberListener.Change;
 import io.starling.cluster.port.MemberMemory;
 import io.starling.cluster.wire.ControlMessage.Members;
+import io.starling.router.port.Capability;
+import io.starling.router.port.RemoteRoutes;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
@@ -272,6 +274,18 @@ final class MemberLinks implements Effects<MemberMessage> {
     deaths.tick(now);
     if (!isWhole() && table.members().size() == 1 && now - startedNanos >= SEARCH.toNanos()) {
       lookForUnknown();
+    }
+  }
+
+  /**
+   * See {@link Membership#stop}. It saves little in a small cluster, and an older node would take
+   * this one to be down while it still answers calls.
+   */
+  void announceStop() {
+    if (!RemoteRoutes.isSmallCluster(links.size())
+        && links.values().stream()
+            .allMatch(it -> it.peer().versions().has(Capability.LAST_RECORDS))) {
+      membership.stop(this);
     }
   }
 

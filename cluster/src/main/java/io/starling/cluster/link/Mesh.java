@@ -487,6 +487,7 @@ public final class Mesh implements AutoCloseable {
           members.close();
           pendingConnections.close();
           if (localNode.isLeaving() && !links.all().isEmpty()) {
+            members.announceStop();
             links.part();
             Future<?> _ = eventLoop.schedule(links::endAll, PARTING_SECONDS, TimeUnit.SECONDS);
           } else {

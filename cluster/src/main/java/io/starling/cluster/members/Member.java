@@ -20,6 +20,8 @@ import java.util.UUID;
 public record Member(
     UUID id, Life life, long revision, String name, String address, SortedSet<UUID> missing) {
 
+  private static final long LAST_REVISION = Long.MAX_VALUE;
+
   private static final Comparator<Member> AGE =
       Comparator.comparing(Member::life).thenComparingLong(Member::revision);
 
@@ -66,6 +68,15 @@ public record Member(
   /** Returns the next record, with other missing links. */
   public Member withMissing(SortedSet<UUID> now) {
     return new Member(id, life, revision + 1, name, address, now);
+  }
+
+  /** Returns the record that a stopping node leaves behind. Only its next life replaces it. */
+  Member asLast(SortedSet<UUID> allOthers) {
+    return new Member(id, life, LAST_REVISION, name, address, allOthers);
+  }
+
+  boolean isLast() {
+    return revision == LAST_REVISION;
   }
 
   /** Returns the next record, with another address. */

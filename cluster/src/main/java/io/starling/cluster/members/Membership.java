@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * origin has no link to. Lost records are found by comparing tables with one node at a time.
  *
  * <p>One failure changes the record of every node. Records are therefore merged and sent in rounds,
- * with a pause that grows with the cluster. The first change after a quiet period is not delayed.
+ * with a pause that grows with the cluster. The first change after a quiet period is not delayed. A
+ * {@linkplain #stop planned stop} and the next start change only that node's record.
  */
 public final class Membership implements Plane<MemberMessage> {
 
@@ -77,6 +78,9 @@ public final class Membership implements Plane<MemberMessage> {
 
   /** The latest records that have arrived since the last round. */
   private final Map<UUID, Member> inbox = new HashMap<>();
+
+  /** The last records of stopping nodes. Each takes effect when its node's link is overdue. */
+  private final Map<UUID, Member> stopping = new HashMap<>();
 
   private boolean isRoundWanted = true;
   private @Nullable Long nextRound;
@@ -153,6 +157,19 @@ public final class Membership implements Plane<MemberMessage> {
     tell(table.newerThan(before), out);
   }
 
+  /**
+   * Reports all links of this node as missing, because it is about to end them. Otherwise, each
+   * other node would report its end of a link to all members.
+   */
+  public void stop(Effects<MemberMessage> out) {
+    if (!isForgotten()) {
+      SortedSet<UUID> others = new TreeSet<>();
+      table.members().forEach(member -> others.add(member.id()));
+      others.remove(self);
+      tell(MemberTable.of(List.of(own().asLast(others)), List.of()), out);
+    }
+  }
+
   @Override
   public void linked(UUID node, long now, Effects<MemberMessage> out) {
     linked.add(node);
@@ -182,16 +199,11 @@ public final class Membership implements Plane<MemberMessage> {
 
   @Override
   public void woken(long now, Effects<MemberMessage> out) {
-    patience
-        .entrySet()
-        .removeIf(
-            entry -> {
-              boolean isOver = entry.getValue() - now <= 0;
-              if (isOver) {
-                miss(entry.getKey(), true);
-              }
-              return isOver;
-            });
+    patience.entrySet().stream()
+        .filter(deadline -> deadline.getValue() - now <= 0)
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(this::giveUp);
     roundWhenDue(now, out);
     if (nextComparison - now <= 0) {
       nextComparison = now + COMPARISON / 2 + random.nextLong(COMPARISON);
@@ -199,6 +211,32 @@ public final class Membership implements Plane<MemberMessage> {
     }
     out.wake(nextComparison);
     patience.values().forEach(out::wake);
+  }
+
+  /** Reports an overdue link, unless its other end has done so when it stopped. */
+  private void giveUp(UUID node) {
+    patience.remove(node);
+    Member last = stopping.remove(node);
+    if (last != null) {
+      enqueue(last);
+    }
+    if (!hasStopped(node)) {
+      miss(node, true);
+    }
+  }
+
+  private boolean hasStopped(UUID node) {
+    Member known = latest(node);
+    return known != null && known.isLast() && known.missing().contains(self);
+  }
+
+  private @Nullable Member latest(UUID node) {
+    return inbox.getOrDefault(node, table.get(node));
+  }
+
+  /** Returns whether a node is linked, or still has time to link. */
+  private boolean isExpected(UUID node) {
+    return linked.contains(node) || patience.containsKey(node);
   }
 
   /**
@@ -217,7 +255,7 @@ public final class Membership implements Plane<MemberMessage> {
   }
 
   private void miss(UUID node, boolean isMissing) {
-    boolean isMember = table.get(node) != null || inbox.containsKey(node);
+    boolean isMember = latest(node) != null;
     isRoundWanted |= (isMissing && isMember) ? missing.add(node) : missing.remove(node);
   }
 
@@ -247,8 +285,13 @@ public final class Membership implements Plane<MemberMessage> {
   }
 
   private void enqueue(Member record) {
-    Member known = inbox.getOrDefault(record.id(), table.get(record.id()));
-    if (known == null || record.isLaterThan(known)) {
+    Member known = latest(record.id());
+    if (record.life().process().equals(process) || (known != null && !record.isLaterThan(known))) {
+      return;
+    }
+    if (record.isLast() && isExpected(record.id())) {
+      stopping.put(record.id(), record);
+    } else {
       inbox.put(record.id(), record);
       isRoundWanted = true;
     }
@@ -275,8 +318,13 @@ public final class Membership implements Plane<MemberMessage> {
     MemberTable news = table.newerThan(before);
     for (Member member : news.members()) {
       UUID id = member.id();
-      if (before.get(id) == null && !id.equals(self) && !linked.contains(id)) {
+      if (id.equals(self) || linked.contains(id)) {
+        continue;
+      }
+      if (before.get(id) == null) {
         expectFirstLink(id, now, out);
+      } else if (!isExpected(id) && !missing.contains(id) && !hasStopped(id)) {
+        expect(id, now + PATIENCE_AT_FIRST, out); // It has started again.
       }
     }
     recordMissing();
@@ -293,7 +341,7 @@ public final class Membership implements Plane<MemberMessage> {
    */
   private void expectFirstLink(UUID node, long now, Effects<MemberMessage> out) {
     List<Member> witnesses = linked.stream().map(table::get).filter(Objects::nonNull).toList();
-    if (!witnesses.isEmpty() && witnesses.stream().allMatch(it -> it.missing().contains(node))) {
+    if (!witnesses.isEmpty() && witnesses.stream().noneMatch(it -> table.isLinked(it.id(), node))) {
       missing.add(node);
     } else {
       expect(node, now + PATIENCE_AT_FIRST, out);

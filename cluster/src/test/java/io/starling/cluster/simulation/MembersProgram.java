@@ -13,6 +13,7 @@ import io.starling.cluster.plane.Plane;
 import io.starling.cluster.wire.FieldReader;
 import io.starling.cluster.wire.FieldWriter;
 import io.starling.cluster.wire.MemberFields;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -43,6 +44,13 @@ public class MembersProgram implements Program {
   /** The membership, for what runs beside it. */
   public Membership membership() {
     return membership;
+  }
+
+  /** Has a node send its last record, and exit a moment later. */
+  public static void stop(SimulatedNode node, Duration parting) {
+    node.<MemberMessage>act(0, of(node)::stop);
+    node.simulation().run(parting);
+    node.end(SimulatedNode.End.KILLED);
   }
 
   /** Has a node forget another one. */

@@ -3,15 +3,18 @@ package io.starling.cluster.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cluster.members.Member.Life;
+import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.members.MemberTable;
 import io.starling.cluster.members.Membership;
 import io.starling.cluster.simulation.SimulatedNode.End;
 import io.starling.testing.Seeds;
 import io.starling.testing.Sweep;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -40,11 +43,7 @@ class MembersSimulationTest {
 
   @Test
   void aNodeWithTheDataOfLastWeekJoinsAgain() {
-    Simulation simulation = new Simulation(1);
-    for (int i = 0; i < 3; i++) {
-      simulation.add(MembersProgram::new);
-    }
-    simulation.run(QUIET);
+    Simulation simulation = settled(3);
     SimulatedNode node = simulation.nodes().getFirst();
     Map<String, Object> backup = Map.copyOf(node.kept());
     long starts = node.starts();
@@ -60,14 +59,62 @@ class MembersSimulationTest {
     checkEqual(simulation);
   }
 
+  @Test
+  void aPlannedRestartChangesNoOtherRecord() {
+    Simulation simulation = settled(20);
+    SimulatedNode node = simulation.nodes().getFirst();
+    UUID id = node.identity().id();
+    Membership observer = MembersProgram.of(simulation.nodes().getLast());
+    MemberTable others = observer.table().without(id);
+
+    node.<MemberMessage>act(0, MembersProgram.of(node)::stop);
+    simulation.run(Duration.ofSeconds(3));
+    checkEqual(simulation); // It is up while it answers its last calls.
+    node.end(End.KILLED);
+    simulation.run(Duration.ofSeconds(3));
+    checkEqual(simulation);
+    simulation.run(QUIET);
+    node.start();
+    simulation.run(QUIET);
+
+    checkEqual(simulation);
+    assertThat(observer.table().without(id)).isEqualTo(others);
+  }
+
+  @Test
+  void aLinkThatDoesNotReturnAfterAPlannedRestartIsReportedByBothEnds() {
+    Simulation simulation = settled(3);
+    SimulatedNode node = simulation.nodes().getFirst();
+    SimulatedNode other = simulation.nodes().getLast();
+    MembersProgram.stop(node, Duration.ofSeconds(1));
+    simulation.run(QUIET);
+    simulation.network().cut(node, other);
+    simulation.network().cut(other, node);
+
+    node.start();
+    simulation.run(QUIET);
+
+    MemberTable table = MembersProgram.of(other).table();
+    assertThat(table.get(other.identity().id()).missing()).containsExactly(node.identity().id());
+    assertThat(table.get(node.identity().id()).missing()).containsExactly(other.identity().id());
+  }
+
+  @Test
+  void aNewNodeDoesNotWaitForAStoppedMember() {
+    Simulation simulation = settled(3);
+    MembersProgram.stop(simulation.nodes().getFirst(), Duration.ofSeconds(1));
+    simulation.run(QUIET);
+
+    simulation.add(MembersProgram::new);
+    simulation.run(Duration.ofSeconds(3));
+
+    checkEqual(simulation);
+  }
+
   /** The two never meet: each is linked to another node of the cluster. */
   @Test
   void aCopiedDataDirectoryIsFound() {
-    Simulation simulation = new Simulation(1);
-    for (int i = 0; i < 4; i++) {
-      simulation.add(MembersProgram::new);
-    }
-    simulation.run(QUIET);
+    Simulation simulation = settled(4);
     SimulatedNode first = simulation.nodes().get(0);
     SimulatedNode copy = simulation.nodes().get(3);
     copy.end(End.KILLED);
@@ -85,6 +132,15 @@ class MembersSimulationTest {
     assertThat(ofFirst.isYoungerThan(ofCopy)).isTrue();
   }
 
+  private static Simulation settled(int nodes) {
+    Simulation simulation = new Simulation(1);
+    for (int i = 0; i < nodes; i++) {
+      simulation.add(MembersProgram::new);
+    }
+    simulation.run(QUIET);
+    return simulation;
+  }
+
   private static long trouble(long seed) {
     Simulation simulation = new Simulation(seed);
     int size = 2 + simulation.random().nextInt(4);
@@ -97,11 +153,27 @@ class MembersSimulationTest {
       if (simulation.random().nextInt(20) == 0) {
         forgetSomebody(simulation);
       }
+      if (simulation.random().nextInt(10) == 0) {
+        stopSomebody(simulation);
+      }
     }
     simulation.calm();
     simulation.run(QUIET);
     checkEqual(simulation);
     return simulation.trace();
+  }
+
+  /** The node may exit before its last record arrives, and may never start again. */
+  private static void stopSomebody(Simulation simulation) {
+    RandomGenerator random = simulation.random();
+    List<SimulatedNode> able = simulation.running().stream().filter(it -> !it.isFrozen()).toList();
+    if (able.size() > 1) {
+      SimulatedNode node = able.get(random.nextInt(able.size()));
+      MembersProgram.stop(node, Duration.ofMillis(1L << random.nextInt(12)));
+      if (random.nextInt(4) == 0) {
+        node.retire(End.KILLED);
+      }
+    }
   }
 
   /** An operator forgets a node that is down, and never starts it again. */

@@ -65,7 +65,9 @@ public enum Capability {
   /** Applies a realm's {@code compatibility: bondy}. */
   BONDY_REALMS(9),
   /** Expects events that exclude sessions in durable histories. */
-  DURABLE_EXCLUSIONS(10);
+  DURABLE_EXCLUSIONS(10),
+  /** Applies the last member record of a stopping node when their link has ended. */
+  LAST_RECORDS(10);
 
   /** The highest version that this program speaks. */
   public static final int CURRENT_PROTOCOL =
