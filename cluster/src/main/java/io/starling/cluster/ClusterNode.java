@@ -227,10 +227,7 @@ public final class ClusterNode implements AutoCloseable {
 
   /** Returns whether this node had a link to a member moments ago. */
   public boolean isLinkedTo(UUID node) {
-    return status().members().stream()
-        .filter(member -> node.equals(member.id()))
-        .map(ClusterStatus.Member::state)
-        .anyMatch(it -> it != ClusterStatus.State.DOWN && it != ClusterStatus.State.REFUSED);
+    return started().isLinkedTo(node);
   }
 
   /** Returns whether this node has fetched the store of another member. */

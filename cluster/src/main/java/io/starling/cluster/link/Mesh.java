@@ -116,6 +116,7 @@ public final class Mesh implements AutoCloseable {
   private long lastHousekeeping = lastTick;
   private long lastComparison = lastTick;
   private volatile ClusterStatus status;
+  private volatile Set<UUID> linked;
   private volatile boolean isStranded;
   private volatile boolean mayHaveOthers = true;
 
@@ -190,6 +191,7 @@ public final class Mesh implements AutoCloseable {
       localNode.refused(exclusion);
     }
     this.status = picture();
+    this.linked = status.linkedIds();
   }
 
   /** The generation can change, so each handshake adds it. */
@@ -327,6 +329,11 @@ public final class Mesh implements AutoCloseable {
     return status;
   }
 
+  /** Returns whether {@link #status} shows a link to a node. */
+  public boolean isLinkedTo(UUID node) {
+    return linked.contains(node);
+  }
+
   /** Returns what was counted. */
   public ClusterCounters counters() {
     return new Totals(counts, links, members, place.durable());
@@ -438,6 +445,7 @@ public final class Mesh implements AutoCloseable {
     now.warnings().stream()
         .filter(warning -> !before.warnings().contains(warning))
         .forEach(LOG::warn);
+    linked = now.linkedIds();
     status = now;
     isStranded = members.members().size() == 1 && neighbours.areAllElsewhere();
     mayHaveOthers = members.members().size() > 1 || neighbours.mayExist();

@@ -1,7 +1,10 @@
 package io.starling.cluster.port;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,15 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
   /** Returns the texts of the problems. */
   public List<String> warnings() {
     return problems.stream().map(Problem::text).toList();
+  }
+
+  /** Returns this node, and the nodes that it has a link to. */
+  public Set<UUID> linkedIds() {
+    return members.stream()
+        .filter(member -> member.state != State.DOWN && member.state != State.REFUSED)
+        .map(Member::id)
+        .filter(Objects::nonNull)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /**

@@ -108,13 +108,13 @@ public final class DownMembers {
   private boolean onlySeemsUp(ClusterMember member, List<ClusterMember> all) {
     return member.up()
         && !member.self()
+        && !isLinked.test(member.id())
         && (downSince.containsKey(member.id())
             || isRebuilt(member)
             || isCovered(member)
             || isLastHolder(member)
             || isOutlived(member)
-            || hasSuccessor(member, all))
-        && !isLinked.test(member.id());
+            || hasSuccessor(member, all));
   }
 
   private static boolean hasSuccessor(ClusterMember member, List<ClusterMember> all) {
