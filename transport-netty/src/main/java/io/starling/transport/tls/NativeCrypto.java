@@ -6,16 +6,17 @@ import java.security.Provider;
 import java.security.Security;
 import java.util.Objects;
 import java.util.Set;
+import javax.crypto.KeyAgreement;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Native RSA and ECDSA signatures for Java's TLS engine, from the Amazon Corretto Crypto Provider.
- * The engine has no setting for its provider, so the whole JVM uses them.
+ * Native RSA, ECDSA and ECDH for Java's TLS engine, from the Amazon Corretto Crypto Provider. The
+ * engine has no setting for its provider, so the whole JVM uses them.
  *
- * <p>Key exchange, ciphers, hashes and random numbers stay in Java. An open connection therefore
- * makes no native calls for its records.
+ * <p>The library lacks X25519. Ciphers, hashes and random numbers stay in Java. An open connection
+ * therefore makes no native calls for its records.
  */
 public final class NativeCrypto extends Provider {
 
@@ -29,8 +30,10 @@ public final class NativeCrypto extends Provider {
   /** Without the key factories, each handshake would convert and check the private key again. */
   private static final Set<String> SERVICES =
       Set.of(
+          "KeyAgreement.ECDH",
           "KeyFactory.EC",
           "KeyFactory.RSA",
+          "KeyPairGenerator.EC",
           "Signature.RSASSA-PSS",
           "Signature.SHA256withECDSA",
           "Signature.SHA256withRSA",
@@ -42,7 +45,7 @@ public final class NativeCrypto extends Provider {
   private static boolean isAttempted;
 
   private NativeCrypto(Provider library) {
-    super("StarlingNative", library.getVersionStr(), "Signatures of " + library);
+    super("StarlingNative", library.getVersionStr(), "Public-key operations of " + library);
     for (Service service : library.getServices()) {
       if (SERVICES.contains(service.getType() + "." + service.getAlgorithm())) {
         putService(new Forwarded(this, service));
@@ -80,7 +83,9 @@ public final class NativeCrypto extends Provider {
 
     @Override
     public Object newInstance(@Nullable Object parameter) throws NoSuchAlgorithmException {
-      return original.newInstance(parameter);
+      return getType().equals("KeyAgreement")
+          ? new GenericSecrets(KeyAgreement.getInstance(getAlgorithm(), original.getProvider()))
+          : original.newInstance(parameter);
     }
   }
 }
