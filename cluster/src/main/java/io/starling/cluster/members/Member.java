@@ -65,6 +65,12 @@ public record Member(
     return AGE.compare(this, other) > 0;
   }
 
+  boolean hasOnlyGainedLinksSince(Member earlier) {
+    return life.equals(earlier.life)
+        && address.equals(earlier.address)
+        && earlier.missing.containsAll(missing);
+  }
+
   /** Returns the next record, with other missing links. */
   public Member withMissing(SortedSet<UUID> now) {
     return new Member(id, life, revision + 1, name, address, now);

@@ -91,7 +91,10 @@ public final class Membership implements Plane<MemberMessage> {
   private @Nullable Life surpassed;
 
   private @Nullable Life twin;
-  private boolean isOwnNews = true;
+
+  /** The record of this node that was sent last. */
+  private @Nullable Member announced;
+
   private long nextComparison;
   private int skipped;
 
@@ -396,11 +399,22 @@ public final class Membership implements Plane<MemberMessage> {
     return false;
   }
 
+  /** While this node is opening many links, only the other end of a new link gets its record. */
   private void tellOwn(Effects<MemberMessage> out) {
-    if (isOwnNews && !isForgotten()) {
-      isOwnNews = false;
-      tell(MemberTable.of(List.of(own()), List.of()), out);
+    Member last = announced;
+    if (isForgotten() || own().equals(last)) {
+      return;
     }
+    Member own = own();
+    announced = own;
+    Set<UUID> receivers = new TreeSet<>(linked);
+    if (last != null
+        && own.hasOnlyGainedLinksSince(last)
+        && own.missing().stream().filter(reached::contains).count() > FEW_LINKS) {
+      receivers.retainAll(last.missing());
+    }
+    Told told = new Told(MemberTable.of(List.of(own), List.of()), false);
+    receivers.forEach(to -> out.send(to, told));
   }
 
   private void tell(MemberTable news, Effects<MemberMessage> out) {
@@ -419,7 +433,6 @@ public final class Membership implements Plane<MemberMessage> {
   }
 
   private void change(Member own) {
-    isOwnNews = true;
     isRoundWanted = true;
     show(table.with(own));
   }

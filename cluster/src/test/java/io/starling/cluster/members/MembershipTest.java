@@ -51,6 +51,23 @@ class MembershipTest implements Effects<MemberMessage> {
     assertThat(receive(record(0, 2, 3, 5))).containsExactlyElementsOf(last(5));
   }
 
+  @Test
+  void aStartingNodeRepeatsItsRecordOnlyWhenFewOfItsLinksAreMissing() {
+    Membership starting =
+        new Membership(record(1, 2, 1, 0), relay.table(), new SplittableRandom(1));
+    sentToOrigin.clear();
+
+    starting.linked(ORIGIN, now, this);
+    for (int node = 2; node < NODES; node++) {
+      now += Duration.ofSeconds(1).toNanos();
+      starting.linked(id(node), now, this);
+    }
+
+    assertThat(sentToOrigin)
+        .extracting(record -> record.missing().size())
+        .containsExactly(38, 8, 7, 6, 5, 4, 3, 2, 1, 0);
+  }
+
   /** The other end would declare this node down again, just after it has seen it return. */
   @Test
   void aNewLinkIsNeverReportedAsMissingToItsOtherEnd() {

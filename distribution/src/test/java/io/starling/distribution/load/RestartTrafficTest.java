@@ -47,6 +47,7 @@ class RestartTrafficTest {
 
     observe("a restart", () -> restart(Duration.ofSeconds(3)));
     long surveys = traffic.of("starling.nodes.report").count() / 2 / (NODES - 1);
+    long records = traffic.of("Members").count() + traffic.of("forwarded Members").count();
 
     for (int i = 0; i < 3; i++) {
       restart(Duration.ofSeconds(15));
@@ -55,6 +56,7 @@ class RestartTrafficTest {
     observe("a restart after a minute of restarts", () -> restart(Duration.ofSeconds(8)));
 
     assertThat(surveys).as("requests for the reports of all nodes").isLessThanOrEqualTo(10);
+    assertThat(records).as("hops of membership messages").isLessThan(30L * NODES);
     assertThat(traffic.of(LinkTraffic.HANDSHAKES).count()).isLessThan(10L * NODES);
     assertThat(roundTrips).isLessThan(60);
   }
