@@ -10,12 +10,14 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.starling.router.loop.Timer;
+import io.starling.router.loop.Work;
 import io.starling.router.port.CloseCause;
 import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
 import io.starling.router.session.Connection;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.text.FailureText;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +117,13 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   /** Returns the router's end, from when the transport is established until it is closed. */
   final @Nullable Connection connection() {
     return connection;
+  }
+
+  /** Returns the realm of the open session, or null. */
+  final @Nullable Uri realm() {
+    Connection client = connection;
+    Work.Owner owner = client == null ? null : client.owner();
+    return owner == null ? null : owner.realm();
   }
 
   /** Records that the last message was sent. Nothing more is read or sent. */

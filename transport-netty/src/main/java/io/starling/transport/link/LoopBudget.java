@@ -1,7 +1,10 @@
 package io.starling.transport.link;
 
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +43,18 @@ final class LoopBudget {
    */
   private static final int ROUNDS_FOR_MAIL = 8;
 
+  /**
+   * A message's cost is known only afterwards. When this many quiet links of a realm have each
+   * taken {@link #ROUND_NANOS}, its other links count as busy until the round ends. One long turn
+   * proves nothing, because the thread may have been paused.
+   */
+  private static final int OVERRUNS_MAX = 3;
+
   private final NettyLoop loop;
   private final Stopwatch turn;
   private final Runnable serveWaiting = this::serveWaiting;
   private final Deque<ReadingLink> waiting = new ArrayDeque<>();
+  private final Map<Uri, Integer> overrunsByRealm = new HashMap<>();
   private @Nullable ReadingLink current;
   private long turnLength;
   private long roundLength = READ_NANOS;
@@ -61,7 +72,19 @@ final class LoopBudget {
   @SuppressWarnings("ReferenceEquality") // A link is equal to itself only.
   void beginRead(ReadingLink link) {
     if (link != current) {
-      beginTurn(link, link.isBusy ? 0 : QUIET_TURN_NANOS);
+      beginTurn(link, link.isBusy || isInBusyRealm(link) ? 0 : QUIET_TURN_NANOS);
+    }
+  }
+
+  private boolean isInBusyRealm(ReadingLink link) {
+    Uri realm = overrunsByRealm.isEmpty() ? null : link.realm();
+    return realm != null && overrunsByRealm.getOrDefault(realm, 0) >= OVERRUNS_MAX;
+  }
+
+  private void countOverrun(ReadingLink link) {
+    Uri realm = link.realm();
+    if (realm != null) {
+      overrunsByRealm.merge(realm, 1, Integer::sum);
     }
   }
 
@@ -84,6 +107,9 @@ final class LoopBudget {
       current = null;
       long used = turn.read();
       roundNanos += used;
+      if (!link.isBusy && used >= ROUND_NANOS) {
+        countOverrun(link);
+      }
       link.isBusy = used >= TURN_NANOS;
     }
   }
@@ -92,6 +118,7 @@ final class LoopBudget {
     endTurn();
     roundNanos = 0;
     roundLength = READ_NANOS;
+    overrunsByRealm.clear();
   }
 
   private boolean isSpent(long nanos) {

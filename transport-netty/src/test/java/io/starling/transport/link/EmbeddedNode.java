@@ -30,6 +30,9 @@ final class EmbeddedNode implements AutoCloseable {
 
   static final int MESSAGE_SIZE = 1 << 17;
 
+  private static final List<RealmSettings> REALMS =
+      List.of(RealmSettings.lenient(Uri.of("realm1")), RealmSettings.lenient(Uri.of("realm2")));
+
   final EmbeddedChannel channel = new EmbeddedChannel();
   final NettyLoop loop;
   private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
@@ -58,7 +61,7 @@ final class EmbeddedNode implements AutoCloseable {
     Router router =
         new Router(
             Limits.DEFAULT,
-            Ports.open(RealmDirectory.of(List.of(RealmSettings.lenient(Uri.of("realm1"))))),
+            Ports.open(RealmDirectory.of(REALMS)),
             Router.Randomness.ofSeed(1),
             1,
             System.nanoTime());

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -102,6 +103,21 @@ class TurnsTest {
   }
 
   @Test
+  void manyQuietClientsWithExpensiveMessagesDelayOnlyTheirOwnRealm() {
+    List<EmbeddedChannel> crowd = Stream.generate(this::join).limit(40).toList();
+    EmbeddedChannel later = join();
+    EmbeddedChannel stranger = join("realm2");
+    node.perMessage = Duration.ofNanos(2 * LoopBudget.READ_NANOS);
+
+    assertThat(crowd.stream().mapToInt(client -> read(client, publications(1))).sum()).isEqualTo(3);
+    assertThat(read(stranger, publications(1))).isOne();
+
+    crowd.forEach(client -> assertThat(received(client, "\\[17,(\\d+),")).containsExactly(1));
+    read(stranger, publications(2));
+    assertThat(read(later, publications(1))).as("in a later round").isOne();
+  }
+
+  @Test
   void aBatchForManySubscribersIsNotSplit() {
     for (int i = 0; i < 100; i++) {
       subscriber();
@@ -159,6 +175,10 @@ class TurnsTest {
   }
 
   private EmbeddedChannel join() {
+    return join("realm1");
+  }
+
+  private EmbeddedChannel join(String realm) {
     EmbeddedChannel channel = new EmbeddedChannel();
     clients.add(channel);
     ListenerContext listener = EmbeddedNode.entrance(false);
@@ -172,7 +192,7 @@ class TurnsTest {
       channel.pipeline().addLast(new RawSocketLink(node.loop, channel, listener));
       read(channel, ByteBufUtil.decodeHexDump("7ff10000"));
     }
-    read(channel, frame("[1,\"realm1\",{\"roles\":{\"publisher\":{},\"subscriber\":{}}}]"));
+    read(channel, frame("[1,\"" + realm + "\",{\"roles\":{\"publisher\":{},\"subscriber\":{}}}]"));
     node.channel.runPendingTasks();
     return channel;
   }
