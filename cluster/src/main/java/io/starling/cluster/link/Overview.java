@@ -80,7 +80,7 @@ final class Overview {
               name,
               name
                   + " is up, but this node cannot reach it, so calls between the two nodes fail and"
-                  + " events are lost; allow connections between their cluster.listeners"));
+                  + " events are lost; allow connections between their cluster listeners"));
     }
     return new ClusterStatus(cluster, members, problems);
   }
@@ -107,7 +107,7 @@ final class Overview {
                 name
                     + " and this node cannot connect to each other, so "
                     + link.carrier()
-                    + " relays their link; allow connections between their cluster.listeners"));
+                    + " relays their link; allow connections between their cluster listeners"));
       }
       Ids theirs = link.ids();
       if (theirs != null && ids.isAtOddsWith(theirs)) {

@@ -78,7 +78,7 @@ class TunnelTest {
                 assertThat(a.mesh.status().warnings())
                     .containsExactly(
                         "b and this node cannot connect to each other, so c relays their link;"
-                            + " allow connections between their cluster.listeners"));
+                            + " allow connections between their cluster listeners"));
     await()
         .atMost(PATIENCE)
         .untilAsserted(
@@ -86,7 +86,7 @@ class TunnelTest {
                 assertThat(b.mesh.status().warnings())
                     .containsExactly(
                         "a and this node cannot connect to each other, so c relays their link;"
-                            + " allow connections between their cluster.listeners"));
+                            + " allow connections between their cluster listeners"));
     int events = Tier.current() == Tier.LONG ? 2000 : 200;
     sendAndAwait(a, b, events);
     sendAndAwait(b, a, events);
