@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.wamp.text.FailureText;
+import java.io.IOException;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
@@ -116,7 +117,7 @@ record Refusal(Reason reason, String text) {
           foreign(where + " does not speak the cluster protocol: " + violation.text(), port);
       case SSLException tls when hasGivenUp(tls) ->
           silent(where + " closed the connection before this node had answered", port);
-      case SSLException tls ->
+      case SSLException tls when !isBrokenConnection(tls) ->
           new Refusal(
               Reason.TLS,
               String.format(
@@ -129,6 +130,11 @@ record Refusal(Reason reason, String text) {
           new Refusal(
               Reason.LATER, "the connection with " + where + " broke: " + FailureText.of(cause));
     };
+  }
+
+  /** Netty reports a failed write during the handshake as an error of TLS. */
+  private static boolean isBrokenConnection(SSLException failure) {
+    return failure.getCause() instanceof IOException cause && !(cause instanceof SSLException);
   }
 
   /** TLS has a word for an end that goes for reasons of its own (RFC 8446, 6.1). */

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.Endpoint;
+import java.io.IOException;
 import java.time.Duration;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 
 class LinkProblemsTest {
@@ -36,6 +38,16 @@ class LinkProblemsTest {
 
     assertThat(linkProblems.shown(seconds(60))).containsOnlyKeys(NODE);
     assertThat(linkProblems.shown(seconds(100))).isEmpty();
+  }
+
+  @Test
+  void aNodeThatStopsDuringTheHandshakeHasNoTlsProblem() {
+    SSLException broken =
+        new SSLException("failure when writing TLS control frames", new IOException("Broken pipe"));
+
+    linkProblems.refused("10.0.0.2", NODE, Refusal.failed("10.0.0.2", broken, 0), 0);
+
+    assertThat(linkProblems.shown(1)).isEmpty();
   }
 
   @Test
