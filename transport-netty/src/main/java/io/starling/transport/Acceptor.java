@@ -97,8 +97,8 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Leaves the rest of a burst in the kernel's backlog until this batch has had its turn. The queue
-   * stays short, so handshakes do not time out in it, and other listeners are still served.
+   * Leaves the rest of a burst in the kernel's backlog until this batch has had its turn. The
+   * queues stay short, so handshakes do not time out in them, and other listeners are still served.
    */
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
@@ -107,6 +107,11 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
       congested = null;
       pause(context.channel());
       deferred.add(() -> resume(context.channel()));
+    }
+    HandshakeThreads handshakes = entrance.handshakes();
+    if (handshakes != null && handshakes.isCongested()) {
+      pause(context.channel());
+      handshakes.afterWaitingSteps(() -> resume(context.channel()), context.executor());
     }
   }
 

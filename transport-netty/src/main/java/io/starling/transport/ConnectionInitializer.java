@@ -29,7 +29,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -69,7 +68,7 @@ final class ConnectionInitializer implements ListenerContext {
       @Nullable RecvByteBufAllocator receive,
       WriteBufferWaterMark waterMark,
       Duration handshakeTimeout,
-      Executor handshakes,
+      HandshakeThreads handshakes,
       ConnectionGate gate,
       AddressLimit httpTransports) {}
 
@@ -94,6 +93,11 @@ final class ConnectionInitializer implements ListenerContext {
 
   @Nullable TlsContext tls() {
     return tls;
+  }
+
+  /** Returns the threads of this listener's handshakes, or null if it has no TLS. */
+  @Nullable HandshakeThreads handshakes() {
+    return tls == null ? null : surroundings.handshakes;
   }
 
   /** Says whether the listener takes no new clients. */

@@ -45,8 +45,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,8 +80,7 @@ public final class NettyTransport implements AutoCloseable {
   private final EventLoopGroup workers;
   private final EventLoopGroup acceptors;
 
-  /** Its threads start with the first TLS handshakes. Each connection queues one task at a time. */
-  private final ExecutorService handshakes;
+  final HandshakeThreads handshakes;
 
   private final List<NettyLoop> loops = new ArrayList<>();
   private final List<RouterLoop> cores = new ArrayList<>();
@@ -130,9 +127,7 @@ public final class NettyTransport implements AutoCloseable {
             ? workers
             : new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("starling-accept"), backend.handlers());
-    this.handshakes =
-        Executors.newFixedThreadPool(
-            router.loops(), new DefaultThreadFactory("starling-tls", true));
+    this.handshakes = new HandshakeThreads(router.loops());
     this.receiving = new ReceiveBudget(settings.receiving());
     this.sending = new SendBudget(settings.sending());
     LinkSettings links =
@@ -565,6 +560,6 @@ public final class NettyTransport implements AutoCloseable {
     loops.forEach(NettyLoop::stop);
     workers.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly();
     acceptors.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly();
-    handshakes.shutdown();
+    handshakes.close();
   }
 }

@@ -85,7 +85,7 @@ public final class MemoryNode implements AutoCloseable {
                 new SharedReceive(),
                 new WriteBufferWaterMark(WATER_HIGH / 2, WATER_HIGH),
                 SilenceLimits.DEFAULT.handshakeTimeout(),
-                Runnable::run,
+                new HandshakeThreads(1),
                 gate,
                 new AddressLimit(1, false)));
     server =
