@@ -1,8 +1,6 @@
 package io.starling.transport.link;
 
 import io.starling.wamp.uri.Uri;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +51,7 @@ final class LoopBudget {
   private final NettyLoop loop;
   private final Stopwatch turn;
   private final Runnable serveWaiting = this::serveWaiting;
-  private final Deque<ReadingLink> waiting = new ArrayDeque<>();
+  private final WaitingLinks waiting = new WaitingLinks();
   private final Map<Uri, Integer> overrunsByRealm = new HashMap<>();
   private @Nullable ReadingLink current;
   private long turnLength;
@@ -138,7 +136,7 @@ final class LoopBudget {
     return octets >= OCTETS_MAX;
   }
 
-  /** Schedules {@link ReadingLink#goOn} after the links that already wait. */
+  /** Schedules {@link ReadingLink#goOn} after the waiting links of its realm. */
   void await(ReadingLink link) {
     waiting.addLast(link);
     schedule();
@@ -155,7 +153,7 @@ final class LoopBudget {
 
   /** Gives a waiting link its turn at once. */
   void serveNow(ReadingLink link) {
-    waiting.removeLastOccurrence(link);
+    waiting.remove(link);
     link.goOn();
   }
 

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
@@ -115,6 +116,30 @@ class TurnsTest {
     crowd.forEach(client -> assertThat(received(client, "\\[17,(\\d+),")).containsExactly(1));
     read(stranger, publications(2));
     assertThat(read(later, publications(1))).as("in a later round").isOne();
+  }
+
+  @Test
+  void realmsTakeTurnsHoweverManyOfTheirClientsWait() {
+    List<EmbeddedChannel> crowd = Stream.generate(this::join).limit(40).toList();
+    EmbeddedChannel stranger = join("realm2");
+    node.perMessage = Duration.ofNanos(2 * LoopBudget.READ_NANOS);
+    crowd.forEach(client -> read(client, publications(2)));
+    assertThat(read(stranger, publications(2))).isOne();
+    long before = handled();
+    List<Long> handledAtReplies = new ArrayList<>();
+    stranger
+        .pipeline()
+        .addFirst(
+            new ChannelOutboundHandlerAdapter() {
+              @Override
+              public void flush(ChannelHandlerContext context) {
+                handledAtReplies.add(handled() - before);
+                context.flush();
+              }
+            });
+
+    assertThat(received(stranger, "\\[17,(\\d+),")).containsExactly(1, 2);
+    assertThat(handledAtReplies.getLast()).isEqualTo(2);
   }
 
   @Test
@@ -228,14 +253,18 @@ class TurnsTest {
 
   /** Returns the number of messages that were handled at once. The round does not end. */
   private int read(EmbeddedChannel channel, byte[] bytes, int partSize) {
-    long before = node.loop.counters().get(TransportCounter.FRAMES_IN);
+    long before = handled();
     ChannelPipeline pipeline = channel.pipeline();
     for (int at = 0; at < bytes.length; at += partSize) {
       int size = Math.min(partSize, bytes.length - at);
       pipeline.fireChannelRead(node.loop.newBuffer(size).writeBytes(bytes, at, size));
     }
     pipeline.fireChannelReadComplete();
-    return (int) (node.loop.counters().get(TransportCounter.FRAMES_IN) - before);
+    return (int) (handled() - before);
+  }
+
+  private long handled() {
+    return node.loop.counters().get(TransportCounter.FRAMES_IN);
   }
 
   private List<Integer> events(EmbeddedChannel subscriber) {
