@@ -99,9 +99,9 @@ class CredentialsTest {
     assertThat(
             Credentials.read(file("all.pem", pem(pkcs8(own.key())).strip() + joined), key, null)
                 .key())
-        .isEqualTo(own.key());
+        .matches(read -> isSame(read, own.key()));
     Path all = file("all.pem", joined + pem(pkcs8(own.key())));
-    assertThat(Credentials.read(all, all, null).key()).isEqualTo(own.key());
+    assertThat(Credentials.read(all, all, null).key()).matches(read -> isSame(read, own.key()));
   }
 
   @Test
@@ -123,6 +123,7 @@ class CredentialsTest {
     }
   }
 
+  /** Some providers encode an EC key with its public point, so its encodings can differ. */
   private static boolean isSame(PrivateKey one, PrivateKey other) {
     return one instanceof ECPrivateKey read && other instanceof ECPrivateKey made
         ? read.getS().equals(made.getS())
@@ -152,7 +153,8 @@ class CredentialsTest {
                         .build("open sesame".toCharArray()))));
 
     for (Path file : List.of(sealed, old)) {
-      assertThat(PemFile.read(file).key("open sesame")).isIn(own.key(), rsa.getPrivate());
+      PrivateKey written = file.equals(sealed) ? own.key() : rsa.getPrivate();
+      assertThat(PemFile.read(file).key("open sesame")).matches(read -> isSame(read, written));
       refusal(certificate, file, null).hasMessageContainingAll("is encrypted", "key-password");
       refusal(certificate, file, "sesame").hasMessageContaining("the password is wrong");
     }
