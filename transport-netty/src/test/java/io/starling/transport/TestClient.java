@@ -72,15 +72,18 @@ final class TestClient implements AutoCloseable {
   static TestClient plain(SocketAddress address, boolean webSocket, SerializerFormat format)
       throws IOException {
     if (address instanceof UnixDomainSocketAddress) {
-      SocketChannel channel = SocketChannel.open(address);
-      return new TestClient(
-          channel,
-          Channels.newInputStream(channel),
-          Channels.newOutputStream(channel),
-          webSocket,
-          format);
+      return over(SocketChannel.open(address), webSocket, format);
     }
     return over(new Socket(), address, webSocket, format);
+  }
+
+  static TestClient over(SocketChannel channel, boolean webSocket, SerializerFormat format) {
+    return new TestClient(
+        channel,
+        Channels.newInputStream(channel),
+        Channels.newOutputStream(channel),
+        webSocket,
+        format);
   }
 
   static TestClient over(

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelOutputShutdownException;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http2.Http2StreamChannel;
@@ -20,6 +21,7 @@ import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +69,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   private State state = State.HANDSHAKE;
   private boolean aborted;
   private boolean outputShut;
+  private boolean hasWriteFailed;
 
   /**
    * Closing has begun, and nothing is left to tell the client. A node that stops has very many such
@@ -366,7 +369,9 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
 
   @Override
   public final void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (cause instanceof IOException || cause instanceof DecoderException) {
+    if (cause instanceof ChannelOutputShutdownException && isOpen()) {
+      writeFailed(Objects.requireNonNullElse(cause.getCause(), cause));
+    } else if (cause instanceof IOException || cause instanceof DecoderException) {
       log.atDebug().addKeyValue("error", FailureText.of(cause)).log("connection lost");
       if (deferEnd()) {
         channel.close();
@@ -375,6 +380,15 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
       }
     } else {
       failed(cause);
+    }
+  }
+
+  /** Netty calls this for each queued buffer. See {@link Disconnects#closeAfterInput}. */
+  private void writeFailed(Throwable cause) {
+    if (!hasWriteFailed) {
+      hasWriteFailed = true;
+      log.atDebug().addKeyValue("error", FailureText.of(cause)).log("connection lost");
+      loop.counters().add(TransportCounter.of(cause));
     }
   }
 

@@ -1,8 +1,11 @@
 package io.starling.transport.link;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
+import java.util.concurrent.Future;
 
 /**
  * Closes the connections that clients have left. Closing a socket and ending its session take
@@ -13,9 +16,27 @@ final class Disconnects {
 
   private Disconnects() {}
 
-  /** Makes Netty report the end of a channel's input. The handler must then call {@link #close}. */
+  /**
+   * Makes Netty report the end of a channel's input or output, instead of closing the channel. The
+   * handler must then call {@link #close} or {@link #closeAfterInput}.
+   */
   static void pace(Channel channel) {
-    channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    if (channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true)) {
+      channel.config().setAutoClose(false);
+    }
+  }
+
+  /**
+   * Called when a write has failed, usually because the client has closed without reading its
+   * replies. Its last messages may still be in the socket, so reading continues until the input
+   * ends. The time limit is for a channel that is paused, or whose input never ends.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // Nothing depends on the outcome of the close.
+  static void closeAfterInput(ChannelLink link) {
+    Channel channel = link.channel;
+    long nanos = link.loop.settings().closeTimeout().toNanos();
+    Future<?> limit = channel.eventLoop().schedule(() -> channel.close(), nanos, NANOSECONDS);
+    channel.closeFuture().addListener(_ -> limit.cancel(false));
   }
 
   /**

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.starling.router.port.Link;
 import io.starling.router.session.Connection;
@@ -221,6 +222,8 @@ abstract class ReadingLink extends ChannelLink {
     ReferenceCountUtil.release(event);
     if (event instanceof ChannelInputShutdownEvent) {
       Disconnects.close(this);
+    } else if (event instanceof ChannelOutputShutdownEvent && isOpen()) {
+      Disconnects.closeAfterInput(this);
     }
   }
 
