@@ -389,7 +389,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot store persistent MQTT sessions: free disk space, or check the disk"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#mqtt-sessions
       - alert: StarlingPolicyCallsUnserved
         expr: starling_alarm{name="policy_calls_unserved"} == 1
         for: 1m
@@ -409,19 +409,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has no memory for some presence members of {{ $labels.subject }}: raise limits.memory-budget"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#disk-and-memory
       - alert: StarlingTasksBlocked
         expr: starling_alarm{name="tasks_blocked"} == 1
         labels: {severity: warning}
         annotations:
           summary: "Tasks in {{ $labels.subject }} are held, or lack a worker, a permission or a policy: see starling status"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#tasks
       - alert: StarlingTasksFailed
         expr: starling_alarm{name="tasks_failed"} == 1
         labels: {severity: warning}
         annotations:
           summary: "Tasks of {{ $labels.subject }} have failed, and no client has read their errors: see starling alarm list"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#tasks
       - alert: StarlingTasksRefused
         expr: >-
           starling_alarm{name="tasks_refused"} == 1
@@ -430,19 +430,19 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot store new tasks of {{ $labels.subject }}: see starling alarm list"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#tasks
       - alert: StarlingValidationOlderNode
         expr: starling_alarm{name="validation_older_node"} == 1
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.subject }} does not validate messages against contracts: upgrade that node"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#cluster
       - alert: StarlingMqttOlderNode
         expr: starling_alarm{name="mqtt_older_node"} == 1
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.subject }} acknowledges events before MQTT queues have them: upgrade that node"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#mqtt-sessions
       - alert: StarlingMqttReplicaMissing
         expr: >-
           starling_alarm{name="mqtt_replica_missing"} == 1
@@ -451,7 +451,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} lacks a replica for persistent MQTT sessions: start the missing nodes, and read the alarm before you forget one"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#mqtt-sessions
       - alert: StarlingMqttCopiesMissing
         expr: >-
           starling_alarm{name="mqtt_copies_missing"} == 1
@@ -460,7 +460,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has yet to copy queued MQTT messages: replace no other disk until it has"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#mqtt-sessions
       - alert: StarlingMqttExpiryDelayed
         expr: >-
           starling_alarm{name="mqtt_expiry_delayed"} == 1
@@ -469,7 +469,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A missing member delays the expiry of MQTT sessions on {{ $labels.instance }}: start it, or forget it"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#mqtt-sessions
       - alert: StarlingConnectorBlocked
         expr: starling_alarm{name="connector_blocked", alias_of=""} == 1
         for: 5m
