@@ -33,6 +33,12 @@ public final class Outputs {
   private static final int CAPACITY = 128;
   private static final int CAPACITY_KEPT_MAX = 8192;
 
+  /**
+   * The queue is replaced this often, so that it stays in the young generation. G1 adds a memory
+   * fence to each store of a reference in an old array.
+   */
+  private static final int DRAINS_PER_QUEUE = 4096;
+
   private final Counters counters;
   private final long outboundHard;
   private final BooleanSupplier threadCheck;
@@ -43,6 +49,7 @@ public final class Outputs {
   private @Nullable Object[] queue = new @Nullable Object[CAPACITY];
 
   private int size;
+  private int drains;
 
   Outputs(Counters counters, long outboundHard, BooleanSupplier threadCheck) {
     this.counters = counters;
@@ -185,7 +192,7 @@ public final class Outputs {
   private void clear() {
     autobahn.forget();
     frames.clear();
-    if (queue.length > CAPACITY_KEPT_MAX) {
+    if (queue.length > CAPACITY_KEPT_MAX || ++drains % DRAINS_PER_QUEUE == 0) {
       queue = new @Nullable Object[CAPACITY];
     } else {
       Arrays.fill(queue, 0, size, null);
