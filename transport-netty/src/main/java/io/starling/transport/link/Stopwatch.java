@@ -37,7 +37,7 @@ final class Stopwatch {
     if (stepsLeft-- == 0) {
       long previous = elapsed;
       elapsed = read();
-      stride = elapsed - previous < SHORT_NANOS ? Math.min(2 * stride, STRIDE_MAX) : 1;
+      stride = elapsed - previous < SHORT_NANOS ? Math.min(4 * stride, STRIDE_MAX) : 1;
       stepsLeft = stride - 1;
     }
     return elapsed;
