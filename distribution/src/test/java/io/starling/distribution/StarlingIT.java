@@ -278,18 +278,32 @@ class StarlingIT {
     assertThat(sourceOfMainClass(tree)).endsWith(".jar");
   }
 
+  @Test
+  void theCacheLogNamesACacheThatIsOutOfDate() throws Exception {
+    Path tree = copyOfTree(StandardCopyOption.COPY_ATTRIBUTES);
+    Files.setLastModifiedTime(tree.resolve("lib/client.aot"), FileTime.from(Instant.EPOCH));
+
+    assertThat(version(tree, "-Xlog:aot").errors()).contains("client.aot", "starling cache");
+    assertThat(version(tree, "").errors()).doesNotContain("client.aot");
+  }
+
   private String sourceOfMainClass(Path tree) throws Exception {
+    PackagedCommand version = version(tree, "-XX:+UseSerialGC -Xlog:class+load");
+    String loaded = Starling.class.getName() + " source:";
+    return version.output().lines().filter(line -> line.contains(loaded)).findFirst().orElseThrow();
+  }
+
+  private PackagedCommand version(Path tree, String javaOptions) throws Exception {
     PackagedCommand version =
         PackagedCommand.start(
             Path.of("/usr/bin/env"),
             directory,
-            "STARLING_JAVA_OPTS=-XX:+UseSerialGC -Xlog:class+load",
+            "STARLING_JAVA_OPTS=" + javaOptions,
             tree.resolve("bin/starling").toString(),
             "version");
     started.add(version);
     assertThat(version.exitCode()).as(version.errors()).isZero();
-    String loaded = Starling.class.getName() + " source:";
-    return version.output().lines().filter(line -> line.contains(loaded)).findFirst().orElseThrow();
+    return version;
   }
 
   @Test
