@@ -51,6 +51,9 @@ public final class VanishedPeers {
 
   /** Returns whether the peer of a connection has gone. */
   public boolean include(Channel connection) {
+    if (!tcp(connection).isOpen()) { // Its link can still be handling input.
+      return false;
+    }
     return switch (tcp(connection)) {
       case EpollSocketChannel epoll -> {
         EpollTcpInfo info = epoll.tcpInfo();
@@ -69,6 +72,9 @@ public final class VanishedPeers {
    * cannot be told apart.
    */
   public boolean hasTaken(Channel connection, Duration lately) {
+    if (!connection.isOpen()) {
+      return false;
+    }
     return switch (connection) {
       case EpollSocketChannel epoll -> epoll.tcpInfo().lastDataSent() < lately.toMillis();
       case IoUringSocketChannel ring -> ring.tcpInfo().lastDataSent() < lately.toMillis();

@@ -2,8 +2,11 @@ package io.starling.transport.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.epoll.EpollSocketChannel;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class VanishedPeersTest {
   private final VanishedPeers vanished = new VanishedPeers(Duration.ofSeconds(30), 2);
@@ -12,6 +15,16 @@ class VanishedPeersTest {
   void whoAcknowledgesNothingHasGone() {
     assertThat(vanished.include(1, 20_000, 90_000)).isTrue();
     assertThat(vanished.include(1, 20_000, 89_999)).as("may come back").isFalse();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aClosedSocketIsNotAsked() {
+    EpollSocketChannel socket = new EpollSocketChannel();
+    socket.unsafe().closeForcibly();
+
+    assertThat(vanished.include(socket)).isFalse();
+    assertThat(vanished.hasTaken(socket, Duration.ofMinutes(1))).isFalse();
   }
 
   @Test
