@@ -1,15 +1,23 @@
 package io.starling.transport.tls;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the expensive steps of one connection's first handshake to other threads. It precedes the
  * TLS handler in the pipeline, which submits one step at a time.
+ *
+ * <p>A TLS 1.3 client can send its certificate and its messages, and close, without waiting for a
+ * reply. From the second step on, the end of the input therefore waits until the steps are done.
  *
  * <p>Threads: the connection's event loop.
  */
@@ -23,7 +31,11 @@ final class HandshakeTasks extends ChannelInboundHandlerAdapter implements Execu
 
   private final Executor threads;
   private final AtomicReference<@Nullable Runnable> waiting = new AtomicReference<>();
+  private @Nullable ChannelHandlerContext context;
   private long inputBytes;
+  private boolean hasBegun;
+  private int unfinishedSteps;
+  private boolean hasInputEnded;
   private boolean isRemoved;
 
   HandshakeTasks(Executor threads) {
@@ -31,7 +43,54 @@ final class HandshakeTasks extends ChannelInboundHandlerAdapter implements Execu
   }
 
   @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    this.context = context;
+  }
+
+  @Override
   public void execute(Runnable step) {
+    boolean mayPrecedeMessages = hasBegun && !isRemoved;
+    hasBegun = true;
+    submit(mayPrecedeMessages ? delayingTheEnd(step) : step);
+  }
+
+  private Runnable delayingTheEnd(Runnable step) {
+    Channel channel = Objects.requireNonNull(context).channel();
+    channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    unfinishedSteps++;
+    return () -> {
+      step.run(); // It queues the task that decodes the input, and submits any further step.
+      try {
+        channel.eventLoop().execute(() -> stepFinished(channel));
+      } catch (RejectedExecutionException _) {
+        // The loop has stopped, and has closed the channel.
+      }
+    };
+  }
+
+  private void stepFinished(Channel channel) {
+    unfinishedSteps--;
+    endIfDone(channel);
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      hasInputEnded = true;
+      endIfDone(context.channel());
+    } else {
+      context.fireUserEventTriggered(event);
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Nothing depends on the outcome of the close.
+  private void endIfDone(Channel channel) {
+    if (hasInputEnded && unfinishedSteps == 0) {
+      channel.eventLoop().execute(channel::close); // After the responses have been flushed.
+    }
+  }
+
+  private void submit(Runnable step) {
     if (isRemoved || inputBytes > INPUT_BYTES_MAX) {
       step.run();
     } else {
@@ -59,6 +118,9 @@ final class HandshakeTasks extends ChannelInboundHandlerAdapter implements Execu
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
     isRemoved = true;
+    if (context.channel().isOpen()) {
+      context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, hasInputEnded);
+    }
   }
 
   private void runWaiting() {
