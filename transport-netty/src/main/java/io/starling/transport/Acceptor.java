@@ -66,7 +66,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     Channel child = (Channel) message;
-    if (!gate.enter()) {
+    if (!gate.enter(entrance.purpose())) {
       counters.add(TransportCounter.CONNECTIONS_REFUSED_TOTAL);
       child.unsafe().closeForcibly();
       return;

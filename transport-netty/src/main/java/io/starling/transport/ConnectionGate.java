@@ -15,10 +15,28 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ConnectionGate {
 
+  /** Listeners for administration can exceed the limits by so many connections. */
+  static final int RESERVED = 8;
+
+  /** So many connections of an address can wait to be told that they are refused. */
+  private static final int WAITING_REFUSALS_MAX = 8;
+
+  /** What the limit of its address means for a connection. */
+  enum Admission {
+    ADMIT,
+    /** Answer the client's first request with an error. */
+    REFUSE,
+    /** Close without an answer. */
+    CLOSE
+  }
+
+  /** Measured once, because the connections themselves are open files later. */
+  private final int totalOfProcess = OpenFiles.connections() - RESERVED;
+
   private final AtomicInteger total = new AtomicInteger();
-  private final int totalMax;
-  private final long nanosForEach;
   private final AddressLimit perAddress;
+  private volatile int totalMax;
+  private volatile long nanosForEach;
 
   private final CompletableFuture<Void> empty = new CompletableFuture<>();
   private volatile boolean closing;
@@ -26,15 +44,21 @@ final class ConnectionGate {
   private boolean begun;
 
   ConnectionGate(ConnectionLimits limits, boolean loopbackFree) {
-    this.totalMax = limits.total() == 0 ? OpenFiles.connections() : limits.total();
-    this.nanosForEach =
-        limits.acceptRate() == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / limits.acceptRate();
     this.perAddress = new AddressLimit(limits.perAddress(), loopbackFree);
+    setLimits(limits);
+  }
+
+  /** Changes the limits for later connections. */
+  void setLimits(ConnectionLimits limits) {
+    totalMax = limits.total() == 0 ? totalOfProcess : limits.total();
+    nanosForEach = limits.acceptRate() == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / limits.acceptRate();
+    perAddress.setMax(limits.perAddress());
   }
 
   /** Counts one more connection; false when there are too many, and then it is not counted. */
-  boolean enter() {
-    if (total.incrementAndGet() > totalMax) {
+  boolean enter(ListenerPurpose purpose) {
+    int reserve = purpose == ListenerPurpose.ADMINISTRATION ? RESERVED : 0;
+    if (total.incrementAndGet() - reserve > totalMax) {
       leave();
       return false;
     }
@@ -62,13 +86,16 @@ final class ConnectionGate {
     return empty;
   }
 
-  /**
-   * Counts a connection from an address, whose end {@link #leave(InetAddress)} has to follow.
-   *
-   * @return whether it is within the limit
-   */
-  boolean enter(InetAddress address) {
-    return perAddress.enter(address);
+  /** Counts a connection from an address, whose end {@link #leave(InetAddress)} has to follow. */
+  Admission enter(InetAddress address, ListenerPurpose purpose) {
+    int excess = perAddress.enterAndGetExcess(address);
+    if (purpose == ListenerPurpose.ADMINISTRATION) {
+      return excess <= WAITING_REFUSALS_MAX + RESERVED ? Admission.ADMIT : Admission.CLOSE;
+    }
+    if (excess == 0) {
+      return Admission.ADMIT;
+    }
+    return excess <= WAITING_REFUSALS_MAX ? Admission.REFUSE : Admission.CLOSE;
   }
 
   /** Counts a connection from an address as gone. */

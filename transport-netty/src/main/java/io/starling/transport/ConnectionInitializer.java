@@ -11,7 +11,9 @@ import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
+import io.netty.util.concurrent.Future;
 import io.starling.router.port.ChannelBindings;
+import io.starling.transport.ConnectionGate.Admission;
 import io.starling.transport.http.Http2Connection;
 import io.starling.transport.http.HttpPipeline;
 import io.starling.transport.http.HttpService;
@@ -51,6 +53,9 @@ final class ConnectionInitializer implements ListenerContext {
   /** How long nothing is said of requests that contradict themselves, after it was. */
   private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  /** How long a client beyond the limit of its address has to ask, and to read the refusal. */
+  private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(2);
+
   private static final AttributeKey<Boolean> TOO_MANY =
       AttributeKey.valueOf(ConnectionInitializer.class, "tooMany");
 
@@ -74,14 +79,20 @@ final class ConnectionInitializer implements ListenerContext {
 
   private final AtomicBoolean hasSeenUntrustedProxy = new AtomicBoolean();
   private final Listener listener;
+  private final ListenerPurpose purpose;
   private final @Nullable TlsContext tls;
   private final Surroundings surroundings;
   private final HttpService http;
   private final AtomicLong lastContradiction = new AtomicLong(System.nanoTime() - QUIET_NANOS - 1);
   private volatile boolean isSuspended;
 
-  ConnectionInitializer(Listener listener, @Nullable TlsContext tls, Surroundings surroundings) {
+  ConnectionInitializer(
+      Listener listener,
+      ListenerPurpose purpose,
+      @Nullable TlsContext tls,
+      Surroundings surroundings) {
     this.listener = listener;
+    this.purpose = purpose;
     this.tls = tls;
     this.surroundings = surroundings;
     this.http = new HttpService(listener.http(), listener.routes(), surroundings.httpTransports);
@@ -89,6 +100,10 @@ final class ConnectionInitializer implements ListenerContext {
 
   Listener listener() {
     return listener;
+  }
+
+  ListenerPurpose purpose() {
+    return purpose;
   }
 
   @Nullable TlsContext tls() {
@@ -160,7 +175,7 @@ final class ConnectionInitializer implements ListenerContext {
     if (peer != null && isProxy(peer) && listener.kind() == Listener.Kind.HTTP) {
       channel.attr(FORWARDED).set(connectionRelease);
     } else if (peer != null) {
-      count(peer, channel, connectionRelease);
+      limitByAddress(peer, channel, connectionRelease);
     }
     speak(channel, loop);
   }
@@ -173,13 +188,35 @@ final class ConnectionInitializer implements ListenerContext {
         client -> {
           if (client != null) {
             channel.attr(CLIENT).set(client);
-            count(client, channel, connectionRelease);
+            limitByAddress(client, channel, connectionRelease);
           }
           speak(channel, loop);
         });
   }
 
+  /** A connection beyond the limit is closed soon, whatever its protocol and its client do. */
+  private void limitByAddress(
+      InetAddress client, Channel channel, ConnectionRelease connectionRelease) {
+    switch (count(client, channel, connectionRelease)) {
+      case ADMIT -> {}
+      case REFUSE -> {
+        Future<?> deadline =
+            channel
+                .eventLoop()
+                .schedule(
+                    () -> channel.unsafe().close(channel.unsafe().voidPromise()),
+                    REFUSAL_TIMEOUT.toNanos(),
+                    TimeUnit.NANOSECONDS);
+        channel.closeFuture().addListener(_ -> deadline.cancel(false));
+      }
+      case CLOSE -> channel.close();
+    }
+  }
+
   private void speak(Channel channel, NettyLoop loop) {
+    if (!channel.isOpen()) {
+      return;
+    }
     TlsContext encryption = tls;
     if (encryption != null) {
       SslHandler handler = encryption.addTo(channel, surroundings.handshakes);
@@ -243,13 +280,15 @@ final class ConnectionInitializer implements ListenerContext {
     }
   }
 
-  private static void count(
+  private Admission count(
       InetAddress address, Channel channel, ConnectionRelease connectionRelease) {
-    if (!connectionRelease.count(address)) {
+    Admission admission = connectionRelease.count(address, purpose);
+    if (admission != Admission.ADMIT) {
       channel.attr(TOO_MANY).set(true);
     } else if (channel.hasAttr(TOO_MANY)) {
       channel.attr(TOO_MANY).set(null);
     }
+    return admission;
   }
 
   private static @Nullable InetAddress peer(Channel channel) {
@@ -368,7 +407,7 @@ final class ConnectionInitializer implements ListenerContext {
 
   @Override
   public boolean enter(Channel stream, ConnectionInfo connectionInfo, NettyLoop loop) {
-    if (!surroundings.gate.enter()) {
+    if (!surroundings.gate.enter(purpose)) {
       loop.counters().add(TransportCounter.CONNECTIONS_REFUSED_TOTAL);
       return false;
     }
@@ -376,7 +415,7 @@ final class ConnectionInitializer implements ListenerContext {
         ConnectionRelease.watch(
             stream, surroundings.gate, loop, TransportCounter.HTTP2_WEBSOCKETS_CLOSED);
     InetAddress address = connectionInfo.inetAddress();
-    return address == null || connectionRelease.count(address);
+    return address == null || connectionRelease.count(address, purpose) == Admission.ADMIT;
   }
 
   private ConnectionInfo arrival(Channel channel, @Nullable InetAddress address) {

@@ -40,17 +40,15 @@ final class ConnectionRelease implements ChannelFutureListener {
 
   /**
    * Counts the connection for an address as well, instead of one that it was counted for before.
-   *
-   * @return whether the address has not too many
    */
-  boolean count(InetAddress client) {
+  ConnectionGate.Admission count(InetAddress client, ListenerPurpose purpose) {
     forget();
     address = client;
-    boolean within = gate.enter(client);
-    if (!within) {
+    ConnectionGate.Admission admission = gate.enter(client, purpose);
+    if (admission != ConnectionGate.Admission.ADMIT) {
       loop.counters().add(TransportCounter.CONNECTIONS_REFUSED_ADDRESS);
     }
-    return within;
+    return admission;
   }
 
   private void forget() {

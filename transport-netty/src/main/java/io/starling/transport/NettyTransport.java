@@ -21,6 +21,7 @@ import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Origin;
+import io.starling.transport.limits.ConnectionLimits;
 import io.starling.transport.link.AddressLimit;
 import io.starling.transport.link.LinkSettings;
 import io.starling.transport.link.NettyLoop;
@@ -158,13 +159,25 @@ public final class NettyTransport implements AutoCloseable {
     return transport;
   }
 
+  /** Changes the limits for new connections and HTTP transports. The open ones stay. */
+  public void limitConnections(ConnectionLimits limits) {
+    gate.setLimits(limits);
+    httpTransports.setMax(limits.httpTransportsPerAddress());
+  }
+
+  /** Opens a listener for clients; see {@link #open(Listener, ListenerPurpose)}. */
+  public List<SocketAddress> open(Listener listener) throws IOException {
+    return open(listener, ListenerPurpose.CLIENTS);
+  }
+
   /**
    * Opens a listener.
    *
    * @return the addresses it listens on, with the ports that were chosen
    * @throws IOException when an address cannot be listened on; none of the listener's is then open
    */
-  public synchronized List<SocketAddress> open(Listener listener) throws IOException {
+  public synchronized List<SocketAddress> open(Listener listener, ListenerPurpose purpose)
+      throws IOException {
     if (open.containsKey(listener.name())) {
       throw new IllegalStateException("listener " + listener.name() + " is already open");
     }
@@ -177,6 +190,7 @@ public final class NettyTransport implements AutoCloseable {
     ConnectionInitializer entrance =
         new ConnectionInitializer(
             listener,
+            purpose,
             context,
             new ConnectionInitializer.Surroundings(
                 allocator,

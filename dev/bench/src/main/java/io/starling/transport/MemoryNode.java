@@ -79,6 +79,7 @@ public final class MemoryNode implements AutoCloseable {
     ConnectionInitializer entrance =
         new ConnectionInitializer(
             listener,
+            ListenerPurpose.CLIENTS,
             null,
             new ConnectionInitializer.Surroundings(
                 PooledByteBufAllocator.DEFAULT,

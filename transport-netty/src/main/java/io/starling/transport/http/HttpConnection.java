@@ -39,6 +39,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   static final String SUSPENDED = "this listener is not accepting new clients";
 
+  static final String TOO_MANY = "too many connections from this address";
   static final String TOO_LONG = "payload_size_exceeded";
   static final String BODY_TOO_LONG = "the body is too long";
 

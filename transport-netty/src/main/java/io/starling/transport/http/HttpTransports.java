@@ -156,15 +156,7 @@ abstract class HttpTransports<L extends HttpLink> {
 
   private void open(Caller caller) {
     ConnectionInfo connectionInfo = caller.exchange.arrival();
-    if (connectionInfo.tooMany()) {
-      refuse(
-          caller,
-          JsonErrors.ofTransports(
-              HttpResponseStatus.SERVICE_UNAVAILABLE,
-              "too_many_connections",
-              "too many connections from this address"));
-      return;
-    }
+
     List<String> offered = protocols(caller);
     if (offered == null) {
       refuse(

@@ -114,6 +114,10 @@ final class RequestDispatcher {
       upgrade(request, path, connectionInfo, protocol);
       return;
     }
+    if (connectionInfo.tooMany()) {
+      refuseAddress(path);
+      return;
+    }
     for (HttpTransports<?> kind : transports) {
       if (kind.serves(path)) {
         kind.handle(exchange, path);
@@ -215,6 +219,17 @@ final class RequestDispatcher {
             HttpVersion.HTTP_1_1, status, Unpooled.copiedBuffer(text, StandardCharsets.UTF_8));
     response.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
     return response;
+  }
+
+  private void refuseAddress(String path) {
+    if (opensSession(path)) {
+      loop.counters().add(TransportCounter.HANDSHAKES_REFUSED_HTTP_TRANSPORT);
+    }
+    refuse(
+        HttpResponseStatus.SERVICE_UNAVAILABLE,
+        "too_many_connections",
+        HttpConnection.TOO_MANY,
+        true);
   }
 
   private void refuseMalformed(Throwable cause) {

@@ -115,8 +115,7 @@ final class WebSocketUpgrade {
       return new Refused(HttpResponseStatus.FORBIDDEN, "this origin is not allowed");
     }
     if (connectionInfo.tooMany()) {
-      return new Refused(
-          HttpResponseStatus.SERVICE_UNAVAILABLE, "too many connections from this address");
+      return new Refused(HttpResponseStatus.SERVICE_UNAVAILABLE, HttpConnection.TOO_MANY);
     }
     List<String> offered = tokens(headers, HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL);
     StreamProtocol other = endpoint.protocol();

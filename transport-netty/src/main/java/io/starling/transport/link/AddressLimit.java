@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentMap;
  */
 public final class AddressLimit {
 
-  private final int max;
   private final boolean loopbackFree;
+  private volatile int max;
 
   /** Bounded by what is counted: an address without any has no entry. */
   private final ConcurrentMap<InetAddress, Integer> counts = new ConcurrentHashMap<>();
@@ -24,8 +24,13 @@ public final class AddressLimit {
    * @param loopbackFree whether addresses of this host are not limited
    */
   public AddressLimit(int max, boolean loopbackFree) {
-    this.max = max == 0 ? Integer.MAX_VALUE : max;
     this.loopbackFree = loopbackFree;
+    setMax(max);
+  }
+
+  /** Changes the limit for later entries. Zero means no limit. */
+  public void setMax(int max) {
+    this.max = max == 0 ? Integer.MAX_VALUE : max;
   }
 
   /**
@@ -34,8 +39,13 @@ public final class AddressLimit {
    * @return whether it is within the limit
    */
   public boolean enter(InetAddress address) {
+    return enterAndGetExcess(address) == 0;
+  }
+
+  /** Like {@link #enter}, but returns by how many the address now exceeds the limit, or zero. */
+  public int enterAndGetExcess(InetAddress address) {
     int count = counts.merge(address, 1, Integer::sum);
-    return count <= max || (loopbackFree && address.isLoopbackAddress());
+    return loopbackFree && address.isLoopbackAddress() ? 0 : Math.max(0, count - max);
   }
 
   /** Counts one of an address less. */

@@ -14,7 +14,6 @@ import io.starling.wamp.framing.RawSocketHandshake.Refusal;
 import io.starling.wamp.framing.RawSocketHandshake.Refused;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.serializer.Serializer;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +33,6 @@ public final class RawSocketLink extends ClientLink {
 
   private static final int HEAD = RawSocketFrame.HEAD_LENGTH;
 
-  /** How long a client that is to be refused may take to ask for it. */
-  private static final Duration REFUSED_TIMEOUT = Duration.ofSeconds(1);
-
   /** Longer pongs get a buffer of their own. */
   private static final int PONG_OWN = 4096;
 
@@ -55,10 +51,7 @@ public final class RawSocketLink extends ClientLink {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    schedule(
-        listenerContext.isTooMany(channel)
-            ? REFUSED_TIMEOUT
-            : loop.settings().silence().handshakeTimeout());
+    schedule(loop.settings().silence().handshakeTimeout());
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.starling.node.config.ListenerSettings;
 import io.starling.node.host.Banner;
 import io.starling.node.host.NodeException;
 import io.starling.transport.Listener;
+import io.starling.transport.ListenerPurpose;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpSettings;
@@ -165,8 +166,12 @@ public final class OpenListeners {
   }
 
   private void open(Listener listener) {
+    ListenerPurpose purpose =
+        isForClients(type(listener.name()))
+            ? ListenerPurpose.CLIENTS
+            : ListenerPurpose.ADMINISTRATION;
     try {
-      opened(listener.name(), transport.open(listener));
+      opened(listener.name(), transport.open(listener, purpose));
     } catch (IOException e) {
       String message = "listener " + listener.name() + ": " + e.getMessage();
       throw message.contains("in use")
