@@ -5,6 +5,7 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.User;
 import io.starling.security.oauth.AccessTokens;
+import io.starling.security.oauth.OwnToken;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.token.CredentialResets;
 import io.starling.security.token.RealmKeys;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class TokenIssuer {
 
   /** The group of clients, which ask for tokens. */
-  public static final String CLIENTS = "api_clients";
+  public static final String CLIENTS = AccessTokens.CLIENTS;
 
   /** The group of users, whom clients ask tokens for. */
   public static final String OWNERS = "resource_owners";
@@ -75,8 +76,7 @@ public final class TokenIssuer {
   /** Returns whether a user may log in and is in a group. */
   public boolean isIn(Uri realm, String username, String group) {
     Realm found = directory.realm(realm);
-    User user = user(realm, username);
-    return found != null && user != null && found.isEnabled(user) && user.groups().contains(group);
+    return found != null && AccessTokens.isIn(found, username, group);
   }
 
   private @Nullable User user(Uri realm, String username) {
@@ -122,7 +122,12 @@ public final class TokenIssuer {
     claims.put("iat", now.getEpochSecond());
     claims.put("exp", now.plus(settings.accessToken()).getEpochSecond());
     claims.put(
-        "jti", family.id() + "." + UUID.randomUUID() + resets.mark(realm, family.username()));
+        "jti",
+        family.id()
+            + "."
+            + UUID.randomUUID()
+            + OwnToken.clientMark(family.client())
+            + resets.mark(realm, family.username()));
     claims.put("client_id", family.client());
     claims.put("scope", scope);
     Map<String, Object> answer = new LinkedHashMap<>();

@@ -1,6 +1,7 @@
 package io.starling.gateway.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
@@ -258,5 +259,24 @@ class ApiTokensTest {
 
     assertThat(market(granted(login + "new+secret").get("access_token"))).startsWith("200 ");
     assertThat(market(displaced)).startsWith("401 ");
+  }
+
+  @Test
+  void disablingAClientEndsTheAccessTokenOfADisplacedLogin() {
+    node.close();
+    node = GatewayNode.start(REALMS + "gateway: {oauth2: {logins-per-user: 1}}");
+    serve();
+    keeper.call("starling.api.load", SPECIFICATION).join();
+    String login = "grant_type=password&username=ann&password=open+sesame";
+    String displaced = String.valueOf(granted(login).get("access_token"));
+    Map<?, ?> ofOther =
+        (Map<?, ?>) Json.read(ask("other", "other secret", "/oauth/token", login).body().strip());
+    assertThat(market(displaced)).startsWith("200 ");
+
+    keeper.call("starling.user.disable", "app").join();
+
+    assertThat(node.login("com.market", bearer(displaced))).isNotEqualTo("welcome");
+    await().untilAsserted(() -> assertThat(market(displaced)).startsWith("401 "));
+    assertThat(market(ofOther.get("access_token"))).startsWith("200 ");
   }
 }

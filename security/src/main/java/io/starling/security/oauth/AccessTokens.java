@@ -2,6 +2,7 @@ package io.starling.security.oauth;
 
 import io.starling.security.directory.Realm;
 import io.starling.security.model.OAuthIssuer;
+import io.starling.security.model.User;
 import io.starling.security.token.CredentialResets;
 import io.starling.security.token.RealmKeys;
 import io.starling.security.token.Token;
@@ -27,6 +28,9 @@ public final class AccessTokens {
 
   /** What a realm's own tokens have as type (RFC 9068). */
   public static final String TYPE = "at+jwt";
+
+  /** The group of clients, which ask for tokens. */
+  public static final String CLIENTS = "api_clients";
 
   private final TokenVerifier verifier;
   private final RealmKeys keys;
@@ -122,6 +126,10 @@ public final class AccessTokens {
       throw TokenException.outdated("it was revoked");
     }
     if (issuer == null) {
+      String client = token.text("client_id");
+      if (client != null && !isIn(source.realm, client, CLIENTS)) {
+        throw TokenException.outdated("its client may no longer use tokens");
+      }
       OwnToken own = new OwnToken(token.keyId(), id);
       return new Bearer(
           name(token, "sub"), Set.of(), own.credential(), token.expires(), own, false);
@@ -135,6 +143,12 @@ public final class AccessTokens {
         verifier.sessionEnd(token),
         null,
         ClaimRules.hasGroupOverage(issuer, token));
+  }
+
+  /** Returns whether a user may log in and is in a group. */
+  public static boolean isIn(Realm realm, String username, String group) {
+    User user = realm.user(username);
+    return user != null && realm.isEnabled(user) && user.groups().contains(group);
   }
 
   private static String name(Token token, String claim) throws TokenException {

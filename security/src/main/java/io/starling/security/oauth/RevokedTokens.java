@@ -84,6 +84,12 @@ public final class RevokedTokens {
     keys.onRevoked((realm, keyId) -> tell(realm, token -> token.keyId().equals(keyId)));
   }
 
+  /** Ends the sessions of a client's tokens on this node, even if their logins are not stored. */
+  public void clientEnded(Uri realm, String client) {
+    String mark = OwnToken.clientMark(client);
+    tell(realm, token -> token.id().contains(mark));
+  }
+
   /** Tells what ends from now on. */
   public void onEnded(Listener listener) {
     listeners.add(listener);
