@@ -97,6 +97,9 @@ public @interface Key {
   /** How the values below this key, and below other keys of the same name, are redacted. */
   Exposure exposure() default Exposure.ORDINARY;
 
+  /** When a running node uses a new value. Documents ignore it. */
+  Applies applies() default Applies.AT_RESTART;
+
   /** How much of a document's value is shown. */
   enum Exposure {
     /** Clients can read it anyway. Only passwords and keys in URLs are hidden. */

@@ -65,6 +65,21 @@ public final class Bound<T extends Record> {
    * default. Secrets are hidden, and optional keys that are not set are left out.
    */
   public String render() {
-    return Renderer.render(value, tree);
+    return Renderer.render(value, _ -> tree);
+  }
+
+  /**
+   * Like {@link #render()}, for the values that are in effect after this record was reloaded.
+   *
+   * @param started has the origins of the keys that wait for a restart
+   */
+  public String render(T running, Bound<T> started) {
+    List<String> waiting = Differences.between(running, value);
+    return Renderer.render(
+        running,
+        path ->
+            waiting.stream().anyMatch(key -> Differences.isWithin(path.toString(), key))
+                ? started.tree
+                : tree);
   }
 }

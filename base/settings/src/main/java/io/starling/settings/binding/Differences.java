@@ -22,6 +22,11 @@ public final class Differences {
     return List.copyOf(differences.keys);
   }
 
+  /** Returns whether a key is a section's own key, or a key below it. */
+  public static boolean isWithin(String key, String section) {
+    return key.equals(section) || key.startsWith(section + ".") || key.startsWith(section + "[");
+  }
+
   private void sections(Record one, Record other, KeyPath path) {
     List<KeySpec> specs = Schema.of(one.getClass()).keys();
     for (int i = 0; i < specs.size(); i++) {

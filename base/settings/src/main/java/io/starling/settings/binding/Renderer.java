@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -23,15 +24,17 @@ final class Renderer {
   private static final Pattern OTHER_TYPE =
       Pattern.compile("(?i)null|true|false|[.]?(?:inf|nan)|[0-9.]+(?:e[+-]?[0-9]+)?|0[xo].*");
 
-  private final Value.Mapping tree;
+  /** Returns the tree in which a key was written. */
+  private final Function<KeyPath, Value.Mapping> trees;
+
   private final StringBuilder out = new StringBuilder();
 
-  private Renderer(Value.Mapping tree) {
-    this.tree = tree;
+  private Renderer(Function<KeyPath, Value.Mapping> trees) {
+    this.trees = trees;
   }
 
-  static String render(Record top, Value.Mapping tree) {
-    Renderer renderer = new Renderer(tree);
+  static String render(Record top, Function<KeyPath, Value.Mapping> trees) {
+    Renderer renderer = new Renderer(trees);
     renderer.section(top, KeyPath.ROOT, "", "");
     return renderer.out.toString();
   }
@@ -110,12 +113,12 @@ final class Renderer {
   }
 
   private String comment(KeyPath path) {
-    Value written = tree.find(path);
+    Value written = trees.apply(path).find(path);
     return written == null || isDefault(path) ? "" : " # " + written.origin().describe();
   }
 
   private boolean isDefault(KeyPath path) {
-    Value written = tree.find(path);
+    Value written = trees.apply(path).find(path);
     return written == null || written.origin() instanceof Origin.Default;
   }
 
