@@ -106,6 +106,10 @@ final class ConnectionInitializer implements ListenerContext {
     return purpose;
   }
 
+  HttpService http() {
+    return http;
+  }
+
   @Nullable TlsContext tls() {
     return tls;
   }

@@ -21,6 +21,7 @@ import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Origin;
+import io.starling.transport.http.HttpSettings;
 import io.starling.transport.limits.ConnectionLimits;
 import io.starling.transport.link.AddressLimit;
 import io.starling.transport.link.LinkSettings;
@@ -28,6 +29,7 @@ import io.starling.transport.link.NettyLoop;
 import io.starling.transport.link.ReceiveBudget;
 import io.starling.transport.link.SendBudget;
 import io.starling.transport.metrics.TransportCounters;
+import io.starling.transport.tls.ServedTls;
 import io.starling.transport.tls.TlsContext;
 import io.starling.transport.tls.TlsSettings;
 import java.io.IOException;
@@ -310,6 +312,21 @@ public final class NettyTransport implements AutoCloseable {
     Map<String, X509Certificate> shown = new HashMap<>();
     certificates.forEach((name, context) -> shown.put(name, context.certificate()));
     return shown;
+  }
+
+  /** Returns the certificates that listeners use now, by their names. */
+  public Map<String, ServedTls> servedTls() {
+    Map<String, ServedTls> served = new HashMap<>();
+    certificates.forEach((name, context) -> served.put(name, context.served()));
+    return served;
+  }
+
+  /** Changes which web pages can connect to a listener, if that is open or suspended. */
+  public void allowOrigins(
+      String listener, List<String> origins, HttpSettings.Strangers strangers) {
+    entrances.stream()
+        .filter(entrance -> entrance.listener().name().equals(listener))
+        .forEach(entrance -> entrance.http().allowOrigins(origins, strangers));
   }
 
   /** Returns why listeners use an earlier revocation list instead of their file, by their names. */

@@ -3,6 +3,7 @@ package io.starling.transport;
 import static io.starling.transport.TestIdentity.pem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.handler.ssl.OpenSsl;
@@ -21,7 +22,10 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -143,6 +147,54 @@ class RevocationTest {
     node.transport.reloadCertificates();
 
     assertThat(isLetIn(client)).isFalse();
+  }
+
+  /** One test for all engines and versions, because it waits for a real certificate to expire. */
+  @Test
+  void expiredCertificateCannotResumeItsSession() throws Exception {
+    List<InetSocketAddress> listeners = new ArrayList<>();
+    for (Engine engine : OpenSsl.isAvailable() ? Engine.values() : new Engine[] {Engine.JDK}) {
+      for (Version version : Version.values()) {
+        TlsSettings tls =
+            settings().withRevocationList(null).withEngine(engine).withVersions(Set.of(version));
+        listeners.add(
+            (InetSocketAddress)
+                node.open(Listener.rawTcp(engine + "-" + version, address).withTls(tls)));
+      }
+    }
+    Instant end = Instant.now().plusSeconds(10);
+    SSLContext expiring = client(root.issueUntil("expiring", end));
+    SSLContext lasting = client(honest);
+    assertThat(admitting(listeners, expiring)).isEqualTo(listeners);
+    assertThat(admitting(listeners, lasting)).isEqualTo(listeners);
+
+    await().until(() -> Instant.now().isAfter(end));
+
+    assertThat(admitting(listeners, lasting)).isEqualTo(listeners);
+    assertThat(admitting(listeners, expiring)).isEmpty();
+    assertThat(admitting(listeners, lasting)).isEqualTo(listeners);
+  }
+
+  private List<InetSocketAddress> admitting(List<InetSocketAddress> listeners, SSLContext client) {
+    List<InetSocketAddress> admitting = new ArrayList<>();
+    for (InetSocketAddress listener : listeners) {
+      address = listener;
+      if (isLetIn(client)) {
+        admitting.add(listener);
+      }
+    }
+    return admitting;
+  }
+
+  @Test
+  void halfWrittenAuthoritiesLockNoClientOut() throws Exception {
+    open(settings().withRevocationList(null));
+    String both = pem(TestIdentity.root("next").certificate(), root.certificate());
+    write("trust.pem", both.substring(0, both.length() - 100));
+
+    assertThatThrownBy(node.transport::reloadCertificates).hasMessageContaining("incomplete");
+
+    assertThat(isLetIn(client(honest))).isTrue();
   }
 
   @Test

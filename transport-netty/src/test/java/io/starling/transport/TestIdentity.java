@@ -32,19 +32,23 @@ record TestIdentity(X509Certificate certificate, KeyPair keys) {
   private static final AtomicLong SERIALS = new AtomicLong();
 
   static TestIdentity root(String name) throws Exception {
-    return create(name, null, true);
+    return create(name, null, true, inDays(2));
   }
 
   TestIdentity issueAuthority(String name) throws Exception {
-    return create(name, this, true);
+    return create(name, this, true, inDays(2));
   }
 
   TestIdentity issue(String name) throws Exception {
-    return create(name, this, false);
+    return create(name, this, false, inDays(2));
+  }
+
+  TestIdentity issueUntil(String name, Instant end) throws Exception {
+    return create(name, this, false, Date.from(end));
   }
 
   private static TestIdentity create(
-      String name, @Nullable TestIdentity issuer, boolean isAuthority) throws Exception {
+      String name, @Nullable TestIdentity issuer, boolean isAuthority, Date end) throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(256);
     KeyPair keys = generator.generateKeyPair();
@@ -54,7 +58,7 @@ record TestIdentity(X509Certificate certificate, KeyPair keys) {
                 issuer == null ? subject : issuer.certificate.getSubjectX500Principal(),
                 BigInteger.valueOf(SERIALS.incrementAndGet()),
                 inDays(-2),
-                inDays(2),
+                end,
                 subject,
                 keys.getPublic())
             .addExtension(Extension.basicConstraints, true, new BasicConstraints(isAuthority));

@@ -47,6 +47,11 @@ public final class HttpService {
     return pages;
   }
 
+  /** Applies other origins to the requests that follow. Open WebSockets stay open. */
+  public void allowOrigins(List<String> origins, HttpSettings.Strangers strangers) {
+    pages.allow(origins, strangers);
+  }
+
   HttpRoutes routes() {
     return routes;
   }

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.transport.http.HttpSettings.Strangers;
 import io.starling.transport.link.ConnectionInfo;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +35,17 @@ final class Pages {
   private static final String HIDDEN = "null";
   private static final String ANY = "*";
 
-  private final HttpSettings settings;
+  private volatile HttpSettings settings;
   private long minute = System.nanoTime();
   private int logged;
 
   Pages(HttpSettings settings) {
     this.settings = settings;
+  }
+
+  /** Applies other origins to the requests that follow. */
+  synchronized void allow(List<String> origins, Strangers strangers) {
+    settings = settings.withPages(origins, strangers);
   }
 
   /**

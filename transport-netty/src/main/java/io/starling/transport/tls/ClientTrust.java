@@ -3,10 +3,7 @@ package io.starling.transport.tls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertPathValidatorException;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -17,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
@@ -119,48 +117,22 @@ public final class ClientTrust {
     return lists.stream().filter(it -> it.isOverdue(now)).map(RevocationList::issuer).toList();
   }
 
-  /** Returns the check of a handshake. */
-  X509TrustManager trustManager() throws GeneralSecurityException, IOException {
-    KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());
-    anchors.load(null, null);
-    for (int i = 0; i < authorities.size(); i++) {
-      anchors.setCertificateEntry(Integer.toString(i), authorities.get(i));
-    }
-    TrustManagerFactory factory =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    factory.init(anchors);
-    X509TrustManager chains = (X509TrustManager) factory.getTrustManagers()[0];
-    return lists.isEmpty() ? chains : new RevocationCheck(chains, this);
+  /** Returns the trusted authorities. */
+  public List<X509Certificate> authorities() {
+    return authorities;
   }
 
-  private record RevocationCheck(X509TrustManager chains, ClientTrust trust)
-      implements X509TrustManager {
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type)
-        throws CertificateException {
-      chains.checkClientTrusted(chain, type);
-      if (trust.revokes(chain)) {
-        // The reason becomes the alert that the client gets.
-        throw new CertificateException(
-            new CertPathValidatorException(
-                "the certificate of " + chain[0].getSubjectX500Principal() + " is revoked",
-                null,
-                null,
-                -1,
-                CertPathValidatorException.BasicReason.REVOKED));
-      }
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type)
-        throws CertificateException {
-      throw new CertificateException("a listener does not connect to servers");
-    }
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return chains.getAcceptedIssuers();
-    }
+  /**
+   * Returns the check of a handshake.
+   *
+   * @param resumptionRefused runs on an event loop when a session has outlived its certificate
+   */
+  public X509TrustManager trustManager(Runnable resumptionRefused)
+      throws GeneralSecurityException, IOException {
+    TrustManagerFactory factory =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    factory.init(Credentials.trustStore(authorities));
+    return new ClientCertificateCheck(
+        (X509ExtendedTrustManager) factory.getTrustManagers()[0], this, resumptionRefused);
   }
 }

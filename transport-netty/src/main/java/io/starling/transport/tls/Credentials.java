@@ -3,6 +3,7 @@ package io.starling.transport.tls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -97,6 +98,26 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
    */
   public static List<X509Certificate> authorities(Path file) throws IOException {
     return PemFile.read(file).certificates();
+  }
+
+  /**
+   * Parses certificates in PEM format.
+   *
+   * @throws IOException if there is none, or one is malformed
+   */
+  public static List<X509Certificate> parseCertificates(String pem) throws IOException {
+    return PemFile.of(Path.of("CERTIFICATE"), pem).certificates();
+  }
+
+  /** Returns a key store that trusts some authorities. */
+  public static KeyStore trustStore(List<X509Certificate> authorities)
+      throws GeneralSecurityException, IOException {
+    KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());
+    anchors.load(null, null);
+    for (int i = 0; i < authorities.size(); i++) {
+      anchors.setCertificateEntry(Integer.toString(i), authorities.get(i));
+    }
+    return anchors;
   }
 
   private static boolean isPair(PublicKey open, PrivateKey secret) {

@@ -10,18 +10,20 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.util.concurrent.ImmediateExecutor;
+import io.starling.settings.FileFingerprint;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
@@ -59,10 +61,11 @@ public final class TlsContext {
   /** What listeners show now. */
   private volatile Credentials own;
 
-  private @Nullable ClientTrust clients;
+  private volatile @Nullable ClientTrust clients;
+  private volatile @Nullable String problem;
   private volatile @Nullable String revocationProblem;
   private boolean isOverdueLogged;
-  private List<FileTime> readAt;
+  private Map<Path, FileFingerprint> inUse;
 
   /**
    * Reads the certificates.
@@ -79,7 +82,7 @@ public final class TlsContext {
     this.settings = settings;
     this.handshakeTimeout = handshakeTimeout;
     this.protocols = List.copyOf(protocols);
-    this.readAt = times();
+    this.inUse = FileFingerprint.ofAll(files());
     this.own = credentials();
     this.clients = clientTrust();
     this.current = contextOf(own, clients);
@@ -93,6 +96,16 @@ public final class TlsContext {
   /** Returns the certificate that new connections are shown. */
   public X509Certificate certificate() {
     return own.chain().getFirst();
+  }
+
+  /** Returns the certificates in use. A {@link #revocationProblem} is not repeated there. */
+  public ServedTls served() {
+    ClientTrust trust = clients;
+    String latest = problem;
+    return new ServedTls(
+        certificate(),
+        trust == null ? List.of() : trust.authorities(),
+        Objects.equals(latest, revocationProblem) ? null : latest);
   }
 
   /** Returns why the listener uses an earlier revocation list instead of its file, or null. */
@@ -145,14 +158,32 @@ public final class TlsContext {
   }
 
   /**
-   * Reads the certificates again. When that fails the old ones stay in use.
+   * Reads the certificates again, if their files have changed. When that fails the old ones stay in
+   * use.
    *
    * @throws IOException when they cannot be read or do not fit together
    */
   public synchronized void reload() throws IOException {
-    List<FileTime> times = times();
-    read();
-    readAt = times;
+    if (settings.identity() instanceof TlsSettings.Development) {
+      use(credentials(), clients); // It renews itself.
+    }
+    readChanged();
+  }
+
+  private void readChanged() throws IOException {
+    Map<Path, FileFingerprint> present = FileFingerprint.ofAll(files());
+    if (present.equals(inUse) && problem == null) {
+      return;
+    }
+    try {
+      read();
+    } catch (IOException unusable) {
+      problem = unusable.getMessage();
+      throw unusable;
+    }
+    problem = null;
+    inUse = present;
+    log.atInfo().addKeyValue("identity", settings.identity()).log("certificates reloaded");
   }
 
   /**
@@ -161,12 +192,7 @@ public final class TlsContext {
    */
   public synchronized void reloadIfChanged() {
     try {
-      List<FileTime> times = times();
-      if (!times.equals(readAt) || revocationProblem != null) {
-        read();
-        readAt = times;
-        log.atInfo().addKeyValue("identity", settings.identity()).log("certificates reloaded");
-      }
+      readChanged();
     } catch (IOException failed) {
       log.atWarn()
           .addKeyValue("identity", settings.identity())
@@ -186,17 +212,6 @@ public final class TlsContext {
           .log("a revocation list is past its next update, and stays in use until it is replaced");
     }
     isOverdueLogged = !issuers.isEmpty();
-  }
-
-  /** Of files that are not there: none, so that reading them tells what is wrong. */
-  private List<FileTime> times() throws IOException {
-    List<FileTime> times = new ArrayList<>();
-    for (Path file : files()) {
-      if (Files.exists(file)) {
-        times.add(Files.getLastModifiedTime(file));
-      }
-    }
-    return times;
   }
 
   private List<Path> files() {
@@ -252,14 +267,20 @@ public final class TlsContext {
 
   private @Nullable ClientTrust clientTrust() throws IOException {
     Path authorities = settings.clientAuthorities();
-    return authorities == null ? null : ClientTrust.read(authorities, settings.revocationList());
+    if (authorities == null) {
+      return null;
+    }
+    FileFingerprint.requireComplete(authorities, inUse.get(authorities));
+    return ClientTrust.read(authorities, settings.revocationList());
   }
 
   private Credentials credentials() throws IOException {
     try {
       return switch (settings.identity()) {
-        case TlsSettings.Files files ->
-            Credentials.read(files.certificate(), files.key(), files.password());
+        case TlsSettings.Files files -> {
+          FileFingerprint.requireComplete(files.certificate(), inUse.get(files.certificate()));
+          yield Credentials.read(files.certificate(), files.key(), files.password());
+        }
         case TlsSettings.Development development ->
             DevelopmentCertificate.in(development.directory());
       };
@@ -295,11 +316,33 @@ public final class TlsContext {
                 protocols));
       }
       if (trust != null) {
-        builder.trustManager(trust.trustManager());
+        AtomicBoolean isOutdated = new AtomicBoolean();
+        builder.trustManager(
+            trust.trustManager(
+                () -> {
+                  if (!isOutdated.getAndSet(true)) {
+                    Thread.startVirtualThread(this::endSessions);
+                  }
+                }));
       }
       return builder.build();
     } catch (SSLException | GeneralSecurityException | IllegalArgumentException failed) {
       throw unusable(failed);
+    }
+  }
+
+  /**
+   * Makes all clients do a full handshake next time. A client with a renewed certificate would
+   * otherwise offer its refused session again and again, and one session ticket cannot be
+   * withdrawn.
+   */
+  private synchronized void endSessions() {
+    try {
+      use(own, clients);
+    } catch (IOException failed) {
+      log.atWarn()
+          .addKeyValue("error", failed.getMessage())
+          .log("cannot reset the TLS sessions of a listener");
     }
   }
 

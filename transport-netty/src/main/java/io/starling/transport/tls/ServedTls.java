@@ -1,0 +1,14 @@
+package io.starling.transport.tls;
+
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The certificates that a listener uses now.
+ *
+ * @param authorities those that issue clients' certificates
+ * @param problem why the listener does not use the present content of its files; null if it does
+ */
+public record ServedTls(
+    X509Certificate certificate, List<X509Certificate> authorities, @Nullable String problem) {}
