@@ -272,12 +272,13 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
-          <!-- Only the simulation uses these directly. The scope "test" would remove them from the package. -->
+          <!-- Only tests use these directly. The scope "test" would remove them from the package. -->
           <ignoredUsedUndeclaredDependencies>
             <ignored>io.starling:starling-cluster</ignored>
             <ignored>io.netty:netty-buffer</ignored>
             <ignored>io.netty:netty-common</ignored>
             <ignored>io.netty:netty-handler</ignored>
+            <ignored>org.bouncycastle:bcpkix-jdk18on</ignored>
           </ignoredUsedUndeclaredDependencies>
         </configuration>
         <executions>
@@ -291,6 +292,7 @@
                 <ignored>io.netty:netty-handler</ignored>
                 <ignored>io.netty:netty-transport</ignored>
                 <ignored>io.starling:*</ignored>
+                <ignored>org.bouncycastle:bcpkix-jdk18on</ignored>
                 <ignored>org.slf4j:slf4j-api</ignored>
               </ignoredNonTestScopedDependencies>
             </configuration>

@@ -263,6 +263,13 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.subject }} of {{ $labels.instance }} has ended: clients or nodes refuse it"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#listeners-and-certificates
+      - alert: StarlingCredentialRejected
+        expr: starling_alarm{name="credential_rejected"} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the secret or certificate file of {{ $labels.subject }}"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#listeners-and-certificates
       - alert: StarlingRevocationListRejected
         expr: starling_alarm{name="revocation_list_rejected"} == 1
         labels: {severity: critical}

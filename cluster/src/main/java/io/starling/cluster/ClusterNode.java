@@ -19,11 +19,11 @@ import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.link.NettyLoop;
+import io.starling.transport.tls.ServedTls;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -194,9 +194,18 @@ public final class ClusterNode implements AutoCloseable {
     return started().status();
   }
 
-  /** Returns the certificate that other nodes are shown; null when this one made it itself. */
-  public @Nullable X509Certificate certificate() {
-    return started().certificate();
+  /** Returns the certificates in use; null before the start, or if this node made its own. */
+  public @Nullable ServedTls servedTls() {
+    Mesh present = mesh;
+    return present == null ? null : present.servedTls();
+  }
+
+  /** Reads the certificate files if they have changed. Blocks. */
+  public void reloadCertificates() {
+    Mesh present = mesh;
+    if (present != null) {
+      present.reloadCertificates();
+    }
   }
 
   /** Returns the members of the cluster, whether they run or not, this node first. */

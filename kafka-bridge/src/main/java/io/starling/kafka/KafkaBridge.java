@@ -6,6 +6,7 @@ import io.starling.kafka.feature.KafkaMetrics;
 import io.starling.kafka.feature.RuleKind;
 import io.starling.kafka.in.Reader;
 import io.starling.kafka.in.StoredTopics;
+import io.starling.kafka.link.BrokerAccess;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.ConsumerMemory;
 import io.starling.kafka.link.ProducerBuffer;
@@ -91,7 +92,7 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
                         surroundings.node(),
                         ProducerBuffer.limit(client.properties(), producerMemory(surroundings)),
                         surroundings.tracer(),
-                        surroundings.outbound(),
+                        new BrokerAccess(client.identity(), surroundings.outbound()),
                         surroundings.budget(),
                         consumerMemory)));
     this.writers =

@@ -14,25 +14,28 @@ import io.netty.util.Mapping;
 import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.port.ClusterSettings.Tls;
 import io.starling.cluster.wire.Octets;
+import io.starling.settings.FileFingerprint;
+import io.starling.transport.tls.ClientTrust;
 import io.starling.transport.tls.Credentials;
 import io.starling.transport.tls.SelfSigned;
+import io.starling.transport.tls.ServedTls;
 import io.starling.wamp.auth.ChannelBinding;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,13 +74,13 @@ final class LinkTls {
 
   private record Contexts(Ends control, Ends data) {}
 
-  private record Read(Contexts contexts, X509Certificate certificate) {}
+  private record Read(Contexts contexts, ServedTls served) {}
 
   private final @Nullable Tls files;
   private final HandshakeTimeout timeout;
   private volatile Contexts current;
-  private volatile @Nullable X509Certificate certificate;
-  private List<FileTime> readAt;
+  private volatile @Nullable ServedTls served;
+  private Map<Path, FileFingerprint> inUse;
 
   /**
    * Reads or makes the certificate.
@@ -89,19 +92,19 @@ final class LinkTls {
   LinkTls(@Nullable Tls files, HandshakeTimeout timeout) throws IOException {
     this.files = files;
     this.timeout = timeout;
-    this.readAt = times();
+    this.inUse = FileFingerprint.ofAll(paths());
     if (files == null) {
       this.current = selfMade();
     } else {
       Read read = read(files);
       this.current = read.contexts;
-      this.certificate = read.certificate;
+      this.served = read.served;
     }
   }
 
-  /** Returns the certificate that other nodes are shown; null when the node made it itself. */
-  @Nullable X509Certificate certificate() {
-    return certificate;
+  /** Returns the certificates in use; null if the node made its own. */
+  @Nullable ServedTls served() {
+    return served;
   }
 
   private static Contexts selfMade() throws IOException {
@@ -123,7 +126,9 @@ final class LinkTls {
   private static Read read(Tls files) throws IOException {
     try {
       Credentials own = Credentials.read(files.certificate(), files.key(), null);
-      List<X509Certificate> authorities = Credentials.authorities(files.authority());
+      ClientTrust trust = ClientTrust.read(files.authority(), null);
+      List<X509Certificate> authorities = trust.authorities();
+      X509TrustManager dialers = trust.trustManager(() -> {}); // Nodes resume no sessions.
       Contexts made =
           contexts(
               provider ->
@@ -136,10 +141,10 @@ final class LinkTls {
                       build(
                           provider,
                           SslContextBuilder.forServer(own.key(), own.chain())
-                              .trustManager(authorities)
+                              .trustManager(dialers)
                               .clientAuth(ClientAuth.REQUIRE))));
-      return new Read(made, own.chain().getFirst());
-    } catch (IllegalArgumentException unusable) {
+      return new Read(made, new ServedTls(own.chain().getFirst(), authorities, null));
+    } catch (GeneralSecurityException | IllegalArgumentException unusable) {
       throw new IOException(
           "the cluster's certificates are unusable: " + unusable.getMessage(), unusable);
     }
@@ -244,19 +249,24 @@ final class LinkTls {
    */
   synchronized void reloadIfChanged() {
     Tls present = files;
-    if (present == null) {
+    ServedTls before = served;
+    if (present == null || before == null) {
       return;
     }
     try {
-      List<FileTime> times = times();
-      if (!times.equals(readAt)) {
+      Map<Path, FileFingerprint> found = FileFingerprint.ofAll(paths());
+      if (!found.equals(inUse) || before.problem() != null) {
+        for (Path file : paths()) {
+          FileFingerprint.requireComplete(file, inUse.get(file));
+        }
         Read read = read(present);
         current = read.contexts;
-        certificate = read.certificate;
-        readAt = times;
+        served = read.served;
+        inUse = found;
         LOG.atInfo().addKeyValue("file", present.certificate()).log("certificates reloaded");
       }
     } catch (IOException failed) {
+      served = new ServedTls(before.certificate(), before.authorities(), failed.getMessage());
       LOG.atWarn()
           .addKeyValue("file", present.certificate())
           .addKeyValue("error", failed.getMessage())
@@ -264,15 +274,7 @@ final class LinkTls {
     }
   }
 
-  private List<FileTime> times() throws IOException {
-    List<FileTime> times = new ArrayList<>();
-    if (files != null) {
-      for (Path file : List.of(files.certificate(), files.key(), files.authority())) {
-        if (Files.exists(file)) { // Reading it tells better what is wrong.
-          times.add(Files.getLastModifiedTime(file));
-        }
-      }
-    }
-    return times;
+  private List<Path> paths() {
+    return files == null ? List.of() : List.of(files.certificate(), files.key(), files.authority());
   }
 }

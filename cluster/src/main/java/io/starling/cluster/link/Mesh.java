@@ -23,11 +23,11 @@ import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.RemoteNode;
 import io.starling.transport.IoBackend;
 import io.starling.transport.link.NettyLoop;
+import io.starling.transport.tls.ServedTls;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -460,13 +460,13 @@ public final class Mesh implements AutoCloseable {
   }
 
   /** Reads the certificate files if they have changed. Blocks. */
-  void reloadCertificates() {
+  public void reloadCertificates() {
     sockets.tls().reloadIfChanged();
   }
 
   /** Returns the certificate that other nodes are shown; null when this one made it itself. */
-  public @Nullable X509Certificate certificate() {
-    return sockets.tls().certificate();
+  public @Nullable ServedTls servedTls() {
+    return sockets.tls().served();
   }
 
   private ClusterStatus picture() {

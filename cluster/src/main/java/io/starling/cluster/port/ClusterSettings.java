@@ -2,6 +2,7 @@ package io.starling.cluster.port;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Schema;
@@ -188,10 +189,15 @@ public record ClusterSettings(
    * @param authority a PEM file with the authority that all nodes' certificates come from
    */
   public record Tls(
-      @Key(doc = "PEM file with the node's certificate chain.") Path certificate,
-      @Key(doc = "PEM file with the node's private key (PKCS#8).") Path key,
+      @Key(applies = Applies.TO_FILE_CONTENT, doc = "PEM file with the node's certificate chain.")
+          Path certificate,
+      @Key(
+              applies = Applies.TO_FILE_CONTENT,
+              doc = "PEM file with the node's private key (PKCS#8).")
+          Path key,
       @Key(
               name = "ca",
+              applies = Applies.TO_FILE_CONTENT,
               doc =
                   "PEM file with the certificate authority that issues all nodes' certificates. Any"
                       + " holder of such a certificate can join, unless `secret` is also set.")

@@ -194,14 +194,14 @@ class OnDemandTest {
     Tls files = Certificates.create(directory, "cluster");
     start(plan -> plan.tls(files));
     RemoteNode before = a.node("c");
-    X509Certificate first = c.mesh.certificate();
+    X509Certificate first = c.mesh.servedTls().certificate();
 
     Certificates.renew(files, "cluster");
     nodes.forEach(node -> node.mesh.reloadCertificates());
     publish(a, "c", 0);
 
     awaitEvents(c, BURST);
-    assertThat(c.mesh.certificate()).isNotEqualTo(first);
+    assertThat(c.mesh.servedTls().certificate()).isNotEqualTo(first);
     assertThat(before.isReachable()).isTrue();
   }
 

@@ -2,6 +2,7 @@ package io.starling.distribution.config;
 
 import io.starling.distribution.released.Promises;
 import io.starling.node.config.Configuration;
+import io.starling.settings.Applies;
 import io.starling.settings.Key;
 import io.starling.settings.KeySpec;
 import io.starling.settings.Schema;
@@ -22,14 +23,24 @@ public record KeyListing(List<Row> rows) {
    * @param path with {@code <name>} for the keys of a map and {@code []} for items of a list
    * @param section the record that it is written in, or one whose keys stand there
    */
-  public record Row(String path, String type, KeySpec spec, Class<? extends Record> section) {
+  public record Row(
+      String path, String type, KeySpec spec, Class<? extends Record> section, Applies applies) {
 
     String fallback() {
       return spec.hasFallback() ? spec.key().fallback() : "none";
     }
 
     private String tableRow() {
-      return "| `%s` | %s | %s | %s |".formatted(path, absent(), values(), meaning());
+      return "| `%s` | %s | %s | %s | %s |"
+          .formatted(path, absent(), values(), change(), meaning());
+    }
+
+    private String change() {
+      return switch (applies) {
+        case AT_RELOAD -> "reload";
+        case TO_FILE_CONTENT -> "content";
+        case AT_RESTART, AT_RESTART_WITH_SECTION -> "restart";
+      };
     }
 
     private String absent() {
@@ -63,7 +74,7 @@ public record KeyListing(List<Row> rows) {
 
   static KeyListing of(Class<? extends Record> top) {
     KeyListing listing = new KeyListing(new ArrayList<>());
-    listing.addSection(top, "");
+    listing.addSection(top, "", Applies.AT_RESTART);
     return listing;
   }
 
@@ -76,7 +87,7 @@ public record KeyListing(List<Row> rows) {
       if (!top.equals(section)) {
         section = top;
         page.append("\n### ").append(top).append("\n\n");
-        page.append("| key | default | values | meaning |\n|---|---|---|---|\n");
+        page.append("| key | default | values | change | meaning |\n|---|---|---|---|---|\n");
       }
       page.append(row.tableRow()).append('\n');
     }
@@ -120,34 +131,40 @@ public record KeyListing(List<Row> rows) {
     };
   }
 
-  private void addSection(Class<?> section, String prefix) {
+  private void addSection(Class<?> section, String prefix, Applies above) {
     Class<? extends Record> record = section.asSubclass(Record.class);
     for (KeySpec spec : Schema.of(record).keys()) {
+      Applies applies = above.below(spec.key());
       if (!spec.key().inline()) {
-        add(spec.type(), prefix + spec.name(), spec, record);
+        add(spec.type(), prefix + spec.name(), spec, record, applies);
       } else if (spec.type() instanceof Class<?> beside) {
-        addSection(beside, prefix);
+        addSection(beside, prefix, applies);
       } else {
-        spec.constants().values().forEach(key -> add(key.type(), prefix + key.name(), key, record));
+        spec.constants()
+            .values()
+            .forEach(
+                key -> add(key.type(), prefix + key.name(), key, record, applies.below(key.key())));
       }
     }
   }
 
-  private void add(Type type, String path, KeySpec spec, Class<? extends Record> section) {
+  private void add(
+      Type type, String path, KeySpec spec, Class<? extends Record> section, Applies applies) {
     if (type instanceof ParameterizedType generic) {
       Type[] parameters = generic.getActualTypeArguments();
       Type inner = parameters[parameters.length - 1];
       boolean list = parameters.length == 1;
       if (inner instanceof Class<?> plain && Schema.isSection(plain)) {
-        addSection(plain, path + (list ? "[]." : ".<name>."));
+        addSection(plain, path + (list ? "[]." : ".<name>."), applies);
       } else {
-        rows.add(new Row(path, (list ? "list of " : "map to ") + noun(inner), spec, section));
+        rows.add(
+            new Row(path, (list ? "list of " : "map to ") + noun(inner), spec, section, applies));
       }
     } else if (type instanceof Class<?> plain && Schema.isSection(plain)) {
-      addSection(plain, path + ".");
+      addSection(plain, path + ".", applies);
     } else {
       String noun = spec.key().bytes() ? spec.form().noun() : noun(type);
-      rows.add(new Row(path, noun, spec, section));
+      rows.add(new Row(path, noun, spec, section, applies));
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What AI agents are served, and the servers whose tools are procedures. */
@@ -103,6 +104,7 @@ public final class AgentFeature implements Feature {
   }
 
   private static ToolServers servers(AgentSettings settings, FeatureContext node) {
+    Supplier<AgentSettings> current = node.credentials().current().follow(settings);
     try {
       return new ToolServers(
           new ToolServers.Surroundings(
@@ -113,7 +115,7 @@ public final class AgentFeature implements Feature {
               node.messaging().messageSize(),
               node.messaging().values(),
               node.version()),
-          settings.servers());
+          () -> current.get().servers());
     } catch (IllegalArgumentException unsound) {
       throw new FeatureException("agents.servers: " + unsound.getMessage(), unsound);
     }

@@ -4,9 +4,12 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
+import io.starling.kit.http.ClientTls;
 import io.starling.router.port.Descriptions;
 import io.starling.settings.Key;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Declares the MCP endpoint for AI agents, and the external tool servers. */
 @Key(name = "agents", doc = "AI agents (MCP).")
@@ -36,5 +39,15 @@ public final class AgentProvider implements FeatureProvider<AgentSettings> {
   @Override
   public Metrics metrics() {
     return AgentFeature.METRICS;
+  }
+
+  @Override
+  public Map<String, ClientTls> tlsFiles(AgentSettings settings) {
+    Map<String, ClientTls> files = new HashMap<>();
+    settings
+        .servers()
+        .forEach(
+            (name, it) -> files.put("agents.servers." + name + ".ca", ClientTls.trusting(it.ca())));
+    return files;
   }
 }

@@ -2,6 +2,7 @@ package io.starling.postgres;
 
 import io.starling.kit.http.ClientTls;
 import io.starling.kit.secret.SecretRotation;
+import io.starling.settings.Applies;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
 import java.time.Duration;
@@ -10,12 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** The section {@code postgres.connections.NAME}. */
 public record ConnectionSettings(
     @Key(
+            applies = Applies.AT_RELOAD,
             doc =
                 "The database, as `postgresql://user:password@host:5432/database`. It can have"
                     + " [several hosts and some parameters](postgres.md#connection-urls).")
         Secret url,
-    @Key(unset = "the URL's", doc = "The user's password.") @Nullable Secret password,
-    @Key(unset = "Java's default authorities", doc = "Certificates for TLS.")
+    @Key(unset = "the URL's", applies = Applies.AT_RELOAD, doc = "The user's password.")
+        @Nullable Secret password,
+    @Key(
+            unset = "Java's default authorities",
+            applies = Applies.AT_RELOAD,
+            doc = "Certificates for TLS.")
         @Nullable ClientTls tls,
     @Key(
             fallback = "50ms",

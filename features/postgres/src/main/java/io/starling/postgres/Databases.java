@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The configuration's connections. The outboxes of one connection share a circuit breaker, so only
@@ -21,30 +22,50 @@ final class Databases {
     final TableClient client =
         FeatureLibrary.load("postgres", TableClient.class, "postgres.connections");
     final CircuitBreaker breaker = new CircuitBreaker(3, Duration.ofSeconds(1));
-    volatile ConnectionSettings settings;
+    private final Supplier<ConnectionSettings> current;
+    private ConnectionSettings configured;
+    private ConnectionSettings latest;
     volatile String lastError = "";
 
-    Database(ConnectionSettings settings) {
-      this.settings = settings;
+    Database(Supplier<ConnectionSettings> current) {
+      this.current = current;
+      this.configured = current.get();
+      this.latest = configured;
     }
 
-    DatabaseUrl currentUrl() throws IOException {
-      try {
-        ConnectionSettings current = settings.reread();
-        settings = current;
-        return current.parsed();
-      } catch (ConfigException e) {
-        throw new IOException("the connection's file has become invalid: " + e.getMessage(), e);
+    ConnectionSettings settings() {
+      return current.get();
+    }
+
+    /** Reads the secrets' files, which can be newer than the node's settings. */
+    @SuppressWarnings("ReferenceEquality") // Equal secrets can come from different files.
+    synchronized DatabaseUrl currentUrl() {
+      ConnectionSettings present = current.get();
+      if (present != configured) {
+        configured = present;
+        latest = present;
       }
+      try {
+        latest = latest.reread();
+      } catch (ConfigException _) {
+        // The previous URL stays in use, and the node reports the file.
+      }
+      return latest.parsed();
     }
   }
 
   private final Map<String, Database> byName = new HashMap<>();
   private final OutboundPolicy outbound;
 
-  Databases(PostgresSettings settings, OutboundPolicy outbound) {
+  Databases(Supplier<PostgresSettings> settings, OutboundPolicy outbound) {
     this.outbound = outbound;
-    settings.connections().forEach((name, it) -> byName.put(name, new Database(it)));
+    settings
+        .get()
+        .connections()
+        .forEach(
+            (name, it) ->
+                byName.put(
+                    name, new Database(() -> settings.get().connections().getOrDefault(name, it))));
   }
 
   boolean has(OutboxKeys outbox) {
@@ -68,17 +89,17 @@ final class Databases {
     Database second = byName.get(other);
     return (first == null || second == null)
         ? one.equals(other)
-        : first.settings.parsed().isSameDatabase(second.settings.parsed());
+        : first.settings().parsed().isSameDatabase(second.settings().parsed());
   }
 
   /** Returns zero if the outbox's connection is not configured. */
   Duration pollInterval(OutboxKeys outbox) {
     Database database = byName.get(outbox.connection());
-    return database == null ? Duration.ZERO : database.settings.pollInterval();
+    return database == null ? Duration.ZERO : database.settings().pollInterval();
   }
 
   Duration maxAge(OutboxKeys outbox) throws IOException {
-    return of(outbox).settings.maxAge();
+    return of(outbox).settings().maxAge();
   }
 
   Table open(OutboxKeys outbox) throws IOException {
@@ -89,7 +110,8 @@ final class Databases {
     }
     try {
       Table table =
-          database.client.open(database.currentUrl(), TableName.of(outbox.table()), outbox.realm());
+          database.client.open(
+              database.currentUrl(), TableName.of(outbox.table()), outbox.realm(), outbound);
       database.breaker.succeeded();
       return table;
     } catch (IOException e) {

@@ -5,8 +5,11 @@ import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
+import io.starling.kit.http.ClientTls;
 import io.starling.settings.Key;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Declares the PostgreSQL outbox. */
 @Key(name = "postgres", doc = "The PostgreSQL outbox.")
@@ -22,7 +25,9 @@ public final class PostgresProvider implements FeatureProvider<PostgresSettings>
 
   @Override
   public Feature open(PostgresSettings settings, FeatureContext node) {
-    return new PostgresFeature(node, new Databases(settings, node.messaging().outbound()));
+    return new PostgresFeature(
+        node,
+        new Databases(node.credentials().current().follow(settings), node.messaging().outbound()));
   }
 
   @Override
@@ -38,5 +43,15 @@ public final class PostgresProvider implements FeatureProvider<PostgresSettings>
   @Override
   public Metrics metrics() {
     return PostgresFeature.METRICS;
+  }
+
+  @Override
+  public Map<String, ClientTls> tlsFiles(PostgresSettings settings) {
+    Map<String, ClientTls> files = new HashMap<>();
+    settings
+        .connections()
+        .forEach(
+            (name, it) -> files.put("postgres.connections." + name + ".tls", it.parsed().tls()));
+    return files;
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.node.testing.TestNode;
 import io.starling.postgres.library.JdbcClient;
 import io.starling.postgres.testing.PostgresServer;
@@ -336,7 +337,9 @@ class HostedDatabaseTest {
         .hasMessageContaining("password authentication failed for user \"guarded\"");
 
     DatabaseUrl url = DatabaseUrl.parse(Secret.of(database.url("relay:" + password)), null, null);
-    try (Table missing = new JdbcClient().open(url, TableName.of("starling_outbox"), "shop")) {
+    try (Table missing =
+        new JdbcClient()
+            .open(url, TableName.of("starling_outbox"), "shop", OutboundPolicy.DEFAULT)) {
       assertThatThrownBy(missing::tryLock)
           .hasMessageContainingAll("public.starling_outbox", "'starling postgres schema'");
     }
@@ -451,7 +454,11 @@ class HostedDatabaseTest {
 
   private static Table open(String url) throws IOException, SQLException {
     return new JdbcClient()
-        .open(DatabaseUrl.parse(Secret.of(url), null, null), TableName.of("outbox"), "shop");
+        .open(
+            DatabaseUrl.parse(Secret.of(url), null, null),
+            TableName.of("outbox"),
+            "shop",
+            OutboundPolicy.DEFAULT);
   }
 
   private static void load(String connection) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.client.WampClient;
 import io.starling.kit.data.ClusterIdentity;
+import io.starling.kit.http.OutboundPolicy;
 import io.starling.node.testing.TestNode;
 import io.starling.postgres.Ownership.Access;
 import io.starling.postgres.Ownership.Role;
@@ -119,7 +120,11 @@ class OwnershipTest {
     database.run("GRANT ALL ON outbox, outbox_owner TO relay");
     table =
         new JdbcClient()
-            .open(DatabaseUrl.parse(Secret.of(database.url("relay")), null, null), NAME, "shop");
+            .open(
+                DatabaseUrl.parse(Secret.of(database.url("relay")), null, null),
+                NAME,
+                "shop",
+                OutboundPolicy.DEFAULT);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.starling.rabbitmq;
 
+import io.starling.kit.http.TlsMaterial;
 import java.util.function.Consumer;
 
 /**
@@ -14,7 +15,8 @@ public interface AmqpClient {
    * @param name shown in RabbitMQ's management interface
    * @param bodyMax a larger body is skipped instead of being read into memory
    */
-  record Target(ConnectionSettings settings, String url, String name, long bodyMax) {}
+  record Target(
+      ConnectionSettings settings, TlsMaterial tls, String url, String name, long bodyMax) {}
 
   /**
    * Opens a connection with one channel; blocks.

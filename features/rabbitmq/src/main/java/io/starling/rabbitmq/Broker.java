@@ -1,13 +1,16 @@
 package io.starling.rabbitmq;
 
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.http.TlsMaterial;
 import io.starling.kit.secret.SecretMask;
 import io.starling.wamp.retry.CircuitBreaker;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One of the configuration's connections. All entries that use it share a circuit breaker, so only
@@ -21,23 +24,24 @@ final class Broker {
   private static final Duration OPEN_TIME = Duration.ofSeconds(1);
 
   private final AmqpClient client;
-  private final ConnectionSettings settings;
+  private final Supplier<ConnectionSettings> current;
   private final OutboundPolicy outbound;
   private final CircuitBreaker breaker = new CircuitBreaker(FAILURES_TO_OPEN, OPEN_TIME);
   private volatile String lastError = "";
 
-  Broker(AmqpClient client, ConnectionSettings settings, OutboundPolicy outbound) {
+  Broker(AmqpClient client, Supplier<ConnectionSettings> current, OutboundPolicy outbound) {
     this.client = client;
-    this.settings = settings;
+    this.current = current;
     this.outbound = outbound;
   }
 
   boolean usesTls() {
-    return settings.urls().stream().anyMatch(url -> url.startsWith("amqps:"));
+    return current.get().urls().stream().anyMatch(url -> url.startsWith("amqps:"));
   }
 
   /** Removes the password from something that the broker has said. */
   String withoutSecrets(String text) {
+    ConnectionSettings settings = current.get();
     ConnectionSettings.Login login = settings.login();
     return login == null
         ? text
@@ -50,13 +54,16 @@ final class Broker {
   AmqpChannel open(String name, long bodyMax, Consumer<AmqpEvent> events) throws AmqpException {
     outbound.requireOpen(reason -> new AmqpException(reason, false));
     if (breaker.admit(System.nanoTime())) {
+      ConnectionSettings settings = current.get();
       List<String> urls = new ArrayList<>(settings.urls());
       Collections.shuffle(urls);
       List<String> errors = new ArrayList<>();
       for (String url : urls) {
         try {
           AmqpChannel channel =
-              client.open(new AmqpClient.Target(settings, url, name, bodyMax), events);
+              client.open(
+                  new AmqpClient.Target(settings, certificates(settings), url, name, bodyMax),
+                  events);
           breaker.succeeded();
           return channel;
         } catch (AmqpException e) {
@@ -68,5 +75,13 @@ final class Broker {
       breaker.failed(System.nanoTime());
     }
     throw new AmqpException(lastError, false);
+  }
+
+  private TlsMaterial certificates(ConnectionSettings settings) throws AmqpException {
+    try {
+      return outbound.certificates(settings.tlsFiles());
+    } catch (IOException unusable) {
+      throw new AmqpException(String.valueOf(unusable.getMessage()), false);
+    }
   }
 }

@@ -61,10 +61,17 @@ final class RabbitFeature implements Feature {
     Map<String, Broker> brokers = new HashMap<>();
     if (!settings.connections().isEmpty()) {
       AmqpClient client = library.get();
+      Supplier<RabbitSettings> current = node.credentials().current().follow(settings);
       settings
           .connections()
           .forEach(
-              (name, it) -> brokers.put(name, new Broker(client, it, node.messaging().outbound())));
+              (name, it) ->
+                  brokers.put(
+                      name,
+                      new Broker(
+                          client,
+                          () -> current.get().connections().getOrDefault(name, it),
+                          node.messaging().outbound())));
     }
     this.node = node;
     this.rules =

@@ -6,8 +6,11 @@ import io.starling.kit.FeatureLibrary;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
+import io.starling.kit.http.ClientTls;
 import io.starling.settings.Key;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Declares the RabbitMQ bridge. */
 @Key(name = "rabbitmq", doc = "The RabbitMQ bridge.")
@@ -47,5 +50,14 @@ public final class RabbitProvider implements FeatureProvider<RabbitSettings> {
   @Override
   public Metrics metrics() {
     return RabbitFeature.METRICS;
+  }
+
+  @Override
+  public Map<String, ClientTls> tlsFiles(RabbitSettings settings) {
+    Map<String, ClientTls> files = new HashMap<>();
+    settings
+        .connections()
+        .forEach((name, it) -> files.put("rabbitmq.connections." + name + ".tls", it.tlsFiles()));
+    return files;
   }
 }

@@ -10,6 +10,7 @@ import io.starling.settings.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Declares trace export. */
 @Key(name = "telemetry", doc = "Trace export.")
@@ -43,11 +44,12 @@ public final class TelemetryProvider implements FeatureProvider<TelemetrySetting
     if (settings.otlp() == null && ENDPOINTS.stream().noneMatch(variables::containsKey)) {
       return new Feature() {};
     }
+    Supplier<TelemetrySettings> current = node.credentials().current().follow(settings);
     return FeatureLibrary.load(name(), TraceExport.class, "telemetry.otlp")
         .open(
             new TraceExport.Collector(
                 settings.otlp(),
-                settings.headers(),
+                () -> current.get().headers(),
                 settings.sample(),
                 node.cluster().nodeName(),
                 node.version(),

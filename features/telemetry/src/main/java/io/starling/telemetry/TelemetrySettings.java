@@ -1,5 +1,6 @@
 package io.starling.telemetry;
 
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
@@ -10,12 +11,16 @@ import org.jspecify.annotations.Nullable;
 public record TelemetrySettings(
     @Key(
             unset = "traces are not recorded",
+            applies = Applies.AT_RESTART_WITH_SECTION,
             doc =
                 "URL of a collector that accepts [traces](monitoring.md#distributed-tracing) as"
                     + " OTLP over HTTP, such as `http://127.0.0.1:4318`. The path `/v1/traces` is"
                     + " optional. `OTEL_EXPORTER_OTLP_ENDPOINT` can be set instead.")
         @Nullable String otlp,
-    @Key(fallback = "{}", doc = "Headers for requests to the collector, such as `X-Api-Key`.")
+    @Key(
+            fallback = "{}",
+            applies = Applies.AT_RELOAD,
+            doc = "Headers for requests to the collector, such as `X-Api-Key`.")
         Map<String, Secret> headers,
     @Key(
             fallback = "0.01",

@@ -4,6 +4,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.settings.Secret;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the feature that sends traces to a collector; found by {@link java.util.ServiceLoader}. */
@@ -22,7 +23,7 @@ public interface TraceExport {
    */
   record Collector(
       @Nullable String url,
-      Map<String, Secret> headers,
+      Supplier<Map<String, Secret>> headers,
       double sample,
       String node,
       String version,

@@ -64,7 +64,7 @@ class TelemetryTest {
         .open(
             new Collector(
                 url,
-                Map.of("X-Key", Secret.of("open sesame")),
+                () -> Map.of("X-Key", Secret.of("open sesame")),
                 sample,
                 "node1",
                 "test",
@@ -241,7 +241,7 @@ class TelemetryTest {
       OutboundPolicy policy = OutboundPolicy.of(OutboundSettings.DEFAULT, through).unrestricted();
       var variables = Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "https://collector.invalid:4318");
       try (Feature telemetry =
-          new OtlpExport().open(new Collector(null, Map.of(), 1, "a", "test", policy, variables))) {
+          new OtlpExport().open(new Collector(null, Map::of, 1, "a", "test", policy, variables))) {
         record(telemetry, 1);
         try (Socket request = proxy.accept()) {
           assertThat(request.getInputStream().readNBytes(30))

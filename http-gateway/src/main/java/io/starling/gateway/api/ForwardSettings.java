@@ -1,6 +1,7 @@
 package io.starling.gateway.api;
 
 import io.starling.security.model.Cidr;
+import io.starling.settings.Applies;
 import io.starling.settings.ByteSize;
 import io.starling.settings.Key;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record ForwardSettings(
     @Key(
             fallback = "[]",
+            applies = Applies.AT_RELOAD,
             doc =
                 "Private networks that requests can be forwarded to, in addition to"
                     + " those in `outbound.allow`.")

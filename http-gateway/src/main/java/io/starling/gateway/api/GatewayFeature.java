@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The HTTP API gateway, and the files that are served beside its APIs. */
@@ -66,6 +67,7 @@ public final class GatewayFeature implements Feature {
     this.privateFiles = node.endpoints().privateFiles();
     this.door = node.endpoints().newDoor();
     this.tokens = tokens(settings.oauth2(), node);
+    Supplier<GatewaySettings> current = node.credentials().current().follow(settings);
     this.gateway =
         new HttpGateway(
             new HttpGateway.Surroundings(
@@ -73,7 +75,7 @@ public final class GatewayFeature implements Feature {
                 path ->
                     served.stream().anyMatch(own -> path.equals(own) || path.startsWith(own + "/")),
                 path -> shared.stream().anyMatch(path::startsWith),
-                node.messaging().outbound().allowing(settings.forward().allow()),
+                node.messaging().outbound().allowing(() -> current.get().forward().allow()),
                 node.endpoints()::description,
                 node.realms().documents(),
                 realm ->

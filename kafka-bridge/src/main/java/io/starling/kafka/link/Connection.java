@@ -1,6 +1,6 @@
 package io.starling.kafka.link;
 
-import io.starling.kit.http.OutboundPolicy;
+import io.starling.kafka.feature.KafkaLoginSettings;
 import io.starling.kit.secret.SecretMask;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Tracer;
@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -54,12 +55,16 @@ public final class Connection implements AutoCloseable {
   private final String node;
   private final Map<String, String> properties;
   private final Tracer tracer;
-  private final OutboundPolicy outbound;
+  private final BrokerAccess access;
   private final MemoryBudget budget;
   private final ConsumerMemory consumerMemory;
   private final ProtocolProbe probe;
   private final SharedProducer producer = new SharedProducer(this::makeProducer);
   private final TopicIds topicIds = new TopicIds(this::makeAdmin);
+
+  /** The user of the producer and the admin client; null before their first use. */
+  private final AtomicReference<BrokerAccess.@Nullable KafkaUser> sharedUser =
+      new AtomicReference<>();
 
   /**
    * Makes a connection; nothing is opened yet.
@@ -74,7 +79,7 @@ public final class Connection implements AutoCloseable {
       String node,
       Map<String, String> properties,
       Tracer tracer,
-      OutboundPolicy outbound,
+      BrokerAccess access,
       MemoryBudget budget,
       ConsumerMemory consumerMemory) {
     this.consumerMemory = consumerMemory;
@@ -82,9 +87,9 @@ public final class Connection implements AutoCloseable {
     this.name = name;
     this.node = node;
     this.properties = Map.copyOf(properties);
-    this.probe = new ProtocolProbe(properties);
+    this.probe = new ProtocolProbe(properties, access);
     this.tracer = tracer;
-    this.outbound = outbound;
+    this.access = access;
   }
 
   /** Returns the budget that is charged with the payloads parsed for this connection. */
@@ -116,7 +121,8 @@ public final class Connection implements AutoCloseable {
             .results()
             .map(found -> Secret.of(found.group(1).replaceAll("\\\\(.)", "$1")))
             .toList();
-    return SecretMask.forData(passwords).hide(error);
+    KafkaLoginSettings login = access.login();
+    return SecretMask.forData(login == null ? passwords : List.of(login.password())).hide(error);
   }
 
   /** Returns the name in the configuration. */
@@ -136,7 +142,22 @@ public final class Connection implements AutoCloseable {
    * @throws KafkaException when there can be none now, as when no broker's name can be resolved
    */
   public Producer<byte[], byte[]> producer() {
+    followUser();
     return producer.get();
+  }
+
+  BrokerAccess.KafkaUser user() {
+    return access.user();
+  }
+
+  /** Open connections would go on as the old user, whose permissions are about to be revoked. */
+  private void followUser() {
+    BrokerAccess.KafkaUser user = user();
+    BrokerAccess.KafkaUser before = sharedUser.get();
+    if (!user.equals(before) && sharedUser.compareAndSet(before, user) && before != null) {
+      topicIds.reconnect();
+      producer.retire();
+    }
   }
 
   /** Replaces a producer that has thrown something. */
@@ -145,7 +166,7 @@ public final class Connection implements AutoCloseable {
   }
 
   private void checkBeforeConnecting() {
-    outbound.requireOpen(KafkaException::new);
+    access.outbound().requireOpen(KafkaException::new);
     probe.check();
   }
 
@@ -160,7 +181,7 @@ public final class Connection implements AutoCloseable {
     settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, String.valueOf(Integer.MAX_VALUE));
     settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, "1000");
     settings.putAll(ofClient(OF_PRODUCERS, OF_CONSUMERS));
-    settings.put(TokenLogin.OUTBOUND, outbound);
+    access.addTo(settings);
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
     settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, "true");
     return withOwnClasses(
@@ -192,6 +213,9 @@ public final class Connection implements AutoCloseable {
                   }
                 });
       } catch (KafkaException | IllegalStateException thrown) {
+        if (!present.equals(producer())) {
+          continue; // It was retired before it took the record.
+        }
         discard(present, thrown);
         throw thrown;
       }
@@ -214,7 +238,7 @@ public final class Connection implements AutoCloseable {
       @Nullable String group, int fetchSize, Deserializer<byte[]> deserializer) {
     checkBeforeConnecting();
     Map<String, Object> settings = group == null ? withoutGroup() : inGroup(group);
-    settings.put(TokenLogin.OUTBOUND, outbound);
+    access.addTo(settings);
     settings.putIfAbsent(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, fetchSize);
     // With the library's default, an added partition stays unread for five minutes, without a lag.
     settings.putIfAbsent(ConsumerConfig.METADATA_MAX_AGE_CONFIG, "30000");
@@ -253,13 +277,14 @@ public final class Connection implements AutoCloseable {
 
   /** Returns the lookup of topic ids. */
   public TopicIds topicIds() {
+    followUser();
     return topicIds;
   }
 
   private Admin makeAdmin() {
     checkBeforeConnecting();
     Map<String, Object> settings = new HashMap<>(ofConsumer());
-    settings.put(TokenLogin.OUTBOUND, outbound);
+    access.addTo(settings);
     return withOwnClasses(() -> Admin.create(settings));
   }
 

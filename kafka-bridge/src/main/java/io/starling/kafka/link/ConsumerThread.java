@@ -115,6 +115,7 @@ public final class ConsumerThread implements AutoCloseable {
   private void read() throws InterruptedException {
     long begun = System.nanoTime();
     boolean hasBegun = false;
+    BrokerAccess.KafkaUser user = connection.user();
     PollLimit limit = new PollLimit(cluster -> work.metadataUpdated(cluster.clusterId()));
     try (KafkaConsumer<byte[], byte[]> made =
         connection.consumer(group, memory.chooseFetchSize(), limit)) {
@@ -124,7 +125,7 @@ public final class ConsumerThread implements AutoCloseable {
       observe(made, false, leaders);
       work.begin(made);
       hasBegun = true;
-      poll(made, limit, leaders);
+      poll(made, limit, leaders, user);
     } catch (WakeupException _) {
       // It ends.
     } catch (RuntimeException | Error failure) { // Also of a bug: reading does not end for ever.
@@ -152,12 +153,19 @@ public final class ConsumerThread implements AutoCloseable {
     }
   }
 
-  private void poll(KafkaConsumer<byte[], byte[]> made, PollLimit limit, PartitionLeaders leaders)
+  private void poll(
+      KafkaConsumer<byte[], byte[]> made,
+      PollLimit limit,
+      PartitionLeaders leaders,
+      BrokerAccess.KafkaUser user)
       throws InterruptedException {
     long observed = System.nanoTime();
     boolean hasRead = false;
     long rest = 0;
-    while (!rests(rest) && !memory.isExceeded() && !work.needsNewConsumer()) {
+    while (!rests(rest)
+        && !memory.isExceeded()
+        && !work.needsNewConsumer()
+        && user.equals(connection.user())) {
       limit.allow(memory.pollSize());
       rest = work.step(made).toMillis();
       hasRead |= limit.hasRead();

@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,6 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -43,11 +43,13 @@ final class ProtocolProbe {
   private static final int TLS_ALERT = 0x15;
 
   private final Map<String, String> properties;
+  private final BrokerAccess access;
   private volatile boolean isNeeded = true;
 
   private record Answer(String broker, int size) {}
 
-  ProtocolProbe(Map<String, String> properties) {
+  ProtocolProbe(Map<String, String> properties, BrokerAccess access) {
+    this.access = access;
     this.properties = Map.copyOf(properties);
   }
 
@@ -95,11 +97,13 @@ final class ProtocolProbe {
   private Socket tlsSocket(String host) throws IOException {
     AbstractConfig config =
         new AbstractConfig(new ConfigDef().withClientSslSupport(), properties, false);
-    try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
-      factory.configure(config.values());
+    Map<String, Object> values = new HashMap<>(config.values());
+    access.addTo(values);
+    try (BrokerTls factory = new BrokerTls()) {
+      factory.configure(values);
       String identification =
           config.getString(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
-      SSLSocket socket = (SSLSocket) factory.sslContext().getSocketFactory().createSocket();
+      SSLSocket socket = (SSLSocket) factory.currentContext().getSocketFactory().createSocket();
       socket.setSSLParameters(
           factory.createClientSslEngine(host, -1, identification).getSSLParameters());
       return socket;

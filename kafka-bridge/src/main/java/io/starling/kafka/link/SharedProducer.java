@@ -125,6 +125,18 @@ final class SharedProducer implements AutoCloseable {
     }
   }
 
+  /**
+   * Closes a working producer after Kafka has confirmed its records. Callers wait for the next one
+   * during that time, which keeps the records in order.
+   */
+  synchronized void retire() {
+    Producer<byte[], byte[]> old = present;
+    if (old != null && !isEnding && !isClosed) {
+      present = null;
+      old.close(FLUSH_MAX);
+    }
+  }
+
   private void lookLater(Producer<byte[], byte[]> made) {
     later.execute(() -> look(made));
   }

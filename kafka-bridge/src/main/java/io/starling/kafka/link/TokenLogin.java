@@ -1,14 +1,13 @@
 package io.starling.kafka.link;
 
+import io.starling.kafka.feature.KafkaLoginSettings;
 import io.starling.kit.http.BlockingClient;
-import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.http.TokenSource;
-import io.starling.settings.Secret;
 import java.io.IOException;
 import java.net.URI;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.UnsupportedCallbackException;
@@ -28,9 +27,6 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
  */
 public final class TokenLogin implements AuthenticateCallbackHandler {
 
-  /** The client property that carries the node's {@link OutboundPolicy} to this class. */
-  static final String OUTBOUND = "starling.outbound";
-
   private static final int RESPONSE_MAX = 256 << 10;
 
   private record Token(
@@ -44,8 +40,8 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
   }
 
   private URI endpoint = URI.create("");
-  private Map<String, Object> options = Map.of();
-  private OutboundPolicy outbound = OutboundPolicy.DEFAULT;
+
+  private BrokerAccess access = BrokerAccess.in(Map.of());
 
   /** Made by Kafka's library. */
   public TokenLogin() {}
@@ -55,10 +51,7 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
       Map<String, ?> configs, String mechanism, List<AppConfigurationEntry> modules) {
     endpoint =
         URI.create(String.valueOf(configs.get(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL)));
-    options = new HashMap<>(modules.getFirst().getOptions());
-    if (configs.get(OUTBOUND) instanceof OutboundPolicy policy) {
-      outbound = policy;
-    }
+    access = BrokerAccess.in(configs);
   }
 
   @Override
@@ -73,13 +66,14 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
   }
 
   private Token fetch() throws IOException {
-    String clientId = String.valueOf(options.get("clientId"));
-    Secret secret = Secret.of(String.valueOf(options.get("clientSecret")));
-    String scope = options.get("scope") instanceof String given ? given : null;
+    KafkaLoginSettings login = Objects.requireNonNull(access.login());
+    String clientId = login.username();
     long now = System.currentTimeMillis();
-    try (BlockingClient client = new BlockingClient(outbound.unrestricted(), RESPONSE_MAX)) {
+    try (BlockingClient client =
+        new BlockingClient(access.outbound().unrestricted(), RESPONSE_MAX)) {
       TokenSource.Token token =
-          client.await(new TokenSource(endpoint, clientId, secret, scope)::request);
+          client.await(
+              new TokenSource(endpoint, clientId, login.password(), login.scope())::request);
       return new Token(
           token.value().reveal(), now + token.lifetime().toMillis(), now, clientId, Set.of());
     } catch (IOException failed) {

@@ -70,8 +70,14 @@ public final class TopicIds implements AutoCloseable {
   @Override
   public synchronized void close() {
     isClosed = true;
+    reconnect();
+  }
+
+  /** Closes the admin client. The next lookup opens another. */
+  synchronized void reconnect() {
     if (admin != null) {
       admin.close(Duration.ofMillis(1)); // Zero would wait for the client's thread without limit.
+      admin = null;
     }
   }
 }

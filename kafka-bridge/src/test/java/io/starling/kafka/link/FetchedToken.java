@@ -1,11 +1,15 @@
 package io.starling.kafka.link;
 
+import io.starling.kafka.feature.BrokerBridge;
+import io.starling.kafka.feature.KafkaLoginSettings;
+import io.starling.kit.http.OutboundPolicy;
+import io.starling.settings.Secret;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.UnsupportedCallbackException;
-import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 
@@ -16,14 +20,14 @@ public record FetchedToken(String value) {
   public static FetchedToken of(String url) throws IOException, UnsupportedCallbackException {
     OAuthBearerTokenCallback wanted = new OAuthBearerTokenCallback();
     TokenLogin login = new TokenLogin();
-    login.configure(
-        Map.of(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL, url),
-        "OAUTHBEARER",
-        List.of(
-            new AppConfigurationEntry(
-                "login",
-                AppConfigurationEntry.LoginModuleControlFlag.REQUIRED,
-                Map.of("clientId", "ann", "clientSecret", "hush"))));
+    KafkaLoginSettings client =
+        new KafkaLoginSettings(
+            KafkaLoginSettings.Mechanism.OAUTHBEARER, "ann", Secret.of("hush"), url, null);
+    Map<String, Object> properties =
+        new HashMap<>(Map.of(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL, url));
+    new BrokerAccess(() -> new BrokerBridge.Identity(client, null), OutboundPolicy.DEFAULT)
+        .addTo(properties);
+    login.configure(properties, "OAUTHBEARER", List.of());
     login.handle(new Callback[] {wanted});
     return new FetchedToken(wanted.token().value());
   }

@@ -1,6 +1,5 @@
 package io.starling.kafka.link;
 
-import io.starling.kit.http.OutboundPolicy;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.MemoryHolder;
@@ -23,7 +22,7 @@ public final class TestConnections {
         node,
         properties,
         Tracer.NONE,
-        OutboundPolicy.DEFAULT,
+        BrokerAccess.in(Map.of()),
         unlimited,
         new ConsumerMemory(unlimited.size()));
   }

@@ -5,6 +5,7 @@ import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
 import io.starling.administration.ProtectedProcedures;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.http.ClientTls;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
@@ -148,6 +149,11 @@ public interface Feature extends AutoCloseable {
   /** Returns what can be wrong with it; asked once. */
   default List<Condition> conditions() {
     return List.of();
+  }
+
+  /** Like {@link FeatureProvider#tlsFiles}, for files that documents or variables name now. */
+  default Map<String, ClientTls> tlsFiles() {
+    return Map.of();
   }
 
   /** Forgets the logins of a user whose credentials have changed, or are of no use any more. */

@@ -2,11 +2,13 @@ package io.starling.kit;
 
 import io.starling.kit.data.StoredData;
 import io.starling.kit.document.DocumentKind;
+import io.starling.kit.http.ClientTls;
 import io.starling.settings.SectionProvider;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Declares a feature. A node finds all providers with {@link java.util.ServiceLoader}, so a feature
@@ -62,6 +64,14 @@ public interface FeatureProvider<S extends Record> extends SectionProvider<S> {
    */
   default List<String> check(S settings) {
     return List.of();
+  }
+
+  /**
+   * Returns the TLS files of the feature's outgoing connections, by their keys. {@code config
+   * check} validates them. A node follows their content, and warns before a certificate expires.
+   */
+  default Map<String, ClientTls> tlsFiles(S settings) {
+    return Map.of();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.starling.kit;
 
+import io.starling.kit.http.CurrentSettings;
 import io.starling.kit.secret.NamedSecrets;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.oauth.OAuthSettings;
@@ -12,10 +13,12 @@ import io.starling.security.ticket.Tickets;
  * @param loginSecret is the same on all nodes of a cluster
  * @param issuerSettings the section {@code security.oauth2}
  * @param namedSecrets the secrets that the configuration defines for documents
+ * @param current the settings that are in effect after reloads and rotations
  */
 public record NodeCredentials(
     LoginSecret loginSecret,
     Tickets tickets,
     RevokedTokens revokedTokens,
     OAuthSettings issuerSettings,
-    NamedSecrets namedSecrets) {}
+    NamedSecrets namedSecrets,
+    CurrentSettings current) {}

@@ -1,6 +1,7 @@
 package io.starling.node;
 
 import io.starling.cluster.port.ClusterSettings.Tls;
+import io.starling.kit.http.ClientTls;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.ListenerTls;
 import io.starling.settings.ConfigException;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Reads the certificates and keys that a configuration names, as a node does when it starts. */
 public final class CertificateCheck {
@@ -22,11 +24,20 @@ public final class CertificateCheck {
   }
 
   /**
-   * Reads all of them.
+   * Reads the files of the listeners and the cluster.
    *
    * @throws ConfigException with those that a node could not start with
    */
   public static void require(EffectiveConfiguration effective) {
+    require(effective, Map.of());
+  }
+
+  /** Like {@link #require}, and reads the files of outgoing connections too. */
+  public static void requireAll(EffectiveConfiguration effective) {
+    require(effective, effective.configuration().outgoingTls());
+  }
+
+  private static void require(EffectiveConfiguration effective, Map<String, ClientTls> outgoing) {
     CertificateCheck check = new CertificateCheck(effective);
     effective
         .configuration()
@@ -42,6 +53,7 @@ public final class CertificateCheck {
     if (cluster != null) {
       check.tryOut("cluster.tls", () -> read(cluster));
     }
+    outgoing.forEach((key, files) -> check.tryOut(key, files::read));
     if (!check.problems.isEmpty()) {
       throw new ConfigException(check.problems);
     }

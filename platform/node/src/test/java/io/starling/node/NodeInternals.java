@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.starling.administration.AdminProcedures;
 import io.starling.kit.Condition;
 import io.starling.node.admin.AdminRoutes;
+import io.starling.node.features.NodeContext;
 import io.starling.node.storage.Administration;
 import io.starling.router.Router;
 import io.starling.router.RouterLoop;
@@ -12,7 +13,10 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.store.Clock;
 import io.starling.store.Store;
 import io.starling.store.Transaction;
+import io.starling.transport.tls.ServedTls;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -44,6 +48,18 @@ public final class NodeInternals {
   /** Blocks every event loop permanently, as a deadlock does. */
   public static void stallLoops(Node node) {
     onEachLoop(node, _ -> new Semaphore(0).acquireUninterruptibly());
+  }
+
+  /** Returns the context from which the features take their secrets and settings. */
+  public static NodeContext context(Node node) {
+    return node.features.context();
+  }
+
+  /** Returns the certificates in use, by the names of listeners, including the cluster's. */
+  public static Map<String, ServedTls> servedTls(Node node) {
+    Map<String, ServedTls> all = new HashMap<>(node.listeners.transport().servedTls());
+    all.put("cluster", node.cluster.node().servedTls());
+    return all;
   }
 
   public static SecurityDirectory directory(Node node) {

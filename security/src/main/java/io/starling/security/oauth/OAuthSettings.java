@@ -1,5 +1,6 @@
 package io.starling.security.oauth;
 
+import io.starling.settings.Applies;
 import io.starling.settings.Key;
 import io.starling.settings.Schema;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ public record OAuthSettings(
         boolean allowHttp,
     @Key(
             unset = "Java's default authorities",
+            applies = Applies.AT_RELOAD,
             doc = "PEM file with the certificate authorities to trust for issuers' web servers.")
         @Nullable Path trust,
     @Key(

@@ -188,7 +188,7 @@ public final class Watching {
                   .open(
                       new TraceExport.Collector(
                           url,
-                          Map.of(),
+                          Map::of,
                           sample,
                           "bench",
                           "bench",

@@ -28,7 +28,7 @@ record Certificates(SSLContext trusted, SSLContext untrusted, Path authority) {
   }
 
   private static SelfSigned sign(String subject) throws Exception {
-    return SelfSigned.make("CN=" + subject, Duration.ofDays(1), List.of("127.0.0.1"));
+    return SelfSigned.make("CN=" + subject, Duration.ofDays(90), List.of("127.0.0.1"));
   }
 
   private static SSLContext server(SelfSigned identity) throws Exception {

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.starling.documents.json.Json;
+import io.starling.kit.http.ClientTls;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.http.Upstreams;
 import io.starling.kit.secret.SecretMask;
@@ -34,7 +35,7 @@ final class ServerRequests implements AutoCloseable {
 
   private static final byte[] NOTHING = {};
 
-  private final ToolServerSettings settings;
+  private final Supplier<ToolServerSettings> settings;
   private final Supplier<EventLoop> loops;
   private final int sizeMax;
   private final Upstreams upstreams;
@@ -52,17 +53,17 @@ final class ServerRequests implements AutoCloseable {
    * @param sizeMax of a message
    */
   ServerRequests(
-      ToolServerSettings settings,
+      Supplier<ToolServerSettings> settings,
       Supplier<EventLoop> loops,
       OutboundPolicy outbound,
       int sizeMax) {
     this.settings = settings;
     this.loops = loops;
     this.sizeMax = sizeMax;
-    this.address = Address.of(settings.url());
+    this.address = Address.of(settings.get().url());
     this.upstreams =
         new Upstreams(
-            outbound.unrestricted().trusting(settings.ca()),
+            outbound.unrestricted().using(() -> ClientTls.trusting(settings.get().ca())),
             sizeMax,
             Tracer.NONE,
             Upstreams.Outage.NO_CONNECTION);
@@ -75,7 +76,7 @@ final class ServerRequests implements AutoCloseable {
 
   /** Uses the configured path again. */
   void moveBack() {
-    address = Address.of(settings.url());
+    address = Address.of(settings.get().url());
   }
 
   /** Sends a message. */
@@ -103,7 +104,7 @@ final class ServerRequests implements AutoCloseable {
             to.target(),
             headers,
             body,
-            settings.connectTimeout(),
+            settings.get().connectTimeout(),
             timeout,
             0,
             serverResponse);
@@ -113,16 +114,17 @@ final class ServerRequests implements AutoCloseable {
   /** Adds the node's credentials, and returns the mask that removes them from the response. */
   private SecretMask logIn(HttpHeaders headers) {
     List<Secret> sent = new ArrayList<>();
-    Secret token = settings.token();
+    ToolServerSettings current = settings.get();
+    Secret token = current.token();
     if (token != null) {
-      sent.add(Secret.of(present(token)));
+      sent.add(present(token));
       headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + sent.getLast().reveal());
     }
-    settings
+    current
         .headers()
         .forEach(
             (name, value) -> {
-              sent.add(Secret.of(present(value)));
+              sent.add(present(value));
               headers.set(name, sent.getLast().reveal());
             });
     return SecretMask.forData(sent);
@@ -159,8 +161,10 @@ final class ServerRequests implements AutoCloseable {
   }
 
   /** Returns a secret as its file has it now: others change it while the node runs. */
-  private static String present(Secret secret) {
-    return secret.file() == null ? secret.reveal() : SecretRotation.reread(secret).reveal().strip();
+  private static Secret present(Secret secret) {
+    return secret.file() == null
+        ? secret
+        : Secret.of(SecretRotation.reread(secret).reveal().strip()).replacing(secret);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.starling.agents.remote;
 
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
@@ -10,18 +11,28 @@ import org.jspecify.annotations.Nullable;
 
 /** An MCP server whose tools are procedures: {@code agents.servers.NAME}. */
 public record ToolServerSettings(
-    @Key(doc = "The server's URL, such as `https://tools.example.com/mcp`.") String url,
+    @Key(
+            applies = Applies.AT_RESTART_WITH_SECTION,
+            doc = "The server's URL, such as `https://tools.example.com/mcp`.")
+        String url,
     @Key(doc = "Realm in which the server's tools are registered.") String realm,
     @Key(
             unset = "`mcp.NAME.`",
             doc = "URI prefix for the procedures. Each tool's name is appended.")
         @Nullable String prefix,
-    @Key(unset = "none", doc = "Bearer token that the node sends to the server.")
+    @Key(
+            unset = "none",
+            applies = Applies.AT_RELOAD,
+            doc = "Bearer token that the node sends to the server.")
         @Nullable Secret token,
-    @Key(fallback = "{}", doc = "Additional request headers, such as `X-Api-Key`.")
+    @Key(
+            fallback = "{}",
+            applies = Applies.AT_RELOAD,
+            doc = "Additional request headers, such as `X-Api-Key`.")
         Map<String, Secret> headers,
     @Key(
             unset = "Java's default authorities",
+            applies = Applies.AT_RELOAD,
             doc = "PEM file with the certificate authorities to trust for the server.")
         @Nullable Path ca,
     @Key(fallback = "10s", min = "100ms", max = "10m", doc = "Connect timeout.")

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The MCP servers whose tools are procedures of realms.
  *
  * <pre>{@code
- * ToolServers servers = new ToolServers(surroundings, configuration.agents().servers());
+ * ToolServers servers = new ToolServers(surroundings, () -> current.get().servers());
  * servers.start();
  * }</pre>
  *
@@ -70,15 +70,22 @@ public final class ToolServers implements AutoCloseable {
    *
    * @throws IllegalArgumentException when a file with authorities has none
    */
-  public ToolServers(Surroundings surroundings, Map<String, ToolServerSettings> settings) {
-    settings.forEach((name, one) -> servers.add(server(surroundings, name, one)));
+  public ToolServers(
+      Surroundings surroundings, Supplier<Map<String, ToolServerSettings>> settings) {
+    settings
+        .get()
+        .forEach(
+            (name, one) ->
+                servers.add(
+                    server(surroundings, name, () -> settings.get().getOrDefault(name, one))));
   }
 
   private static Server server(
-      Surroundings surroundings, String name, ToolServerSettings settings) {
+      Surroundings surroundings, String name, Supplier<ToolServerSettings> current) {
+    ToolServerSettings settings = current.get();
     ServerRequests requests =
         new ServerRequests(
-            settings, surroundings.loops(), surroundings.outbound(), surroundings.messageMax());
+            current, surroundings.loops(), surroundings.outbound(), surroundings.messageMax());
     McpClient client =
         new McpClient(requests, settings.connectTimeout(), Versions.server(surroundings.version()));
     Uri realm = Uri.of(settings.realm());

@@ -58,7 +58,8 @@ class McpClientTest {
             MINUTE,
             1,
             1);
-    requests = new ServerRequests(settings, () -> loops.next(), OutboundPolicy.DEFAULT, 1 << 20);
+    requests =
+        new ServerRequests(() -> settings, () -> loops.next(), OutboundPolicy.DEFAULT, 1 << 20);
     client = new McpClient(requests, MINUTE, Map.of("name", "test", "version", "1"));
     client.connect();
   }

@@ -81,7 +81,8 @@ final class ScriptedServer implements AutoCloseable {
     settings =
         new ToolServerSettings(
             url, "com.shop", "com.", null, Map.of(), null, MINUTE, MINUTE, MINUTE, 1, 10);
-    requests = new ServerRequests(settings, () -> loops.next(), OutboundPolicy.DEFAULT, 1 << 20);
+    requests =
+        new ServerRequests(() -> settings, () -> loops.next(), OutboundPolicy.DEFAULT, 1 << 20);
     client = new McpClient(requests, MINUTE, Map.of("name", "test", "version", "1"));
   }
 

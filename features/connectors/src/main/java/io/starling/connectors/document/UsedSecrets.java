@@ -32,7 +32,8 @@ record UsedSecrets(Reading reading, List<Secret> all) {
   /** Returns an HTTP URL, which is a string or a named secret. The error does not quote it. */
   URI url(Location at) {
     boolean isSecret = at.value() instanceof Map;
-    String text = isSecret ? named(at).reveal() : String.valueOf(at.value());
+    Secret secret = isSecret ? named(at) : Secret.of(String.valueOf(at.value()));
+    String text = secret.reveal();
     if (isSecret && !reading.hasSecrets()) {
       return UNKNOWN_URL;
     }
@@ -44,6 +45,12 @@ record UsedSecrets(Reading reading, List<Secret> all) {
     URI url = URI.create(URI.create(text).toASCIIString());
     if (isSecret) {
       addTokensIn(url);
+      secret
+          .withFormer()
+          .skip(1)
+          .map(Secret::reveal)
+          .filter(old -> mistakeInUrl(old) == null)
+          .forEach(old -> addTokensIn(URI.create(old)));
     }
     return url;
   }

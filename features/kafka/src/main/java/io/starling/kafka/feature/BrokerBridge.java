@@ -4,6 +4,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.document.DocumentContext;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Reading;
+import io.starling.kit.http.ClientTls;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.report.Losses;
 import io.starling.router.port.MemoryBudget;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,13 +55,24 @@ public interface BrokerBridge extends Feature {
     List<String> invalidProperties(Map<String, String> properties);
   }
 
+  /** The sections of a connection that can change while it runs; null if they are not set. */
+  record Identity(@Nullable KafkaLoginSettings login, @Nullable ClientTls tls) {
+    /** Leaves the login and TLS to the properties. */
+    public static final Identity NONE = new Identity(null, null);
+  }
+
   /**
    * A connection to a broker.
    *
    * @param properties of the broker's client library, among which are passwords
    * @param spool what may wait on disk while the broker is away
    */
-  record Client(Map<String, String> properties, SpoolSettings spool) {
+  record Client(Map<String, String> properties, SpoolSettings spool, Supplier<Identity> identity) {
+
+    /** Creates a connection that its properties describe completely. */
+    public Client(Map<String, String> properties, SpoolSettings spool) {
+      this(properties, spool, () -> Identity.NONE);
+    }
 
     @Override
     public String toString() {

@@ -1,11 +1,14 @@
 package io.starling.kafka.feature;
 
+import io.starling.kit.http.ClientTls;
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +16,13 @@ import org.jspecify.annotations.Nullable;
 public record KafkaClientSettings(
     @Key(
             unset = "`bootstrap.servers` in `properties`",
+            applies = Applies.AT_RESTART_WITH_SECTION,
             doc = "Bootstrap brokers, such as `kafka1:9092`.")
         List<String> brokers,
     @Key(
             unset = "not encrypted",
             doc = "TLS for broker connections. `{}` trusts the default certificate authorities.")
-        @Nullable KafkaTlsSettings tls,
+        @Nullable ClientTls tls,
     @Key(unset = "no login", doc = "The node's Kafka credentials.")
         @Nullable KafkaLoginSettings login,
     @Key(
@@ -80,8 +84,12 @@ public record KafkaClientSettings(
   }
 
   /** Returns the connection as the bridge takes it. */
-  BrokerBridge.Client connection() {
-    return new BrokerBridge.Client(library(), spool);
+  BrokerBridge.Client connection(Supplier<KafkaClientSettings> current) {
+    return new BrokerBridge.Client(library(), spool, () -> current.get().identity());
+  }
+
+  private BrokerBridge.Identity identity() {
+    return new BrokerBridge.Identity(login, tls);
   }
 
   /** Returns the properties that no other setting overrides. */
@@ -95,9 +103,7 @@ public record KafkaClientSettings(
     Map<String, String> library = new HashMap<>(effectiveProperties());
     library.put(SERVERS, String.join(",", brokers));
     library.put(PROTOCOL, protocol());
-    if (tls != null) {
-      library.putAll(tls.library());
-    }
+
     if (login != null) {
       library.putAll(login.library());
     }

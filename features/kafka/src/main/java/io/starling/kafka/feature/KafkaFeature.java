@@ -107,7 +107,7 @@ public final class KafkaFeature implements Feature {
             node.cluster().nodeName(),
             node.realms().documents(),
             node.realms().losses(),
-            settings.connections(),
+            settings.connections(node.credentials().current().follow(settings)),
             settings.topics(),
             node.messaging().budget(),
             folder,

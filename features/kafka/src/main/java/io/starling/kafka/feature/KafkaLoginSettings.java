@@ -1,5 +1,6 @@
 package io.starling.kafka.feature;
 
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
@@ -9,11 +10,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The section {@code login} of a connection to Kafka. */
 public record KafkaLoginSettings(
-    @Key(fallback = "scram-sha-512", doc = "The SASL mechanism.") Mechanism mechanism,
-    @Key(doc = "The Kafka user name, or the client id for `oauthbearer`.") String username,
-    @Key(doc = "The user's password, or the client secret for `oauthbearer`.") Secret password,
+    @Key(
+            fallback = "scram-sha-512",
+            applies = Applies.AT_RESTART_WITH_SECTION,
+            doc = "The SASL mechanism.")
+        Mechanism mechanism,
+    @Key(
+            applies = Applies.AT_RELOAD,
+            doc = "The Kafka user name, or the client id for `oauthbearer`.")
+        String username,
+    @Key(
+            applies = Applies.AT_RELOAD,
+            doc = "The user's password, or the client secret for `oauthbearer`.")
+        Secret password,
     @Key(
             unset = "none",
+            applies = Applies.AT_RESTART_WITH_SECTION,
             doc = "Token endpoint for `oauthbearer`, such as `https://login.example.com/token`.")
         @Nullable String tokenUrl,
     @Key(unset = "none", doc = "Scope to request with `oauthbearer`.") @Nullable String scope) {

@@ -9,11 +9,17 @@ import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.document.Reading;
+import io.starling.kit.http.ClientTls;
+import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Declares the Kafka bridge. */
@@ -30,6 +36,15 @@ public final class KafkaProvider implements FeatureProvider<KafkaSettings> {
 
   @Override
   public Feature open(KafkaSettings settings, FeatureContext node) {
+    tlsFiles(settings)
+        .forEach(
+            (key, tls) -> {
+              for (Path file : tls.files()) {
+                if (!Files.isReadable(file)) {
+                  throw ConfigException.of(key, file + " cannot be read");
+                }
+              }
+            });
     return new KafkaFeature(settings, node, node.messaging().tracer(), KafkaProvider::library);
   }
 
@@ -75,5 +90,18 @@ public final class KafkaProvider implements FeatureProvider<KafkaSettings> {
    */
   public static BrokerBridge.Provider library() {
     return FeatureLibrary.load("kafka", BrokerBridge.Provider.class, "kafka.clients");
+  }
+
+  @Override
+  public Map<String, ClientTls> tlsFiles(KafkaSettings settings) {
+    Map<String, ClientTls> files = new HashMap<>();
+    settings
+        .clients()
+        .forEach(
+            (name, it) ->
+                files.put(
+                    "kafka.clients." + name + ".tls",
+                    Objects.requireNonNullElse(it.tls(), ClientTls.DEFAULT)));
+    return files;
   }
 }

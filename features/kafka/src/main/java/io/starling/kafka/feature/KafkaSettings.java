@@ -78,8 +78,16 @@ public record KafkaSettings(
 
   /** Returns the connections for the bridge. */
   public Map<String, BrokerBridge.Client> connections() {
+    return connections(() -> this);
+  }
+
+  /** Returns connections whose credentials follow the settings that are in effect. */
+  Map<String, BrokerBridge.Client> connections(Supplier<KafkaSettings> current) {
     Map<String, BrokerBridge.Client> all = new LinkedHashMap<>();
-    clients.forEach((name, client) -> all.put(name, client.connection()));
+    clients.forEach(
+        (name, client) ->
+            all.put(
+                name, client.connection(() -> current.get().clients().getOrDefault(name, client))));
     return all;
   }
 }

@@ -38,7 +38,7 @@ final class ProviderHttp implements AutoCloseable {
 
   ProviderHttp(OutboundPolicy policy, OAuthSettings settings) {
     this.settings = settings;
-    this.client = new BlockingClient(policy.trusting(settings.trust()), RESPONSE_MAX);
+    this.client = new BlockingClient(policy.trustingIssuers(settings), RESPONSE_MAX);
     this.documents = new IssuerClient(policy, settings);
     this.keys = new Issuers(settings, documents);
   }

@@ -3,6 +3,8 @@ package io.starling.postgres.library;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.kit.http.ClientTls;
+import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.http.TlsMaterial;
 import io.starling.kit.secret.SecretMask;
 import io.starling.postgres.DatabaseUrl;
 import io.starling.postgres.DatabaseUrl.Server;
@@ -25,7 +27,6 @@ import java.util.ServiceLoader;
 import java.util.TimeZone;
 import java.util.logging.Level;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.ssl.WrappedFactory;
 
@@ -70,7 +71,8 @@ public final class JdbcClient implements TableClient {
   }
 
   @Override
-  public Table open(DatabaseUrl url, TableName table, String realm) throws IOException {
+  public Table open(DatabaseUrl url, TableName table, String realm, OutboundPolicy outbound)
+      throws IOException {
     SecretMask mask = SqlErrors.mask(url, table);
     List<Server> servers = new ArrayList<>(url.servers());
     Server preferred = lastUsed;
@@ -79,7 +81,7 @@ public final class JdbcClient implements TableClient {
     List<String> problems = new ArrayList<>();
     for (Server server : servers) {
       try {
-        Connection connection = prepared(connect(url, server), isOnlyHost);
+        Connection connection = prepared(connect(url, server, outbound), isOnlyHost);
         lastUsed = server;
         return new JdbcTable(connection, server, table, realm, mask, isOnlyHost);
       } catch (SQLException e) {
@@ -90,7 +92,8 @@ public final class JdbcClient implements TableClient {
     throw new IOException(String.join("; ", problems));
   }
 
-  private Connection connect(DatabaseUrl url, Server server) throws IOException, SQLException {
+  private Connection connect(DatabaseUrl url, Server server, OutboundPolicy outbound)
+      throws IOException, SQLException {
     Properties all = properties(url);
     if (server.isSocket()) {
       all.setProperty("socketFactory", UnixSockets.class.getName());
@@ -107,14 +110,16 @@ public final class JdbcClient implements TableClient {
       return driver.connect(address, all);
     }
     all.setProperty("sslfactory", TlsSockets.class.getName());
-    return ScopedValue.where(TLS, context(url.tls(), verifies))
+    return ScopedValue.where(TLS, context(url.tls(), verifies, outbound))
         .call(() -> driver.connect(address, all));
   }
 
-  private static SSLContext context(ClientTls tls, boolean verifies) throws IOException {
+  private static SSLContext context(ClientTls files, boolean verifies, OutboundPolicy outbound)
+      throws IOException {
     try {
+      TlsMaterial tls = outbound.certificates(files);
       return verifies ? tls.context() : tls.unverifiedContext();
-    } catch (SSLException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException e) {
       throw new IOException(
           "cannot use tls.ca, tls.certificate or tls.key (in a URL: sslrootcert, sslcert or"
               + " sslkey): "

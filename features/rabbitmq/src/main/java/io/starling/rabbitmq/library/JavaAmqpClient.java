@@ -8,7 +8,7 @@ import com.rabbitmq.client.impl.AMQConnection;
 import com.rabbitmq.client.impl.ConnectionParams;
 import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import com.rabbitmq.client.impl.FrameHandler;
-import io.starling.kit.http.ClientTls;
+import io.starling.kit.http.TlsMaterial;
 import io.starling.rabbitmq.AmqpChannel;
 import io.starling.rabbitmq.AmqpClient;
 import io.starling.rabbitmq.AmqpEvent;
@@ -24,7 +24,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,20 +67,20 @@ public final class JavaAmqpClient implements AmqpClient {
     factory.setThreadFactory(Thread.ofVirtual().name("starling-amqp").factory());
     factory.setSharedExecutor(new CallingThread());
     factory.setExceptionHandler(new QuietHandler());
-    setAddress(factory, URI.create(target.url()), target.settings().tls());
+    setAddress(factory, URI.create(target.url()), target.tls());
     ConnectionSettings.Login login = target.settings().login();
-    ClientTls tls = target.settings().tls();
+
     if (login != null) {
       factory.setUsername(login.username());
       factory.setPassword(login.password().reveal());
-    } else if (tls != null && tls.certificate() != null) {
+    } else if (target.tls().subject() != null) {
       factory.setSaslConfig(DefaultSaslConfig.EXTERNAL);
     }
     return factory;
   }
 
   /** Does not use {@code setUri}, which can trust every certificate for {@code amqps}. */
-  private static void setAddress(ConnectionFactory factory, URI url, @Nullable ClientTls tls)
+  private static void setAddress(ConnectionFactory factory, URI url, TlsMaterial tls)
       throws SSLException {
     String[] hostAndPort = url.getAuthority().split(":(?=\\d+$)", -1);
     factory.setHost(hostAndPort[0]);
@@ -92,7 +91,7 @@ public final class JavaAmqpClient implements AmqpClient {
       factory.setVirtualHost(url.getPath().substring(1));
     }
     if (url.getScheme().equals("amqps")) {
-      factory.useSslProtocol(Objects.requireNonNullElse(tls, ClientTls.DEFAULT).context());
+      factory.useSslProtocol(tls.context());
       factory.enableHostnameVerification();
     }
   }

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Sends the SDK's requests with the node's HTTP client. It blocks the exporting thread. */
 final class CollectorClient implements HttpSender {
@@ -48,7 +49,7 @@ final class CollectorClient implements HttpSender {
   }
 
   private final HttpSenderConfig config;
-  private final HttpHeaders headers = new DefaultHttpHeaders();
+  private final Supplier<Map<String, Secret>> configured;
   private final BlockingClient client;
 
   /** The end of the collector's latest {@code Retry-After}, which applies to all batches. */
@@ -59,16 +60,24 @@ final class CollectorClient implements HttpSender {
    *
    * @param configured headers that replace the SDK's headers of the same names
    */
-  CollectorClient(HttpSenderConfig config, Map<String, Secret> configured, OutboundPolicy policy) {
+  CollectorClient(
+      HttpSenderConfig config, Supplier<Map<String, Secret>> configured, OutboundPolicy policy) {
     this.config = config;
     this.client = new BlockingClient(policy, 1 << 20);
+    this.configured = configured;
+    HttpHeaders _ = headers(); // Refuses malformed ones at the start.
+  }
+
+  private HttpHeaders headers() {
+    HttpHeaders headers = new DefaultHttpHeaders();
     config.getHeadersSupplier().get().forEach(headers::set);
-    configured.forEach((name, value) -> headers.set(name, value.reveal()));
+    configured.get().forEach((name, value) -> headers.set(name, value.reveal()));
     headers.set(HttpHeaderNames.CONTENT_TYPE, config.getContentType());
     Compressor compressor = config.getCompressor();
     if (compressor != null) {
       headers.set(HttpHeaderNames.CONTENT_ENCODING, compressor.getEncoding());
     }
+    return headers;
   }
 
   @Override
@@ -86,7 +95,7 @@ final class CollectorClient implements HttpSender {
       } else {
         failed.accept(new IOException("it responds with " + HttpResponseStatus.valueOf(status)));
       }
-    } catch (IOException | InterruptedException failure) {
+    } catch (IOException | InterruptedException | IllegalArgumentException failure) {
       failed.accept(failure);
     }
   }
@@ -109,7 +118,7 @@ final class CollectorClient implements HttpSender {
         new Upstreams.Request(
             HttpMethod.POST,
             Upstream.targetOf(url),
-            headers.copy(),
+            headers(),
             body,
             config.getConnectTimeout(),
             config.getTimeout(),

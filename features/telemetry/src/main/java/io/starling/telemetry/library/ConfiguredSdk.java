@@ -10,11 +10,9 @@ import io.opentelemetry.sdk.common.export.HttpSenderProvider;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
+import io.starling.kit.http.ClientTls;
 import io.starling.kit.http.OutboundPolicy;
-import io.starling.settings.FileTrouble;
 import io.starling.telemetry.TraceExport.Collector;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +44,7 @@ final class ConfiguredSdk implements ComponentLoader, AutoCloseable {
 
   // The SDK's callbacks set these fields while the constructor runs.
   private OutboundPolicy outbound;
+  private ClientTls tlsFiles = ClientTls.DEFAULT;
   private double share;
   private @Nullable SpanExporter exporter;
   private @Nullable Outbox outbox;
@@ -102,7 +101,8 @@ final class ConfiguredSdk implements ComponentLoader, AutoCloseable {
 
   private Map<String, String> overrides(ConfigProperties config) {
     share = config.getString("otel.traces.sampler") == null ? collector.sample() : Double.NaN;
-    outbound = withCertificates(config);
+    tlsFiles = tlsFilesIn(config);
+    outbound = outbound.using(this::tlsFiles);
     String protocol = ofTraces(config, "protocol");
     if (collector.url() == null && !PROTOCOL.equals(protocol)) {
       throw new ConfigurationException(
@@ -128,25 +128,24 @@ final class ConfiguredSdk implements ComponentLoader, AutoCloseable {
     return overrides;
   }
 
-  private OutboundPolicy withCertificates(ConfigProperties config) {
+  /** Returns the TLS files that the variables name. */
+  ClientTls tlsFiles() {
+    return tlsFiles;
+  }
+
+  private static ClientTls tlsFilesIn(ConfigProperties config) {
     String authorities = ofTraces(config, "certificate");
     String chain = ofTraces(config, "client.certificate");
     String key = ofTraces(config, "client.key");
-    OutboundPolicy trusting = outbound.trusting(authorities == null ? null : Path.of(authorities));
-    return chain == null || key == null ? trusting : trusting.presenting(read(chain), read(key));
+    Path ca = authorities == null ? null : Path.of(authorities);
+    return chain == null || key == null
+        ? ClientTls.trusting(ca)
+        : new ClientTls(ca, Path.of(chain), Path.of(key));
   }
 
   private static @Nullable String ofTraces(ConfigProperties config, String name) {
     String specific = config.getString(OTLP + "traces." + name);
     return specific == null ? config.getString(OTLP + name) : specific;
-  }
-
-  private static String read(String file) {
-    try {
-      return Files.readString(Path.of(file));
-    } catch (IOException e) {
-      throw new ConfigurationException(file + " cannot be read: " + FileTrouble.reason(e), e);
-    }
   }
 
   private Resource describeNode(Resource configured, ConfigProperties config) {

@@ -5,6 +5,7 @@ import io.opentelemetry.sdk.trace.IdGenerator;
 import io.starling.kit.Condition;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
+import io.starling.kit.http.ClientTls;
 import io.starling.router.port.Span;
 import io.starling.router.port.Tracer;
 import io.starling.telemetry.TelemetryProvider;
@@ -40,6 +41,11 @@ final class Telemetry implements Feature, Tracer {
     this.outbox = outbox;
     this.tracer = sdk.tracer();
     this.share = sdk.share();
+  }
+
+  @Override
+  public Map<String, ClientTls> tlsFiles() {
+    return Map.of("OTEL_EXPORTER_OTLP_*", sdk.tlsFiles());
   }
 
   // ---------------------------------------------------------------------------- recording

@@ -396,11 +396,15 @@ public final class DocumentEditor<T> {
 
   private Plan<T> apply(Supplier<Plan<T>> planner) {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      long secrets = context.secrets().version();
       Plan<T> plan = planner.get();
       try {
         store(plan.edits());
       } catch (Conflict _) {
         continue;
+      }
+      if (context.secrets().version() != secrets) {
+        store.secretsChanged(_ -> true); // The plan was parsed with the old values.
       }
       for (Edit<T> edit : plan.edits()) {
         store.report(DocumentId.of(edit.document()), null);

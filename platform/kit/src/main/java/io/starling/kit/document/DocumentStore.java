@@ -60,6 +60,9 @@ public final class DocumentStore<T> {
   /** Stored documents that run, although a part of them has no effect. */
   private final Map<DocumentId, String> ineffective = new ConcurrentHashMap<>();
 
+  /** Why running documents cannot use the present values of their secrets. */
+  private final Map<DocumentId, String> rejectedSecrets = new ConcurrentHashMap<>();
+
   /** Documents that this node is writing, so that the store's thread need not parse them again. */
   private final Map<Entry, Measured<T>> parsed = new ConcurrentHashMap<>();
 
@@ -289,6 +292,48 @@ public final class DocumentStore<T> {
             .toList());
   }
 
+  /**
+   * Parses the documents again that use some named secrets, and retries the disabled ones. A
+   * document stops if its secret was withdrawn. If it merely cannot use the new value, such as a
+   * certificate whose key has not arrived yet, it runs on with the old one.
+   */
+  public synchronized void secretsChanged(Predicate<String> isChanged) {
+    List<DocumentId> keys = new ArrayList<>(disabled.keySet());
+    documents.forEach(
+        (key, document) -> {
+          Set<String> names = Reading.secretNames(kind.write(document.content()));
+          if (names.stream().anyMatch(isChanged)) {
+            String objection =
+                names.stream().allMatch(context.secretsOf(key.realm())::has)
+                    ? objectionTo(document)
+                    : null;
+            if (objection == null) {
+              keys.add(key);
+            } else {
+              rejectedSecrets.put(key, objection);
+            }
+          }
+        });
+    if (!keys.isEmpty()) {
+      reload(keys);
+    }
+  }
+
+  private @Nullable String objectionTo(Document<T> document) {
+    Reading reading = context.stored(document.realm(), Long.MAX_VALUE);
+    try {
+      var _ = kind.decode(document.id(), kind.encode(document), reading);
+      return null;
+    } catch (RuntimeException unusable) {
+      return reading.redact(FailureText.of(unusable));
+    }
+  }
+
+  /** Returns why documents still run with earlier values of their secrets. */
+  public Map<DocumentId, String> rejectedSecrets() {
+    return Collections.unmodifiableMap(rejectedSecrets);
+  }
+
   private synchronized void take(List<SecretStore.Kept> together) {
     apply(together);
     Map.copyOf(disabled).forEach(this::retry);
@@ -314,6 +359,7 @@ public final class DocumentStore<T> {
       problems.remove(key);
       if (!isPauseOrResume(key, parsed.get(entry))) {
         ineffective.remove(key);
+        rejectedSecrets.remove(key);
       }
       memory.charge(key, null);
       Measured<T> loaded = kept.after() == null ? null : load(key, entry);

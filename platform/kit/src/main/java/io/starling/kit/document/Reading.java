@@ -13,10 +13,14 @@ import io.starling.settings.binding.Location;
 import io.starling.settings.binding.Spelling;
 import io.starling.wamp.uri.Uri;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +92,22 @@ public record Reading(
   public Secret secret(Location at) {
     Object name = at.children().size() == 1 ? at.child("secret").value() : null;
     return secret(Collections.singletonMap("secret", name), DocumentBinder.pointer(at));
+  }
+
+  /** Returns the name in each {@code {secret: NAME}} of a document. */
+  static Set<String> secretNames(Map<?, ?> document) {
+    Set<String> names = new HashSet<>();
+    List<@Nullable Object> parts = new ArrayList<>(document.values()); // Documents can be deep.
+    while (!parts.isEmpty()) {
+      switch (parts.removeLast()) {
+        case Map<?, ?> map when map.size() == 1 && map.get("secret") instanceof String name ->
+            names.add(name);
+        case Map<?, ?> map -> parts.addAll(map.values());
+        case Collection<?> items -> parts.addAll(items);
+        case null, default -> {}
+      }
+    }
+    return names;
   }
 
   /** Returns whether named secrets have their real values. */

@@ -35,11 +35,11 @@ public final class FileDirectory {
   /**
    * Serves a directory.
    *
-   * @param privateFiles files and folders that are treated as hidden
+   * @param privateFiles files and folders that are treated as hidden; a reload can add to them
    * @throws IOException when the directory is not there
    */
   public FileDirectory(FilesSettings settings, List<Path> privateFiles) throws IOException {
-    this.privateFiles = List.copyOf(privateFiles);
+    this.privateFiles = privateFiles;
     this.path = settings.isRoot() ? "" : settings.path();
     this.defaultFile = settings.defaultFile();
     this.directory = settings.directory().toRealPath();

@@ -1,25 +1,34 @@
 package io.starling.kit.http;
 
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
+import io.starling.transport.tls.Credentials;
+import java.io.IOException;
 import java.nio.file.Path;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The section {@code tls} of a connection that a library opens, as to a broker or a database. */
+/**
+ * The TLS files of an outgoing connection, and the section {@code tls} that names them. {@link
+ * OutboundPolicy#certificates} has their latest usable content.
+ */
 public record ClientTls(
     @Key(
             unset = "Java's default authorities",
+            applies = Applies.AT_RELOAD,
             doc = "PEM file with the certificate authorities to trust.")
         @Nullable Path ca,
-    @Key(unset = "none", doc = "PEM file with the node's client certificate.")
+    @Key(
+            unset = "none",
+            applies = Applies.AT_RELOAD,
+            doc = "PEM file with the node's client certificate.")
         @Nullable Path certificate,
-    @Key(unset = "none", doc = "PEM file with the client certificate's private key.")
+    @Key(
+            unset = "none",
+            applies = Applies.AT_RELOAD,
+            doc = "PEM file with the client certificate's private key.")
         @Nullable Path key) {
 
   /** Trusts Java's default authorities, and has no client certificate. */
@@ -32,24 +41,27 @@ public record ClientTls(
     }
   }
 
-  /** Reads the files. Call it for each connection, so that renewed certificates need no restart. */
-  public SSLContext context() throws SSLException {
-    SslContextBuilder builder = SslContextBuilder.forClient();
-    if (ca != null) {
-      builder.trustManager(ca.toFile());
-    }
-    return build(builder);
+  /** Returns the files of a connection without a client certificate. */
+  public static ClientTls trusting(@Nullable Path ca) {
+    return new ClientTls(ca, null, null);
   }
 
-  /** Like {@link #context}, but accepts any server. Use it only if the operator asks for that. */
-  public SSLContext unverifiedContext() throws SSLException {
-    return build(SslContextBuilder.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE));
+  /** Returns the files that are named. */
+  public List<Path> files() {
+    return Stream.concat(
+            Stream.ofNullable(ca),
+            certificate == null || key == null ? Stream.empty() : Stream.of(certificate, key))
+        .toList();
   }
 
-  private SSLContext build(SslContextBuilder builder) throws SSLException {
-    if (certificate != null && key != null) {
-      builder.keyManager(certificate.toFile(), key.toFile());
-    }
-    return ((JdkSslContext) builder.sslProvider(SslProvider.JDK).build()).context();
+  /**
+   * Reads the files, as a listener reads its own.
+   *
+   * @throws IOException if a file is unusable, or the key does not match the certificate
+   */
+  public TlsMaterial read() throws IOException {
+    return new TlsMaterial(
+        ca == null ? List.of() : Credentials.authorities(ca),
+        certificate == null || key == null ? null : Credentials.read(certificate, key, null));
   }
 }

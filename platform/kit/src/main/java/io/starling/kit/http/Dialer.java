@@ -9,6 +9,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.starling.transport.IoBackend;
@@ -20,7 +21,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +46,13 @@ final class Dialer {
   /** An address to connect to, and the host to request from it if it is a proxy. */
   private record Route(InetSocketAddress address, @Nullable HttpProxy proxy, String target) {}
 
+  private static final AttributeKey<BooleanSupplier> IS_OUTDATED =
+      AttributeKey.valueOf(Dialer.class, "isOutdated");
+
   private final OutboundPolicy policy;
   private final Resolver resolver;
   private @Nullable SslContext tls;
+  private TlsMaterial tlsMaterial = TlsMaterial.DEFAULT;
 
   Dialer(OutboundPolicy policy, Resolver resolver) {
     this.policy = policy;
@@ -61,10 +66,14 @@ final class Dialer {
    */
   Future<Channel> dial(EventLoop loop, Upstream upstream, Duration timeout) {
     Promise<Channel> dialed = loop.newPromise();
+    long version = policy.version();
+    BooleanSupplier isOutdated = () -> policy.version() != version;
     Thread.startVirtualThread(
         () -> {
           try {
-            Dial dial = new Dial(loop, upstream, upstream.isTls() ? tls() : null, timeout, dialed);
+            Dial dial =
+                new Dial(
+                    loop, upstream, upstream.isTls() ? tls() : null, timeout, isOutdated, dialed);
             List<Route> routes = routes(upstream);
             loop.execute(() -> dial.tryEach(routes));
           } catch (IOException | RuntimeException failure) {
@@ -74,36 +83,46 @@ final class Dialer {
     return dialed;
   }
 
-  private synchronized SslContext tls() throws SSLException {
-    if (tls == null) {
-      tls = policy.tls().build();
+  /** Returns whether the policy has changed since a connection was opened under it. */
+  static boolean isOutdated(Channel channel) {
+    BooleanSupplier isOutdated = channel.attr(IS_OUTDATED).get();
+    return isOutdated != null && isOutdated.getAsBoolean();
+  }
+
+  private synchronized SslContext tls() throws IOException {
+    TlsMaterial material = policy.tls();
+    if (tls == null || !material.equals(tlsMaterial)) {
+      tls = material.builder().endpointIdentificationAlgorithm("HTTPS").build();
+      tlsMaterial = material;
     }
     return tls;
   }
 
   private List<Route> routes(Upstream upstream) throws UnknownHostException {
     policy.requireOpen(UnknownHostException::new);
-    HttpProxy proxy = policy.proxyFor(upstream);
+    OutboundPolicy.Reach reach = policy.reach();
+    HttpProxy proxy = reach.proxyFor(upstream);
     if (proxy == null) {
-      return allowedAddresses(upstream).stream()
+      return allowedAddresses(upstream, reach).stream()
           .map(address -> new Route(new InetSocketAddress(address, upstream.port()), null, ""))
           .toList();
     }
     Upstream via = proxy.address();
     List<String> targets =
-        policy.allows(upstream)
+        reach.allows(upstream)
             ? List.of(upstream.host())
-            : allowedAddresses(upstream).stream().map(InetAddress::getHostAddress).toList();
+            : allowedAddresses(upstream, reach).stream().map(InetAddress::getHostAddress).toList();
     return Arrays.stream(resolver.addresses(via.host()))
         .map(address -> new InetSocketAddress(address, via.port()))
         .flatMap(address -> targets.stream().map(target -> new Route(address, proxy, target)))
         .toList();
   }
 
-  private List<InetAddress> allowedAddresses(Upstream upstream) throws UnknownHostException {
+  private List<InetAddress> allowedAddresses(Upstream upstream, OutboundPolicy.Reach reach)
+      throws UnknownHostException {
     List<InetAddress> allowed =
         Arrays.stream(resolver.addresses(upstream.host()))
-            .filter(address -> policy.allows(upstream) || policy.allows(address))
+            .filter(address -> reach.allows(upstream) || reach.addresses().test(address))
             .toList();
     if (allowed.isEmpty()) {
       throw new UnknownHostException(
@@ -118,6 +137,7 @@ final class Dialer {
       Upstream upstream,
       @Nullable SslContext tls,
       Duration timeout,
+      BooleanSupplier isOutdated,
       Promise<Channel> dialed) {
 
     void tryEach(List<Route> routes) {
@@ -154,6 +174,7 @@ final class Dialer {
       ChannelFuture connecting =
           new Bootstrap()
               .group(loop)
+              .attr(IS_OUTDATED, isOutdated)
               .channelFactory(IoBackend.of(loop)::socketChannel)
               .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
               .option(ChannelOption.SO_KEEPALIVE, true) // An event stream may be silent for hours.

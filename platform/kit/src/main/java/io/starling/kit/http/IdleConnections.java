@@ -63,7 +63,9 @@ final class IdleConnections {
     }
     while (!connections.isEmpty() && now - connections.getFirst().since <= restMax) {
       UpstreamConnection connection = connections.pop().connection;
-      if (connection.isUsable()) {
+      if (connection.isOutdated()) {
+        connection.close();
+      } else if (connection.isUsable()) {
         return connection;
       }
     }

@@ -32,7 +32,7 @@ public final class IssuerClient implements Fetcher, AutoCloseable {
    * @throws IllegalArgumentException if the issuers' trust store has no certificates
    */
   public IssuerClient(OutboundPolicy policy, OAuthSettings settings) {
-    this.client = new BlockingClient(policy.trusting(settings.trust()), DOCUMENT_MAX);
+    this.client = new BlockingClient(policy.trustingIssuers(settings), DOCUMENT_MAX);
     this.timeout = settings.timeout();
   }
 

@@ -1,50 +1,70 @@
 package io.starling.kit.http;
 
-import io.netty.handler.ssl.SslContextBuilder;
 import io.starling.security.model.Cidr;
+import io.starling.security.oauth.OAuthSettings;
 import io.starling.settings.Secret;
 import io.starling.transport.tls.Credentials;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The allow-list, proxy and trust store of outbound connections. A node has one policy. Features
- * derive variants from it, for example for a service with its own certificate authority.
+ * derive variants from it, for example for a service with its own certificate authority. The policy
+ * and all its variants follow the node's {@link CurrentSettings}.
  *
- * <p>Immutable.
+ * <p>Threads: safe for all.
  */
 public final class OutboundPolicy {
 
   /** Public addresses only, without a proxy. */
   public static final OutboundPolicy DEFAULT = of(OutboundSettings.DEFAULT, Map.of());
 
-  private final Predicate<InetAddress> addresses;
-  private final HostList hosts;
-  private final @Nullable HttpProxy proxy;
-  private final Consumer<SslContextBuilder> tls;
+  /** Where connections may go at one moment, and how they get there. */
+  record Reach(Predicate<InetAddress> addresses, HostList hosts, @Nullable HttpProxy proxy) {
+
+    /** Returns whether a service is allowed by its name, whatever its address is. */
+    boolean allows(Upstream upstream) {
+      return hosts.contains(upstream);
+    }
+
+    @Nullable HttpProxy proxyFor(Upstream upstream) {
+      return proxy != null && proxy.serves(upstream) ? proxy : null;
+    }
+  }
+
+  @FunctionalInterface
+  private interface TlsSource {
+    TlsMaterial get() throws IOException;
+  }
+
+  private final CurrentSettings current;
+  private final Supplier<Reach> reach;
+  private final TlsSource tls;
   private final @Nullable String closedBecause;
 
   private OutboundPolicy(
-      Predicate<InetAddress> addresses,
-      HostList hosts,
-      @Nullable HttpProxy proxy,
-      Consumer<SslContextBuilder> tls,
+      CurrentSettings current,
+      Supplier<Reach> reach,
+      TlsSource tls,
       @Nullable String closedBecause) {
-    this.addresses = addresses;
-    this.hosts = hosts;
-    this.proxy = proxy;
+    this.current = current;
+    this.reach = reach;
     this.tls = tls;
     this.closedBecause = closedBecause;
+  }
+
+  /** Returns a policy whose settings never change; see {@link #following}. */
+  public static OutboundPolicy of(OutboundSettings settings, Map<String, String> environment) {
+    return following(new CurrentSettings(), settings, environment);
   }
 
   /**
@@ -53,7 +73,15 @@ public final class OutboundPolicy {
    * @param environment supplies {@code HTTPS_PROXY} and {@code NO_PROXY} if the settings do not
    * @throws IllegalArgumentException if the trust store is unusable
    */
-  public static OutboundPolicy of(OutboundSettings settings, Map<String, String> environment) {
+  public static OutboundPolicy following(
+      CurrentSettings current, OutboundSettings started, Map<String, String> environment) {
+    Supplier<OutboundSettings> settings = current.follow(started);
+    return new OutboundPolicy(
+            current, () -> reachOf(settings.get(), environment), () -> TlsMaterial.DEFAULT, null)
+        .using(() -> ClientTls.trusting(settings.get().trust()));
+  }
+
+  private static Reach reachOf(OutboundSettings settings, Map<String, String> environment) {
     Secret url = settings.proxy();
     String noProxy =
         Objects.requireNonNullElse(
@@ -65,19 +93,13 @@ public final class OutboundPolicy {
         url == null
             ? HttpProxy.parseVariable(variable, noProxy)
             : HttpProxy.parse(url.reveal(), noProxy);
-
-    return new OutboundPolicy(
-            new PublicAddresses(settings.allow()),
-            new HostList(settings.allowHosts()),
-            proxy,
-            _ -> {},
-            null)
-        .trusting(settings.trust());
+    return new Reach(
+        new PublicAddresses(settings.allow()), new HostList(settings.allowHosts()), proxy);
   }
 
   /** Returns a policy that refuses every connection, as do all its variants. */
   public OutboundPolicy closed(String reason) {
-    return new OutboundPolicy(addresses, hosts, proxy, tls, reason);
+    return new OutboundPolicy(current, reach, tls, reason);
   }
 
   /**
@@ -93,28 +115,47 @@ public final class OutboundPolicy {
   }
 
   /** Returns this policy with further allowed networks. */
-  public OutboundPolicy allowing(List<Cidr> networks) {
-    return new OutboundPolicy(
-        addresses.or(new PublicAddresses(networks)), hosts, proxy, tls, closedBecause);
+  public OutboundPolicy allowing(Supplier<List<Cidr>> networks) {
+    return withReach(
+        it -> new Reach(it.addresses.or(new PublicAddresses(networks.get())), it.hosts, it.proxy));
   }
 
   /** Returns this policy without its allow-list, for URLs in the node's own configuration. */
   public OutboundPolicy unrestricted() {
-    return new OutboundPolicy(addresses, new HostList(List.of("*")), proxy, tls, closedBecause);
+    return restrictedWhile(() -> false);
+  }
+
+  /** Returns this policy with an allow-list that applies only while a setting asks for it. */
+  public OutboundPolicy restrictedWhile(BooleanSupplier isRestricted) {
+    return withReach(
+        it ->
+            isRestricted.getAsBoolean()
+                ? it
+                : new Reach(it.addresses, new HostList(List.of("*")), it.proxy));
+  }
+
+  private OutboundPolicy withReach(UnaryOperator<Reach> change) {
+    return new OutboundPolicy(current, () -> change.apply(reach.get()), tls, closedBecause);
   }
 
   /**
-   * Returns this policy with other certificate authorities.
+   * Returns this policy with the authorities and the client certificate that some files have.
    *
-   * @param authorities a PEM file, or null to keep the current ones
-   * @throws IllegalArgumentException if the file has no certificates
+   * @throws IllegalArgumentException if the files are unusable now
    */
-  public OutboundPolicy trusting(@Nullable Path authorities) {
-    return authorities == null
-        ? this
-        : withTls(
-            builder -> builder.trustManager(authorities.toFile()),
-            authorities + " cannot be read as certificates");
+  public OutboundPolicy using(Supplier<ClientTls> files) {
+    try {
+      TlsMaterial _ = certificates(files.get());
+    } catch (IOException unusable) {
+      throw new IllegalArgumentException(unusable.getMessage(), unusable);
+    }
+    return withTls(() -> certificates(files.get()));
+  }
+
+  /** Returns this policy with the authorities of token issuers; see {@link #using}. */
+  public OutboundPolicy trustingIssuers(OAuthSettings started) {
+    Supplier<OAuthSettings> settings = current.follow(started);
+    return using(() -> ClientTls.trusting(settings.get().trust()));
   }
 
   /**
@@ -123,9 +164,13 @@ public final class OutboundPolicy {
    * @throws IllegalArgumentException if the text has no certificates
    */
   public OutboundPolicy trustingPem(String authorities) {
-    return withTls(
-        builder -> builder.trustManager(bytes(authorities)),
-        "the certificate authorities are not in PEM format");
+    try {
+      TlsMaterial parsed = new TlsMaterial(Credentials.parseCertificates(authorities), null);
+      return withTls(() -> parsed);
+    } catch (IOException unusable) {
+      throw new IllegalArgumentException(
+          "the certificate authorities are not in PEM format", unusable);
+    }
   }
 
   /**
@@ -135,46 +180,43 @@ public final class OutboundPolicy {
    */
   public OutboundPolicy presenting(String chain, String key) {
     try {
-      Credentials pair = Credentials.parse(chain, key);
-      return withTls(
-          builder -> builder.keyManager(pair.key(), pair.chain()),
-          "TLS cannot use the client certificate");
+      TlsMaterial parsed = new TlsMaterial(List.of(), Credentials.parse(chain, key));
+      return withTls(() -> parsed);
     } catch (IOException unusable) {
       throw new IllegalArgumentException(unusable.getMessage(), unusable);
     }
   }
 
-  private static ByteArrayInputStream bytes(String pem) {
-    return new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
+  private OutboundPolicy withTls(TlsSource preferred) {
+    return new OutboundPolicy(
+        current, reach, () -> preferred.get().orElse(tls.get()), closedBecause);
   }
 
-  private OutboundPolicy withTls(Consumer<SslContextBuilder> change, String error) {
-    try {
-      change.accept(SslContextBuilder.forClient());
-    } catch (IllegalArgumentException unusable) {
-      throw new IllegalArgumentException(error, unusable);
-    }
-    return new OutboundPolicy(addresses, hosts, proxy, tls.andThen(change), closedBecause);
+  /**
+   * Returns the latest usable content of some {@linkplain io.starling.kit.FeatureProvider#tlsFiles
+   * TLS files}. A feature with another client library calls it for each connection.
+   *
+   * @throws IOException if the files have never been usable
+   */
+  public TlsMaterial certificates(ClientTls files) throws IOException {
+    return current.certificates(files);
   }
 
-  /** Returns whether a service is allowed by its name, whatever its address is. */
-  boolean allows(Upstream upstream) {
-    return hosts.contains(upstream);
+  /** Returns a number that changes whenever a reload or a rotation has changed a value. */
+  public long version() {
+    return current.version();
   }
 
   /** Returns whether an address is public, or is in an allowed network. */
   public boolean allows(InetAddress address) {
-    return addresses.test(address);
+    return reach().addresses.test(address);
   }
 
-  @Nullable HttpProxy proxyFor(Upstream upstream) {
-    return proxy != null && proxy.serves(upstream) ? proxy : null;
+  Reach reach() {
+    return reach.get();
   }
 
-  SslContextBuilder tls() {
-    SslContextBuilder builder =
-        SslContextBuilder.forClient().endpointIdentificationAlgorithm("HTTPS");
-    tls.accept(builder);
-    return builder;
+  TlsMaterial tls() throws IOException {
+    return tls.get();
   }
 }

@@ -99,6 +99,11 @@ final class UpstreamConnection extends SimpleChannelInboundHandler<HttpObject> {
     return !isClosed && channel.isActive();
   }
 
+  /** Returns whether the allow-list, proxy or certificates may have changed since it was opened. */
+  boolean isOutdated() {
+    return Dialer.isOutdated(channel);
+  }
+
   /** Sends a request. */
   void send(FullHttpRequest request, @Nullable AnswerReader reader, Outcome outcome) {
     waiting = outcome;

@@ -64,6 +64,7 @@ public final class SecretMask {
   public static SecretMask of(Collection<Secret> secrets) {
     return new SecretMask(
         secrets.stream()
+            .flatMap(Secret::withFormer)
             .map(Secret::reveal)
             .filter(it -> !it.isEmpty() && !it.equalsIgnoreCase(OWN_NAME))
             .distinct()
@@ -72,7 +73,11 @@ public final class SecretMask {
 
   /** Returns a mask for results. It ignores short secrets, because it would damage other data. */
   public static SecretMask forData(Collection<Secret> secrets) {
-    return of(secrets.stream().filter(it -> it.reveal().length() >= DISTINCTIVE_LENGTH).toList());
+    return of(
+        secrets.stream()
+            .flatMap(Secret::withFormer)
+            .filter(it -> it.reveal().length() >= DISTINCTIVE_LENGTH)
+            .toList());
   }
 
   /** Returns a mask without the secrets that are part of some known words, such as a user name. */

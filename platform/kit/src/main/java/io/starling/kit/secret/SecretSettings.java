@@ -51,4 +51,16 @@ public record SecretSettings(
       throw ConfigException.of(key + ".file", String.valueOf(e.getMessage()));
     }
   }
+
+  /** Like {@link #read}, for a secret that has a value already. */
+  Secret reread(String key, Map<String, String> environment, Secret old) {
+    if (file == null || !file.equals(old.file())) {
+      return read(key, environment).replacing(old);
+    }
+    try {
+      return SecretRotation.next(old);
+    } catch (IllegalArgumentException e) {
+      throw ConfigException.of(key + ".file", String.valueOf(e.getMessage()));
+    }
+  }
 }

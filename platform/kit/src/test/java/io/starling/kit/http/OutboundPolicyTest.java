@@ -175,7 +175,7 @@ class OutboundPolicyTest {
 
   @Test
   void theProxyIsGivenTheAddressThatWasChecked() {
-    assertThat(get(client(proxied("").allowing(LOOPBACK)), "shop.test")).isEqualTo(204);
+    assertThat(get(client(proxied("").allowing(() -> LOOPBACK)), "shop.test")).isEqualTo(204);
 
     assertThat(tunnels)
         .singleElement()
@@ -201,7 +201,7 @@ class OutboundPolicyTest {
     OutboundPolicy policy = proxied("10.0.0.0/8, .TEST");
 
     assertUnreachable(client(policy), "shop.test", "not in outbound.allow");
-    assertThat(get(client(policy.allowing(LOOPBACK)), "shop.test")).isEqualTo(204);
+    assertThat(get(client(policy.allowing(() -> LOOPBACK)), "shop.test")).isEqualTo(204);
     assertThat(tunnels).isEmpty();
   }
 
@@ -234,7 +234,7 @@ class OutboundPolicyTest {
     Upstreams client =
         client(
             OutboundPolicy.of(OutboundSettings.DEFAULT, environment)
-                .allowing(LOOPBACK)
+                .allowing(() -> LOOPBACK)
                 .trustingPem(authority));
 
     assertThat(get(client, "shop.test")).isEqualTo(204);

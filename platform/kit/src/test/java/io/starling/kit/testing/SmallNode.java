@@ -24,6 +24,7 @@ import io.starling.kit.RealmStore;
 import io.starling.kit.admin.AdminApi;
 import io.starling.kit.admin.ConsoleLogins;
 import io.starling.kit.document.DocumentContext;
+import io.starling.kit.http.CurrentSettings;
 import io.starling.kit.http.OutboundPolicy;
 import io.starling.kit.http.OutboundSettings;
 import io.starling.kit.report.ClusterReport;
@@ -465,7 +466,8 @@ public final class SmallNode
         cluster,
         this,
         new RealmStore(MASTER, directory, secrets, documents, losses()),
-        new NodeCredentials(loginSecret, tickets, revoked, OAuthSettings.DEFAULT, named),
+        new NodeCredentials(
+            loginSecret, tickets, revoked, OAuthSettings.DEFAULT, named, new CurrentSettings()),
         new PlainFolders(null),
         this,
         this,

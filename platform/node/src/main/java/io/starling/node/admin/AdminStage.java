@@ -1,6 +1,7 @@
 package io.starling.node.admin;
 
 import io.starling.kit.Condition;
+import io.starling.kit.Periodic;
 import io.starling.kit.admin.AdminApi;
 import io.starling.kit.admin.ConsoleLogins;
 import io.starling.kit.document.DocumentKind;
@@ -21,6 +22,7 @@ import io.starling.node.storage.StorageStage;
 import io.starling.transport.http.HttpRoutes;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The last stage of a node, for operators: monitoring, reloads, procedures and HTTP routes. */
@@ -28,10 +30,16 @@ public record AdminStage(NodeParts node, NodeMonitoring monitoring, Reload reloa
 
   public static AdminStage open(
       EffectiveConfiguration effective, NodeParts node, CloseStack stack) {
-    Reload reload = new Reload(effective, node);
+    CredentialWatch credentials = new CredentialWatch(effective, node);
+    Periodic checks = new Periodic();
+    stack.push(CloseStack.Layer.FEATURES, checks::close);
+    credentials.start(checks);
+    Reload reload = new Reload(effective, node, credentials);
     Condition drill = Drill.condition(node.storage().nodeName(), Drill.isIn(node.storage().path()));
     List<Condition> conditions =
-        List.of(reload.condition(), node.features().documents().condition(), drill);
+        new ArrayList<>(
+            List.of(reload.condition(), node.features().documents().condition(), drill));
+    conditions.addAll(credentials.conditions());
     AdminStage stage = new AdminStage(node, new NodeMonitoring(node, conditions, stack), reload);
     stage.addProcedures();
     return stage;

@@ -22,12 +22,10 @@ import io.starling.node.storage.StorageStage;
 import io.starling.router.Router;
 import io.starling.router.port.CallTimes;
 import io.starling.wamp.uri.Uri;
-import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +92,7 @@ public final class NodeMonitoring {
     all.addAll(administration.limitConditions());
     all.add(ListenerProcedures.condition(listeners.sockets()));
     all.addAll(ofConfiguration);
-    all.addAll(new CertificateConditions(this::certificates, InstantSource.system()).all());
+
     all.add(CertificateConditions.revocationLists(listeners.transport()::revocationProblems));
     all.add(storage.logins().condition());
     ClusterNode cluster = node.cluster().node();
@@ -103,22 +101,6 @@ public final class NodeMonitoring {
     }
     all.addAll(node.features().all().conditions());
     return all;
-  }
-
-  /** Returns the certificates that the node presents, by the keys of their settings. */
-  private Map<String, X509Certificate> certificates() {
-    Map<String, X509Certificate> shown = new TreeMap<>();
-    listeners
-        .transport()
-        .certificates()
-        .forEach((name, certificate) -> shown.put("listeners." + name + ".tls", certificate));
-    ClusterNode cluster = node.cluster().node();
-    X509Certificate ofCluster =
-        cluster == null || !cluster.isReady() ? null : cluster.certificate();
-    if (ofCluster != null) {
-      shown.put("cluster.tls", ofCluster);
-    }
-    return shown;
   }
 
   private void visitCallTimes(Consumer<CallTimes> visitor) {

@@ -38,7 +38,9 @@ record NodeProcedures(
             .returns(ClusterAlarms.SHAPE + "[]")
             .inPagesBy("name")
             .at("GET /alarms"),
-        ofMaster("node.reload", _ -> reloaded()).returns("{restart: string[]}").at("POST /reload"),
+        ofMaster("node.reload", _ -> reloaded())
+            .returns("{restart: string[], rejected?: {*: string}}")
+            .at("POST /reload"),
         ofMaster("cert_manager.rotate_all", _ -> rotateCertificates()).onlyForBondy(),
         ofMaster("log.levels", _ -> Logging.levels()).returns("{*: string}").at("GET /log"),
         ofMaster("log.set_levels", this::setLevels, object("levels"))

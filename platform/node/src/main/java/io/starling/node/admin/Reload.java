@@ -1,46 +1,60 @@
 package io.starling.node.admin;
 
+import io.starling.cluster.ClusterNode;
 import io.starling.kit.Condition;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.host.Logging;
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
+import io.starling.settings.FileFingerprint;
+import io.starling.settings.binding.Bound;
+import io.starling.settings.binding.ConfiguredValue;
 import io.starling.settings.binding.Differences;
+import io.starling.transport.limits.ConnectionLimits;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes up what has changed in the configuration while a node runs: realms, log settings and
- * certificates. Of the rest it tells what waits for the next start.
+ * Applies a changed configuration to the running node, as far as its keys {@linkplain Applies
+ * allow} that, and reports the rest.
  *
  * <p>Threads: safe for all; one reload happens at a time.
  */
 public final class Reload {
   private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.Reload");
   private static final Logger NODE_LOG = LoggerFactory.getLogger("io.starling.node.Node");
-  private static final String LOG_SECTION = "log";
 
-  private final Configuration running;
   private final NodeParts node;
+  private final CredentialWatch credentials;
+
+  /** The files that only a start reads, as they were then. */
+  private final Map<Path, FileFingerprint> readAtStart;
+
   private Supplier<@Nullable EffectiveConfiguration> source = () -> null;
   private volatile List<ConfigProblem> mistakes;
-  private final Supplier<Map<String, String>> startedSections;
-  private Supplier<Map<String, String>> latestSections;
+  private final Bound<Configuration> started;
+  private Bound<Configuration> latest;
   private List<String> restart = List.of();
 
-  Reload(EffectiveConfiguration started, NodeParts node) {
+  Reload(EffectiveConfiguration started, NodeParts node, CredentialWatch credentials) {
     this.node = node;
-    this.running = started.configuration().withoutRealms();
+    this.credentials = credentials;
     this.mistakes = started.mistakes();
-    this.startedSections = started.sections();
-    this.latestSections = startedSections;
+    this.started = started.withoutRealms();
+    this.latest = this.started;
+    this.readAtStart =
+        FileFingerprint.ofAll(keysOfStartFiles().flatMap(it -> it.file().stream()).toList());
   }
 
   /** Returns the alarm for mistakes in the configuration that was read last. */
@@ -55,9 +69,9 @@ public final class Reload {
 
   /** Returns the sections that are in effect, and the changed keys that need a restart. */
   synchronized Map<String, Object> describe() {
-    Map<String, String> sections = startedSections.get();
-    sections.put(LOG_SECTION, latestSections.get().get(LOG_SECTION));
-    return Map.of("yaml", String.join("", sections.values()), "restart", restart);
+    String yaml =
+        latest.render(credentials.running(), started).replaceFirst("(?m)^realms:.*\n", "");
+    return Map.of("yaml", yaml, "restart", restart);
   }
 
   /** Says where the configuration is read again; before that only certificates are. */
@@ -67,6 +81,10 @@ public final class Reload {
 
   /** Reloads the listeners' certificates. One that cannot be used leaves the old one in place. */
   synchronized void certificates() {
+    ClusterNode cluster = node.cluster().node();
+    if (cluster != null) {
+      cluster.reloadCertificates();
+    }
     try {
       node.listeners().transport().reloadCertificates();
       NODE_LOG.atInfo().log("certificates were reloaded");
@@ -81,26 +99,19 @@ public final class Reload {
   /**
    * Reloads.
    *
-   * @return {@code restart}: the keys whose new values count after a restart
+   * @return {@code restart}: the keys whose new values count after a restart; and, if there are
+   *     any, {@code rejected}: why files are not in use, by their keys
    * @throws ConfigException when the configuration is wrong; then all stays as it was
    */
   public synchronized Map<String, Object> run() {
     EffectiveConfiguration loaded = source.get();
     certificates();
     if (loaded == null) {
-      return Map.of("restart", List.of());
+      credentials.refresh();
+    } else {
+      apply(loaded);
     }
-    Configuration written = loaded.configuration();
-    Logging.apply(written.log());
-    node.storage().administration().declare(written);
-    node.cluster().gate().whenJoined(() -> node.features().documents().declare(written));
-    node.listeners().router().logSlowCalls(written.log().slowCalls());
-    mistakes = loaded.mistakes();
-    latestSections = loaded.sections();
-    restart =
-        Differences.between(running, written.withoutRealms()).stream()
-            .filter(key -> !key.startsWith(LOG_SECTION + "."))
-            .toList();
+    restart = waitingKeys(loaded == null ? credentials.running() : latest.value());
     if (restart.isEmpty()) {
       LOG.atInfo().log("the configuration was reloaded");
     } else {
@@ -108,6 +119,51 @@ public final class Reload {
           .addKeyValue("keys", restart)
           .log("the configuration was reloaded; some keys require a restart");
     }
-    return Map.of("restart", restart);
+    Map<String, String> rejected = credentials.rejected();
+    node.listeners()
+        .transport()
+        .revocationProblems()
+        .forEach(
+            (name, problem) -> rejected.put("listeners." + name + ".tls.revocation-list", problem));
+    return rejected.isEmpty()
+        ? Map.of("restart", restart)
+        : Map.of("restart", restart, "rejected", rejected);
+  }
+
+  private void apply(EffectiveConfiguration loaded) {
+    Configuration written = loaded.configuration();
+    List<Path> hidden = node.features().context().privateFiles();
+    loaded.privateFiles().stream().filter(file -> !hidden.contains(file)).forEach(hidden::add);
+    ConnectionLimits limits = credentials.running().limits().connections();
+    credentials.reload(loaded, () -> node.storage().administration().declare(written));
+    Configuration running = credentials.running();
+    Logging.apply(running.log());
+    node.listeners().router().logSlowCalls(running.log().slowCalls());
+    node.listeners().sockets().allowOrigins(loaded, running);
+    if (!limits.equals(running.limits().connections())) {
+      node.listeners().transport().limitConnections(running.limits().connections());
+    }
+    node.cluster().gate().whenJoined(() -> node.features().documents().declare(written));
+    mistakes = loaded.mistakes();
+    latest = loaded.withoutRealms();
+  }
+
+  /** Returns the keys whose written value, or whose file's content, is not in effect. */
+  private List<String> waitingKeys(Configuration written) {
+    List<String> keys = new ArrayList<>(Differences.between(credentials.running(), written));
+    for (ConfiguredValue each : keysOfStartFiles().toList()) {
+      Path file = each.file().orElseThrow();
+      if (!FileFingerprint.of(file).equals(readAtStart.get(file))
+          && keys.stream().noneMatch(key -> Differences.isWithin(each.key(), key))) {
+        keys.add(each.key());
+      }
+    }
+    return List.copyOf(keys);
+  }
+
+  private Stream<ConfiguredValue> keysOfStartFiles() {
+    return ConfiguredValue.of(started.value())
+        .all()
+        .filter(it -> it.applies() == Applies.AT_RESTART && it.file().isPresent());
   }
 }

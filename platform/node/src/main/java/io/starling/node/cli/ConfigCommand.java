@@ -67,7 +67,7 @@ final class ConfigCommand {
         throw new ConfigException(loaded.mistakes());
       }
       warnings.addAll(loaded.warnings());
-      CertificateCheck.require(loaded);
+      CertificateCheck.requireAll(loaded);
       warnings.addAll(loaded.checkDocuments());
       if (environment) {
         loaded.readSecrets();
@@ -156,9 +156,14 @@ final class ConfigCommand {
     private void tell(@Nullable Object answer) {
       if (admin.isJson() || !(answer instanceof Map<?, ?> done)) {
         admin.print(answer);
-      } else if (done.get("restart") instanceof List<?> keys && !keys.isEmpty()) {
-        keys.forEach(key -> terminal.print(key + ": takes effect after a restart"));
-      } else {
+        return;
+      }
+      List<?> restart = done.get("restart") instanceof List<?> keys ? keys : List.of();
+      Map<?, ?> rejected = done.get("rejected") instanceof Map<?, ?> found ? found : Map.of();
+      restart.forEach(key -> terminal.print(key + ": takes effect after a restart"));
+      rejected.forEach(
+          (key, reason) -> terminal.complain("warning: " + key + " was not applied: " + reason));
+      if (restart.isEmpty() && rejected.isEmpty()) {
         terminal.print("reloaded");
       }
     }

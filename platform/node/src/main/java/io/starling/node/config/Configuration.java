@@ -1,11 +1,13 @@
 package io.starling.node.config;
 
 import io.starling.cluster.port.ClusterSettings;
+import io.starling.kit.http.ClientTls;
 import io.starling.kit.http.OutboundSettings;
 import io.starling.kit.secret.SecretSettings;
 import io.starling.security.document.DocumentException;
 import io.starling.security.document.DocumentProblem;
 import io.starling.security.document.RealmDocuments;
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.Key;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +38,20 @@ public record Configuration(
     @Key(doc = "This node's name and data directory.") NodeSettings node,
     @Key(fallback = "{}", doc = "The listeners that accept connections, by name.")
         Map<String, ListenerSettings> listeners,
-    @Key(fallback = "[]", doc = "The realms that clients can join.") List<RealmEntry> realms,
+    @Key(fallback = "[]", applies = Applies.AT_RELOAD, doc = "The realms that clients can join.")
+        List<RealmEntry> realms,
     @Key(doc = "Authentication, tickets and the audit log.") SecuritySettings security,
-    @Key(fallback = "{}", doc = "[Secrets](documents.md#named-secrets) that documents use by name.")
+    @Key(
+            fallback = "{}",
+            applies = Applies.AT_RELOAD,
+            doc = "[Secrets](documents.md#named-secrets) that documents use by name.")
         Map<String, SecretSettings> secrets,
     @Key(doc = "Storage of realms, users and keys.") StorageSettings store,
     @Key(doc = "Clustering with other nodes.") ClusterSettings cluster,
     @Key(doc = "Resource limits for clients.") LimitSettings limits,
     @Key(doc = "Event loops and network I/O.") SocketSettings transport,
-    @Key(doc = "Outbound HTTP requests.") OutboundSettings outbound,
-    @Key(doc = "Log levels and format.") LogSettings log,
+    @Key(applies = Applies.AT_RELOAD, doc = "Outbound HTTP requests.") OutboundSettings outbound,
+    @Key(applies = Applies.AT_RELOAD, doc = "Log levels and format.") LogSettings log,
     @Key(doc = "Prometheus metrics.") MetricsSettings metrics,
     @Key(inline = true, doc = "Settings of optional features.") FeatureSettings features) {
   private static final String CLUSTER = "cluster";
@@ -75,6 +82,14 @@ public record Configuration(
     return new Configuration(
         version, node, others, realms, security, secrets, store, none, limits, transport, outbound,
         log, metrics, features);
+  }
+
+  /** Returns the TLS files of all outgoing connections, by their keys. */
+  public Map<String, ClientTls> outgoingTls() {
+    Map<String, ClientTls> files = new TreeMap<>(features.tlsFiles());
+    files.put("outbound.trust", ClientTls.trusting(outbound.trust()));
+    files.put("security.oauth2.trust", ClientTls.trusting(security.oauth2().trust()));
+    return files;
   }
 
   private static void checkListeners(Map<String, ListenerSettings> listeners) {

@@ -11,10 +11,8 @@ import io.starling.settings.binding.Bound;
 import io.starling.transport.ProxySettings.Header;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -180,19 +178,16 @@ public final class EffectiveConfiguration {
   }
 
   /**
-   * Returns a supplier of the {@linkplain #render YAML} of each top-level section except {@code
-   * realms}. Realms can be large, and their documents can contain secrets under any key.
+   * Returns the values and their origins, except for {@code realms}. Realms can be large, and their
+   * documents can contain secrets under any key.
    */
-  public Supplier<Map<String, String>> sections() {
-    Bound<Configuration> reduced = bound.without("realms", configuration().withoutRealms());
-    return () -> {
-      Map<String, String> sections = new LinkedHashMap<>();
-      for (String yaml : reduced.render().split("(?m)^(?=[a-z])", -1)) {
-        sections.put(yaml.substring(0, yaml.indexOf(':')), yaml);
-      }
-      sections.remove("realms");
-      return sections;
-    };
+  public Bound<Configuration> withoutRealms() {
+    return bound.without("realms", configuration().withoutRealms());
+  }
+
+  /** Returns the variables that named secrets are read from. */
+  public Map<String, String> environment() {
+    return environment;
   }
 
   private void warnOfUninheritedKeys(List<ConfigProblem> warnings) {

@@ -4,10 +4,12 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.document.DocumentKind;
+import io.starling.kit.http.ClientTls;
 import io.starling.kit.session.DoorSettings;
 import io.starling.settings.Key;
 import io.starling.settings.Schema;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -52,6 +54,17 @@ public record FeatureSettings(
 
   private <S extends Record> List<String> check(FeatureProvider<S> provider) {
     return provider.check(of(provider.settings()));
+  }
+
+  /** Returns the {@linkplain FeatureProvider#tlsFiles TLS files} of all features. */
+  Map<String, ClientTls> tlsFiles() {
+    Map<String, ClientTls> files = new HashMap<>();
+    providers().forEach(provider -> files.putAll(tlsFiles(provider)));
+    return files;
+  }
+
+  private <S extends Record> Map<String, ClientTls> tlsFiles(FeatureProvider<S> provider) {
+    return provider.tlsFiles(of(provider.settings()));
   }
 
   /** Returns the kinds of documents of all features. */

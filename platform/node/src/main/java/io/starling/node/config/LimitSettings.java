@@ -7,6 +7,7 @@ import io.starling.router.port.Quota;
 import io.starling.router.port.Quotas;
 import io.starling.router.port.ValueLimits;
 import io.starling.security.durable.StoreLimits;
+import io.starling.settings.Applies;
 import io.starling.settings.ByteSize;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
@@ -61,7 +62,8 @@ public record LimitSettings(
                     + " your load balancer's idle timeout, or the load balancer will answer"
                     + " some requests with 502.")
         Duration httpIdleTimeout,
-    @Key(inline = true, doc = "Limits for connections.") ConnectionLimits connections,
+    @Key(inline = true, applies = Applies.AT_RELOAD, doc = "Limits for connections.")
+        ConnectionLimits connections,
     @Key(
             fallback = "4s",
             min = "100ms",

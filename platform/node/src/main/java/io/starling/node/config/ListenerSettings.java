@@ -4,6 +4,7 @@ import io.starling.node.config.BindAddress.HostPort;
 import io.starling.node.config.BindAddress.UnixSocket;
 import io.starling.security.authentication.ListenerPolicy;
 import io.starling.security.model.Cidr;
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.transport.ProxySettings;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ListenerSettings(
     @Key(
+            applies = Applies.AT_RESTART_WITH_SECTION,
             doc =
                 "Protocol: HTTP with WebSocket, HTTP administration, raw sockets, MQTT, or"
                     + " cluster links.")
@@ -105,6 +107,7 @@ public record ListenerSettings(
             fallback = "[\"*\"]",
             countsWhenWritten = true,
             onlyFor = {"http", "admin-http"},
+            applies = Applies.AT_RELOAD,
             doc =
                 "Origins of the web pages that can connect, as `scheme://host[:port]`."
                     + " `\"null\"` matches pages that hide their origin, and `\"*\"` matches"

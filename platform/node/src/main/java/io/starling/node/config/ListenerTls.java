@@ -1,5 +1,6 @@
 package io.starling.node.config;
 
+import io.starling.settings.Applies;
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import io.starling.settings.Secret;
@@ -28,10 +29,12 @@ import org.jspecify.annotations.Nullable;
 public record ListenerTls(
     @Key(
             unset = "development-certificate must be true",
+            applies = Applies.TO_FILE_CONTENT,
             doc = "PEM file with the certificate chain.")
         @Nullable Path certificate,
     @Key(
             unset = "development-certificate must be true",
+            applies = Applies.TO_FILE_CONTENT,
             doc = "PEM file with the private key (PKCS#8).")
         @Nullable Path key,
     @Key(unset = "the key is not encrypted", doc = "Password for the private key.")
@@ -40,10 +43,12 @@ public record ListenerTls(
         ClientCertificates clientAuth,
     @Key(
             unset = "no client certificate is accepted",
+            applies = Applies.TO_FILE_CONTENT,
             doc = "PEM file with the certificate authorities that issue client certificates.")
         @Nullable Path trust,
     @Key(
             unset = "no certificate is revoked",
+            applies = Applies.TO_FILE_CONTENT,
             doc =
                 "PEM or DER file with the [revocation lists](tls.md#revoke-a-certificate)"
                     + " of the certificate authorities in `trust`.")

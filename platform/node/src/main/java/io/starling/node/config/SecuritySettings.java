@@ -4,6 +4,7 @@ import io.starling.administration.audit.AuditSettings;
 import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.oauth.OAuthSettings;
 import io.starling.security.ticket.TicketSettings;
+import io.starling.settings.Applies;
 import io.starling.settings.Key;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record SecuritySettings(
     @Key(
             unset = "none",
+            applies = Applies.AT_RELOAD,
             doc =
                 "JSON or YAML file with additional realms. It is merged with `realms` at each"
                     + " start.")

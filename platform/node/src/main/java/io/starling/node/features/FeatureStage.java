@@ -18,6 +18,7 @@ import io.starling.node.storage.StorageStage;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The third stage of a node: the installed features, and the node's own, such as backups. */
 public record FeatureStage(
@@ -49,7 +50,7 @@ public record FeatureStage(
             storage,
             cluster,
             effective.readSecrets(),
-            effective.privateFiles(),
+            new CopyOnWriteArrayList<>(effective.privateFiles()),
             version,
             new OperatorFeed(storage.nodeName()),
             all,

@@ -8,6 +8,7 @@ import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.document.DocumentStore;
+import io.starling.kit.http.ClientTls;
 import io.starling.kit.report.Status;
 import io.starling.node.host.CloseStack;
 import io.starling.router.Router;
@@ -150,6 +151,13 @@ public final class Features implements Feature {
   @Override
   public List<Condition> conditions() {
     return all.stream().flatMap(feature -> feature.conditions().stream()).toList();
+  }
+
+  @Override
+  public Map<String, ClientTls> tlsFiles() {
+    Map<String, ClientTls> files = new HashMap<>();
+    all.forEach(feature -> files.putAll(feature.tlsFiles()));
+    return files;
   }
 
   @Override

@@ -54,6 +54,7 @@ import java.util.function.Function;
 /**
  * What the features of a node work with.
  *
+ * @param privateFiles grows when a reload names more files
  * @param features the features that are open so far
  * @param transport completes before the features start. It is the one part that comes from a later
  *     stage, because the router is built from the features.
@@ -84,7 +85,8 @@ public record NodeContext(
             administration.tickets(),
             administration.revokedTokens(),
             storage.configuration().security().oauth2(),
-            namedSecrets);
+            namedSecrets,
+            storage.current());
     return new FeatureContext(this, this, realms, credentials, this, this, this, this, version);
   }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -110,6 +111,26 @@ public final class NodeDocuments {
     refused = problems;
   }
 
+  /** Gives the documents the new values of some named secrets. */
+  public void secretsChanged(Set<String> names) {
+    if (!names.isEmpty()) {
+      stores.forEach(store -> store.secretsChanged(names::contains));
+    }
+  }
+
+  /** Returns why documents still run with earlier values of their secrets. */
+  public Map<String, String> rejectedSecrets() {
+    Map<String, String> all = new TreeMap<>();
+    for (DocumentStore<?> store : stores) {
+      store.rejectedSecrets().forEach((id, reason) -> all.put(subject(store, id), reason));
+    }
+    return all;
+  }
+
+  private static String subject(DocumentStore<?> store, DocumentId id) {
+    return store.kind().name() + " " + id.realm() + " " + id.id();
+  }
+
   /** Returns the alarm for documents that this node does not run as they were written. */
   public Condition condition() {
     return new Condition("document_unusable", Condition.Severity.WARNING, this::unusable);
@@ -119,8 +140,7 @@ public final class NodeDocuments {
     Map<String, String> all = new TreeMap<>(refused);
     for (DocumentStore<?> store : stores) {
       for (Map.Entry<DocumentId, String> problem : store.problems().entrySet()) {
-        DocumentId id = problem.getKey();
-        String subject = store.kind().name() + " " + id.realm() + " " + id.id();
+        String subject = subject(store, problem.getKey());
         all.put(subject, subject + ": " + problem.getValue());
       }
     }

@@ -139,6 +139,20 @@ public final class OpenListeners {
             });
   }
 
+  /** Applies the {@code origins} of a reloaded configuration to the listeners that it still has. */
+  public void allowOrigins(EffectiveConfiguration written, Configuration running) {
+    running
+        .listeners()
+        .forEach(
+            (name, settings) -> {
+              ListenerSettings wanted = written.configuration().listeners().get(name);
+              if (wanted != null && wanted.type() == settings.type()) {
+                transport.allowOrigins(
+                    name, settings.origins(), Wiring.strangers(written, name, settings));
+              }
+            });
+  }
+
   /** Lets the commands of administrators in by WebSocket, also while the others are suspended. */
   private Listener withCommands(Listener listener) {
     return listener

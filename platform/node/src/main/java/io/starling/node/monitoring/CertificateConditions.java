@@ -6,6 +6,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +15,7 @@ import java.util.function.Supplier;
 /**
  * Alarms for certificates that expire, and for revocation lists that cannot be used.
  *
- * @param certificates those that others are shown now, by the keys of their settings
+ * @param certificates those that are in use now, by the keys of their settings
  */
 public record CertificateConditions(
     Supplier<Map<String, X509Certificate>> certificates, InstantSource clock) {
@@ -26,6 +27,18 @@ public record CertificateConditions(
     return List.of(
         new Condition("certificate_ended", Severity.CRITICAL, this::ended),
         new Condition("certificate_ends_soon", Severity.WARNING, this::endsSoon));
+  }
+
+  /**
+   * Adds the trusted authority that expires last. Bundles often contain expired authorities that no
+   * peer uses, so an earlier one would be a false alarm.
+   */
+  public static void addAuthorities(
+      Map<String, X509Certificate> certificates, String key, List<X509Certificate> authorities) {
+    authorities.stream()
+        .max(Comparator.comparing(it -> it.getNotAfter().toInstant()))
+        .filter(last -> !last.equals(certificates.get(key)))
+        .ifPresent(last -> certificates.put(key + " (authority)", last));
   }
 
   /** Returns the condition for the problems of revocation list files, by listener name. */

@@ -1,7 +1,9 @@
 package io.starling.node.storage;
 
+import io.starling.kit.http.CurrentSettings;
 import io.starling.kit.http.IssuerClient;
 import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.http.OutboundSettings;
 import io.starling.kit.report.Losses;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
@@ -16,6 +18,7 @@ import io.starling.store.Store;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The first stage of a node: its data directory, and the realms and logins that are stored there.
@@ -27,6 +30,7 @@ public record StorageStage(
     DataDirectory directory,
     NewDisk disk,
     Administration administration,
+    CurrentSettings current,
     OutboundPolicy outbound,
     Logins logins,
     Losses losses,
@@ -48,9 +52,10 @@ public record StorageStage(
 
     boolean isDrill = Drill.isIn(path);
     Configuration used = isDrill ? written.withoutCluster() : written;
+    CurrentSettings current = new CurrentSettings();
     OutboundPolicy outbound =
-        isDrill ? OutboundPolicy.DEFAULT.closed(Drill.REASON) : outboundPolicy(effective);
-    IssuerClient issuerClient = issuerClient(used, outbound);
+        isDrill ? OutboundPolicy.DEFAULT.closed(Drill.REASON) : outboundPolicy(effective, current);
+    IssuerClient issuerClient = issuerClient(used, current, outbound);
 
     NewDisk disk = new NewDisk(path, used.clusterListener() != null);
     Administration administration = Administration.open(used, path, disk);
@@ -66,27 +71,40 @@ public record StorageStage(
     LocalData data = new LocalData();
     data.add("store", new StoreData(administration.store(), administration.masterRealm()));
     return new StorageStage(
-        used.withoutRealms(), directory, disk, administration, outbound, logins, losses, data);
+        used.withoutRealms(),
+        directory,
+        disk,
+        administration,
+        current,
+        outbound,
+        logins,
+        losses,
+        data);
   }
 
   /** Returns the policy for outbound connections. Development mode allows this machine. */
-  private static OutboundPolicy outboundPolicy(EffectiveConfiguration effective) {
+  private static OutboundPolicy outboundPolicy(
+      EffectiveConfiguration effective, CurrentSettings current) {
+    List<Cidr> local =
+        effective.developmentMode()
+            ? List.of(Cidr.parse("127.0.0.0/8"), Cidr.parse("::1"))
+            : List.of();
     try {
-      return OutboundPolicy.of(effective.configuration().outbound(), System.getenv())
-          .allowing(
-              effective.developmentMode()
-                  ? List.of(Cidr.parse("127.0.0.0/8"), Cidr.parse("::1"))
-                  : List.of());
+      return OutboundPolicy.following(
+              current, effective.configuration().outbound(), System.getenv())
+          .allowing(() -> local);
     } catch (IllegalArgumentException e) {
       throw new NodeException("outbound: " + e.getMessage(), e);
     }
   }
 
   /** Returns the client that fetches the keys of token issuers. */
-  private static IssuerClient issuerClient(Configuration configuration, OutboundPolicy outbound) {
+  private static IssuerClient issuerClient(
+      Configuration configuration, CurrentSettings current, OutboundPolicy outbound) {
+    Supplier<OutboundSettings> settings = current.follow(configuration.outbound());
     try {
       return new IssuerClient(
-          configuration.outbound().restrictIssuers() ? outbound : outbound.unrestricted(),
+          outbound.restrictedWhile(() -> settings.get().restrictIssuers()),
           configuration.security().oauth2());
     } catch (IllegalArgumentException e) {
       throw new NodeException("security.oauth2.trust: " + e.getMessage(), e);

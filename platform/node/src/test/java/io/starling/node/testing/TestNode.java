@@ -56,7 +56,9 @@ public final class TestNode implements AutoCloseable {
             + realms);
     ConfigurationSources sources =
         ConfigurationSources.none().withFile(file).withSettings(List.of(settings));
-    return new TestNode(Node.start(Configurations.load(sources), "test"));
+    Node node = Node.start(Configurations.load(sources), "test");
+    node.reloadFrom(() -> Configurations.load(sources));
+    return new TestNode(node);
   }
 
   /** Returns the settings of a node that is in a cluster, with more of them. */
