@@ -1,6 +1,7 @@
 package io.starling.graphql;
 
 import io.starling.settings.ByteSize;
+import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
 import java.time.Duration;
 import java.util.HashSet;
@@ -58,15 +59,15 @@ public record GraphqlSettings(
   public GraphqlSettings {
     aliases = List.copyOf(aliases);
     if (!path.isEmpty() && !path.matches(PATH)) {
-      throw new IllegalArgumentException("path: expected a path such as /graphql");
+      throw ConfigException.of("path", "expected a path such as /graphql");
     }
     Set<String> taken = new HashSet<>();
     for (String alias : aliases) {
       if (!alias.matches(PATH + "=[^/=]+(/[^/=]+)?")) {
-        throw new IllegalArgumentException("aliases: expected PATH=REALM, found " + alias);
+        throw ConfigException.of("aliases", "expected PATH=REALM, found " + alias);
       }
       if (!taken.add(pathOf(alias)) || (!path.isEmpty() && alias.startsWith(path + "/"))) {
-        throw new IllegalArgumentException("aliases: " + pathOf(alias) + " is already taken");
+        throw ConfigException.of("aliases", pathOf(alias) + " is already taken");
       }
     }
   }
