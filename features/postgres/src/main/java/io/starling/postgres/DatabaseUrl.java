@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,10 +70,20 @@ public record DatabaseUrl(
         servers,
         parameters.getOrDefault("dbname", user),
         user,
-        written == null ? password : Secret.of(written),
+        written == null ? password : passwordIn(text),
         choice.mode(servers),
         choice.files(),
         Map.copyOf(parameters));
+  }
+
+  /** Returns a URL's password as the successor of those in the URL's former values. */
+  private static Secret passwordIn(Secret url) {
+    return url.withFormer().toList().reversed().stream()
+        .flatMap(
+            it -> Stream.ofNullable(ConnectionString.parse(it.reveal().strip()).get("password")))
+        .map(Secret::of)
+        .reduce((old, next) -> next.replacing(old))
+        .orElseThrow();
   }
 
   /**

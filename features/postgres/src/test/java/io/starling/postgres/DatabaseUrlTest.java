@@ -168,4 +168,14 @@ class DatabaseUrlTest {
         .isInstanceOf(ConfigException.class)
         .hasMessageNotContaining("hunter2");
   }
+
+  @Test
+  void aRotatedUrlRemembersTheOldPasswordToHideIt() {
+    Secret url =
+        Secret.of("postgresql://ann:second@localhost")
+            .replacing(Secret.of("postgresql://ann:first@localhost"));
+
+    assertThat(DatabaseUrl.parse(url, null, null).password().withFormer())
+        .containsExactly(Secret.of("second"), Secret.of("first"));
+  }
 }
