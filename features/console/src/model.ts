@@ -121,7 +121,7 @@ export interface Results {
   'mqtt.session.get': MqttSessionDetails
   'mqtt.session.list': MqttSession[]
   'node.last_hour': Samples
-  'node.reload': { restart: string[] }
+  'node.reload': { rejected?: { [key: string]: string }; restart: string[] }
   'node.status': NodeStatus
   'oauth2.client.add': User
   'oauth2.client.delete': null

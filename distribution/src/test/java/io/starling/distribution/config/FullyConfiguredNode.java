@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +53,7 @@ final class FullyConfiguredNode implements AutoCloseable {
        "secrets": {"filed": {"file": <named.txt>}, "variable": {"env": "FIRST"}},
        "store": {"keys": {"file": <store.txt>}, "backups": <backups>,
          "backup-schedule": {"every": "1d"}},
-       "cluster": {"name": "test", "secret": {"file": <cluster.txt>},
+       "cluster": {"name": "test", "zone": "a", "secret": {"file": <cluster.txt>},
          "tls": {"certificate": <cluster.crt>, "key": <cluster.key>, "ca": <nodes.crt>}},
        "outbound": {"trust": <outbound.crt>, "proxy": {"file": <proxy.txt>}},
        "agents": {"servers": {"one": {"url": "http://PARTNER/mcp", "realm": "shop",
@@ -126,7 +125,8 @@ final class FullyConfiguredNode implements AutoCloseable {
   /** Gives a file other valid content, together with the files that must match it. */
   void rotate(Path file) throws Exception {
     String[] name = file.getFileName().toString().split("\\.", -1);
-    String random = HexFormat.of().formatHex(Hashes.sha256(UUID.randomUUID().toString()));
+    // Fits into a URL, and is also the Base64 of a 32-byte key.
+    String random = Hashes.sha256Hex(UUID.randomUUID().toString()).substring(0, 43);
     switch (name[name.length - 1]) {
       case "txt" ->
           Files.writeString(
@@ -145,8 +145,21 @@ final class FullyConfiguredNode implements AutoCloseable {
     }
   }
 
-  private static String documents(String kind, String name) {
-    return kind.equals("realms") ? "[{uri: " + name + "}]" : "# " + name + "\n[]";
+  private String documents(String kind, String name) {
+    String document =
+        switch (kind) {
+          case "realms" -> "[{uri: NAME}]";
+          case "bridges" ->
+              "{name: NAME, enabled: false, urls: ['ws://PARTNER'], realms: [{uri: shop, topics:"
+                  + " [{uri: a}]}]}";
+          case "apis" ->
+              "{id: NAME, realm_uri: shop, versions: {one: {base_path: /api, paths: {}}}}";
+          case "kafka" -> "{id: NAME, producers: [{realm: shop, topics: [a], client_id: one}]}";
+          default ->
+              "{name: NAME, realm: shop, connection: one, paused: true, in: [{queue: a, topic:"
+                  + " a}]}";
+        };
+    return document.replace("NAME", name).replace("PARTNER", partner());
   }
 
   /** Writes the original configuration. */

@@ -195,7 +195,7 @@ class ReloadTruthTest {
 
     site.write(Map.of("limits.http-transports-per-address", 1));
     site.node().reload();
-    assertThat(openFrom(http, "https://other.example")).isEqualTo(429);
+    assertThat(openFrom(http, "https://other.example")).isEqualTo(503);
   }
 
   private static int openFrom(HttpApi http, String page) {
@@ -272,7 +272,7 @@ class ReloadTruthTest {
         && Files.isRegularFile(Path.of(file))) {
       return List.of(Files.copy(Path.of(file), Path.of(file + ".copy")).toString());
     }
-    if (spec.leaf().isEnum()) {
+    if (spec.leaf().isEnum() && !(spec.fallback() instanceof Map)) {
       return Stream.of(spec.leaf().getEnumConstants()).<Object>map(TextForm::format).toList();
     }
     if (spec.leaf() == boolean.class || spec.leaf() == Boolean.class) {
@@ -288,7 +288,11 @@ class ReloadTruthTest {
         Map.of("other", "warn"),
         "127.0.0.0/8",
         "0600",
-        "ab".repeat(32),
+        "1h",
+        "3d",
+        "password",
+        "/other=shop",
+        "A".repeat(43),
         partner,
         "http://" + partner,
         "amqps://" + partner + "/other",
