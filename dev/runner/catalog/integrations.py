@@ -53,4 +53,7 @@ TOOLS: list[Tool] = [
     Script(
         'scripts/rabbitmq_trial.py', 'The RabbitMQ bridge through failures',
         Smallest('protocol-trials', '4000', minutes=4, needs=[NODE, LIBRARIES, RABBITMQ])),
+    Script(
+        'scripts/rotation_trial.py', 'Rotation of all outgoing credentials on three nodes under traffic',
+        Smallest('protocol-trials', '100', minutes=3, needs=[NODE, LIBRARIES, KAFKA, RABBITMQ, program('psql')]), needs_jdk=True),
 ]
