@@ -1,20 +1,22 @@
 package io.starling.transport.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.starling.transport.link.WebSocketTerms.Compression;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An acceptable offer of permessage-deflate (RFC 7692, section 7.1).
  *
- * <p>The answer has only parameters that the client named. RFC 7692 would let a server add {@code
- * server_no_context_takeover} and {@code client_no_context_takeover} of its own accord, but clients
- * in use refuse an answer with what they did not offer: Netty's default offers just {@code
- * client_max_window_bits}, as browsers do. The router's messages never refer to earlier ones, which
- * needs no announcement; a client's may, unless it offered that they do not.
+ * <p>RFC 7692 lets a server add {@code client_no_context_takeover} to its answer, which saves an
+ * inflater for each connection. Only browsers get that answer, because some libraries, such as
+ * Netty, refuse a parameter that they did not offer. The router's own messages never refer to
+ * earlier ones, which needs no announcement.
  *
  * @param parameters the parameters with their values in the order of the offer; those without one
  *     have an empty text
@@ -29,6 +31,10 @@ record DeflateOffer(Map<String, String> parameters) {
   private static final int BITS_MIN = 8;
   private static final int BITS_MAX = 15;
 
+  /** Safari 15.0 to 15.3, and all browsers on that iOS, keep their window (uWebSockets#1347). */
+  private static final Pattern IGNORES_RESETS =
+      Pattern.compile(" (Version/15\\.|OS 15_)[0-3](?![0-9])");
+
   /** Returns the first offer that can be kept, or null. */
   static @Nullable DeflateOffer choose(List<String> extensions) {
     for (String extension : extensions) {
@@ -38,6 +44,18 @@ record DeflateOffer(Map<String, String> parameters) {
       }
     }
     return null;
+  }
+
+  /** Returns this offer, with each message compressed separately if a browser sent the request. */
+  DeflateOffer adaptedTo(HttpHeaders request) {
+    String agent = request.get(HttpHeaderNames.USER_AGENT, "");
+    boolean isBrowser = agent.startsWith("Mozilla/") && request.contains(HttpHeaderNames.ORIGIN);
+    if (!isBrowser || IGNORES_RESETS.matcher(agent).find()) {
+      return this;
+    }
+    Map<String, String> more = new LinkedHashMap<>(parameters);
+    more.put(CLIENT_RESETS, "");
+    return new DeflateOffer(more);
   }
 
   /** Returns what the router agrees to. */

@@ -151,9 +151,7 @@ final class WebSocketUpgrade {
     HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
     headers.set(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, chosen.wireName());
     DeflateOffer deflate =
-        settings.compression().enabled() && !chosen.batched()
-            ? DeflateOffer.choose(tokens(request, HttpHeaderNames.SEC_WEBSOCKET_EXTENSIONS))
-            : null;
+        settings.compression().enabled() && !chosen.batched() ? chooseCompression(request) : null;
     if (deflate != null) {
       headers.set(HttpHeaderNames.SEC_WEBSOCKET_EXTENSIONS, deflate.response());
     }
@@ -171,6 +169,12 @@ final class WebSocketUpgrade {
           channel.pipeline().addLast(link);
           link.begin(client, kept);
         });
+  }
+
+  private static @Nullable DeflateOffer chooseCompression(HttpHeaders request) {
+    DeflateOffer offer =
+        DeflateOffer.choose(tokens(request, HttpHeaderNames.SEC_WEBSOCKET_EXTENSIONS));
+    return offer == null ? null : offer.adaptedTo(request);
   }
 
   private static boolean isKey(String key) {

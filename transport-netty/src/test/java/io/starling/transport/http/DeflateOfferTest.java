@@ -2,6 +2,7 @@ package io.starling.transport.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.starling.transport.link.WebSocketTerms.Compression;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,29 @@ class DeflateOfferTest {
       })
   void otherOffersAreDeclined(String offer) {
     assertThat(DeflateOffer.choose(List.of(offer))).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Mozilla/5.0 (X11; Linux x86_64) Chrome/156.0.0.0 Safari/537.36, origin, true",
+    "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0, origin, true",
+    "Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_3) Version/15.4 Safari/605.1.15, origin, true",
+    "Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) Version/15.3 Safari/605.1.15, origin, false",
+    "Mozilla/5.0 (iPhone; CPU iPhone OS 15_0_2 like Mac OS X) CriOS/95.0, origin, false",
+    "Mozilla/5.0 (compatible; a script), referer, false",
+    "ReactorNetty/1.2, origin, false"
+  })
+  void onlyBrowsersAreAskedToForgetEarlierMessages(String agent, String header, boolean isAsked) {
+    DeflateOffer answer =
+        DeflateOffer.choose(List.of(NAME + "; client_max_window_bits"))
+            .adaptedTo(
+                new DefaultHttpHeaders()
+                    .set("user-agent", agent)
+                    .set(header, "https://example.com"));
+
+    assertThat(answer.response()).isEqualTo(isAsked ? NAME + "; client_no_context_takeover" : NAME);
+    assertThat(answer.compression())
+        .isEqualTo(isAsked ? Compression.EACH_MESSAGE : Compression.CONTINUED);
   }
 
   @Test
