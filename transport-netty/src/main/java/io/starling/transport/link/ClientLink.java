@@ -121,10 +121,11 @@ abstract class ClientLink extends ReadingLink implements Link {
   /**
    * Appends a message with its frame; the writer index is restored on an exception.
    *
+   * @param effort applies if the link compresses
    * @return the end of a long message, which follows without being copied; null when all is there
    */
   abstract @Nullable ByteBuf encode(
-      Serializer writer, Message message, ByteBuf out, int payloadHint);
+      Serializer writer, Message message, ByteBuf out, int payloadHint, Deflate.Effort effort);
 
   /**
    * Returns the number of octets that a frame has around its message, given the whole frame's size.

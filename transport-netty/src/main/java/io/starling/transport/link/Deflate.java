@@ -3,6 +3,8 @@ package io.starling.transport.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.starling.transport.link.MessageInflater.InflateException;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +21,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deflate {
 
-  private static final int LEVEL = 4;
+  /** How much CPU time a message is worth. */
+  enum Effort {
+    /** For one receiver: three quarters of the time, and a tenth more bytes. */
+    LOW(1),
+    /** For a frame that several receivers share. */
+    HIGH(4);
+
+    private final int level;
+
+    Effort(int level) {
+      this.level = level;
+    }
+  }
+
   private static final int OUTPUT_MIN = 1024;
 
+  private final Map<Effort, Deflater> deflaters = new EnumMap<>(Effort.class);
   private @Nullable MessageInflater inflater;
-  private @Nullable Deflater deflater;
 
   /**
    * Inflates a message that refers to no earlier one into a new buffer.
@@ -43,12 +58,8 @@ final class Deflate {
   }
 
   /** Appends a message in compressed form. */
-  void deflate(ByteBuf message, ByteBuf out) {
-    Deflater present = deflater;
-    if (present == null) {
-      present = new Deflater(LEVEL, true);
-      deflater = present;
-    }
+  void deflate(ByteBuf message, ByteBuf out, Effort effort) {
+    Deflater present = deflaters.computeIfAbsent(effort, it -> new Deflater(it.level, true));
     present.reset();
     present.setInput(message.nioBuffer());
     int written;

@@ -27,7 +27,8 @@ final class MessageFragments {
    *
    * @param deflate compresses each fragment; null for no compression
    */
-  static void append(ByteBuf message, ByteBuf out, @Nullable Deflate deflate) {
+  static void append(
+      ByteBuf message, ByteBuf out, @Nullable Deflate deflate, Deflate.Effort effort) {
     int needed =
         out.writerIndex()
             + Math.ceilDiv(message.readableBytes(), SIZE) * (HEADER + 1)
@@ -47,7 +48,8 @@ final class MessageFragments {
         first |= WebSocketLink.COMPRESSED;
         deflate.deflate(
             Unpooled.wrappedBuffer(new byte[1 + SIZE]).clear().writeByte(mark).writeBytes(part),
-            out);
+            out,
+            effort);
       }
       WebSocketLink.complete(out, start, HEADER, first);
     }

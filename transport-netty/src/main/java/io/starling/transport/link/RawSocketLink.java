@@ -271,7 +271,8 @@ public final class RawSocketLink extends ClientLink {
   // Output.
 
   @Override
-  @Nullable ByteBuf encode(Serializer writer, Message message, ByteBuf out, int payloadHint) {
+  @Nullable ByteBuf encode(
+      Serializer writer, Message message, ByteBuf out, int payloadHint, Deflate.Effort effort) {
     int start = out.writerIndex();
     out.writeInt(0);
     ByteBuf end = WampFrames.write(writer, message, out, payloadHint);

@@ -49,7 +49,7 @@ final class WampFrames {
     int start = out.writerIndex();
     ByteBuf end;
     try {
-      end = link.encode(writer, message, out, hint);
+      end = link.encode(writer, message, out, hint, Deflate.Effort.LOW);
     } catch (UnrepresentableException unrepresentable) {
       out.writerIndex(start);
       return SendResult.UNREPRESENTABLE;
@@ -113,7 +113,7 @@ final class WampFrames {
       ByteBuf made = link.loop.allocator().directBuffer(room(hint));
       ByteBuf end;
       try {
-        end = link.encode(writer, message, made, hint);
+        end = link.encode(writer, message, made, hint, Deflate.Effort.HIGH);
       } catch (UnrepresentableException unrepresentable) {
         made.release();
         return SendResult.UNREPRESENTABLE;

@@ -290,7 +290,8 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
   // Output. The frames of a server are not masked, so those of one message are equal for all.
 
   @Override
-  @Nullable ByteBuf encode(Serializer writer, Message message, ByteBuf out, int payloadHint) {
+  @Nullable ByteBuf encode(
+      Serializer writer, Message message, ByteBuf out, int payloadHint, Deflate.Effort effort) {
     Batching present = batching;
     if (present != null) {
       int begun = present.begin(out);
@@ -299,7 +300,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
       return null;
     }
     if (isFragmented(payloadHint)) {
-      encodeFragments(writer, message, out, payloadHint);
+      encodeFragments(writer, message, out, payloadHint, effort);
       return null;
     }
     int start = out.writerIndex();
@@ -309,7 +310,7 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
       ByteBuf plain = loop.allocator().directBuffer(payloadHint + 256);
       try {
         writer.write(message, plain);
-        loop.deflate().deflate(plain, out);
+        loop.deflate().deflate(plain, out, effort);
       } finally {
         plain.release();
       }
@@ -325,11 +326,12 @@ public class WebSocketLink extends ClientLink implements WebSocketDecoder.Events
     return payloadHint > MessageFragments.SIZE && progress() == TransferProgress.FRAGMENTS;
   }
 
-  private void encodeFragments(Serializer writer, Message message, ByteBuf out, int payloadHint) {
+  private void encodeFragments(
+      Serializer writer, Message message, ByteBuf out, int payloadHint, Deflate.Effort effort) {
     ByteBuf plain = loop.allocator().directBuffer(payloadHint + 256);
     try {
       writer.write(message, plain);
-      MessageFragments.append(plain, out, isDeflated(payloadHint) ? loop.deflate() : null);
+      MessageFragments.append(plain, out, isDeflated(payloadHint) ? loop.deflate() : null, effort);
     } finally {
       plain.release();
     }
