@@ -80,7 +80,8 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
 
   KafkaBridge(Surroundings surroundings) {
     this.surroundings = surroundings;
-    ConsumerMemory consumerMemory = new ConsumerMemory(surroundings.budget().size() / 2);
+    ConsumerMemory consumerMemory =
+        new ConsumerMemory(surroundings.budget().size() / 2, surroundings.messageSize());
     surroundings
         .clients()
         .forEach(

@@ -116,6 +116,36 @@ class BacklogMemoryTest {
     }
   }
 
+  @Test
+  void anOversizedRecordIsSetAsideWithoutItsValue() throws Exception {
+    Map<String, Object> settings =
+        Map.of(
+            "bootstrap.servers", address, "compression.type", "lz4", "max.request.size", 9 << 20);
+    try (KafkaProducer<byte[], byte[]> producer =
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      for (String value : List.of("1", "2" + " ".repeat(4 << 20), "3")) {
+        producer.send(new ProducerRecord<>("oversized", 0, null, value.getBytes(UTF_8))).get();
+      }
+    }
+    try (BridgedRouter router = new BridgedRouter(Map.of("bootstrap.servers", address), BUDGET);
+        OtherSide other = new OtherSide(address)) {
+      router.load(
+          """
+          {id: oversized, consumers: [{topics: [oversized], start: earliest,
+            dead_letter_topic: oversized-letters, action: {realm: realm1, topic: com.large}}]}
+          """);
+
+      await().until(() -> router.eventsOf("com.large").size() >= 2);
+      assertThat(router.eventsOf("com.large")).isEqualTo(List.of(1L, 3L));
+
+      assertThat(router.measured("unreadable")).isEqualTo(1);
+      assertThat(other.read("oversized-letters", 1).getFirst().headers())
+          .extracting(it -> new String(it.value(), UTF_8))
+          .contains(
+              "4194305", "oversized-0@1", "a record of 4194305 bytes exceeds limits.message-size");
+    }
+  }
+
   private void writeBacklog(String topic) throws Exception {
     Map<String, Object> settings =
         Map.of(

@@ -116,6 +116,7 @@ final class BridgedRouter implements AutoCloseable {
                     Map.of("default", connection),
                     Map.of("orders", "shop-orders"),
                     budget,
+                    4 << 20,
                     spool,
                     JournalKeys.NONE,
                     Tracer.NONE,

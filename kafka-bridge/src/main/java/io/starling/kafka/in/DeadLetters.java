@@ -3,6 +3,7 @@ package io.starling.kafka.in;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.kafka.link.Connection;
+import io.starling.kafka.link.RecordSize;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.link.Traffic.Count;
 import java.time.Duration;
@@ -83,7 +84,10 @@ final class DeadLetters implements AutoCloseable {
     withoutValue.headers().add("starling.value_size", size.getBytes(UTF_8));
     bare.headers().add("starling.value_size", size.getBytes(UTF_8));
     String source = unreadable.topic() + "-" + unreadable.partition() + "@" + unreadable.offset();
-    List<ProducerRecord<byte[], byte[]>> forms = List.of(whole, withoutValue, bare);
+    List<ProducerRecord<byte[], byte[]>> forms =
+        RecordSize.isOmitted(unreadable)
+            ? List.of(withoutValue, bare)
+            : List.of(whole, withoutValue, bare);
     for (ProducerRecord<byte[], byte[]> form : forms) {
       form.headers().add("starling.reason", reason.getBytes(UTF_8));
       form.headers().add("starling.source", source.getBytes(UTF_8));

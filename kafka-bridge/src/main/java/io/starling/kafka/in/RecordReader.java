@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
+import io.starling.kafka.link.RecordSize;
 import io.starling.kafka.rule.Content;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
@@ -76,6 +77,7 @@ public final class RecordReader {
    */
   public Payload payload(
       ConsumerRecord<byte[], byte[]> read, Map<String, ?> context, LongConsumer memory) {
+    requireWhole(read);
     Expression args = content.args();
     Expression kwargs = content.kwargs();
     if (args == null && kwargs == null) {
@@ -87,6 +89,15 @@ public final class RecordReader {
     return Payload.of(
         args == null ? List.of() : counted.written(list(args.valueIn(counted))),
         kwargs == null ? Map.of() : counted.written(map(kwargs.valueIn(counted))));
+  }
+
+  private static void requireWhole(ConsumerRecord<byte[], byte[]> read) {
+    if (RecordSize.isOmitted(read)) {
+      throw new IllegalArgumentException(
+          "a record of "
+              + Math.max(read.serializedKeySize(), read.serializedValueSize())
+              + " bytes exceeds limits.message-size");
+    }
   }
 
   private static List<?> list(@Nullable Object value) {
@@ -119,6 +130,7 @@ public final class RecordReader {
     }
     facts.put("headers", headers);
     if (needsValue) {
+      requireWhole(read);
       facts.put("value", value(read.value(), memory));
     }
     return facts;

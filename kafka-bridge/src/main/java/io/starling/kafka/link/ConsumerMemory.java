@@ -23,13 +23,22 @@ public final class ConsumerMemory {
   /** The fetch size is set before the brokers are known, and changing it takes a new consumer. */
   private static final int BROKERS_ASSUMED = 3;
 
+  /** Converting a record takes several copies of it. */
+  private static final int COPIES = 6;
+
   private final long half;
+  private final long recordMax;
   private final AtomicInteger shares = new AtomicInteger();
   private final AtomicLong heldByAll = new AtomicLong();
 
-  /** Starts with no consumers. */
-  public ConsumerMemory(long bytes) {
+  /**
+   * Starts with no consumers.
+   *
+   * @param messageSize records up to this size are read, however small the memory is
+   */
+  public ConsumerMemory(long bytes, int messageSize) {
     this.half = bytes / 2;
+    this.recordMax = Math.max(messageSize, bytes / COPIES);
   }
 
   Share open() {
@@ -53,6 +62,11 @@ public final class ConsumerMemory {
     int chooseFetchSize() {
       fetchSize = bufferSize(brokers);
       return fetchSize;
+    }
+
+    /** Returns the size of the largest key or value that is read. */
+    long recordMax() {
+      return recordMax;
     }
 
     /** Returns how many bytes one poll may decompress. */

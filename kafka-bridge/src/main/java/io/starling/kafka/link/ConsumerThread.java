@@ -116,7 +116,8 @@ public final class ConsumerThread implements AutoCloseable {
     long begun = System.nanoTime();
     boolean hasBegun = false;
     BrokerAccess.KafkaUser user = connection.user();
-    PollLimit limit = new PollLimit(cluster -> work.metadataUpdated(cluster.clusterId()));
+    PollLimit limit =
+        new PollLimit(memory.recordMax(), cluster -> work.metadataUpdated(cluster.clusterId()));
     try (KafkaConsumer<byte[], byte[]> made =
         connection.consumer(group, memory.chooseFetchSize(), limit)) {
       consumer = made;

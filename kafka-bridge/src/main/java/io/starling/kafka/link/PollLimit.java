@@ -1,5 +1,6 @@
 package io.starling.kafka.link;
 
+import java.nio.ByteBuffer;
 import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.errors.SerializationException;
@@ -12,16 +13,20 @@ import org.jspecify.annotations.Nullable;
  * deserializer fails, the library returns the earlier records, and retries the failed one in the
  * next poll. A poll's first record always passes, so the failure never reaches the caller.
  *
+ * <p>An oversized key or value is not copied, and becomes empty; see {@link RecordSize#isOmitted}.
+ *
  * <p>Threads: belongs to the consumer's thread.
  */
 final class PollLimit implements Deserializer<byte[]>, ClusterResourceListener {
 
   private final ClusterResourceListener metadata;
+  private final long recordMax;
   private long remaining;
   private @Nullable Headers currentRecord;
 
   /** Also passes on metadata updates, which the library reports only to its plugins. */
-  PollLimit(ClusterResourceListener metadata) {
+  PollLimit(long recordMax, ClusterResourceListener metadata) {
+    this.recordMax = recordMax;
     this.metadata = metadata;
   }
 
@@ -49,7 +54,7 @@ final class PollLimit implements Deserializer<byte[]>, ClusterResourceListener {
 
   @Override
   @SuppressWarnings("ReferenceEquality") // A record's key and value come with the same object.
-  public byte[] deserialize(String topic, Headers headers, byte[] data) {
+  public byte[] deserialize(String topic, Headers headers, ByteBuffer data) {
     if (headers != currentRecord) {
       if (remaining <= 0) {
         throw new SerializationException("the poll has reached its size limit");
@@ -57,6 +62,9 @@ final class PollLimit implements Deserializer<byte[]>, ClusterResourceListener {
       currentRecord = headers;
       remaining -= RecordSize.of(headers);
     }
-    return deserialize(topic, data);
+    remaining -= data.remaining();
+    byte[] copy = new byte[data.remaining() > recordMax ? 0 : data.remaining()];
+    data.get(data.position(), copy);
+    return copy;
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.kafka.link;
 
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,16 @@ public final class RecordSize {
       bytes += header.key().length() + length(header.value());
     }
     return bytes;
+  }
+
+  /** Returns whether a record's key or value was too large to be read. */
+  public static boolean isOmitted(ConsumerRecord<byte[], byte[]> record) {
+    return isOmitted(record.value(), record.serializedValueSize())
+        || isOmitted(record.key(), record.serializedKeySize());
+  }
+
+  private static boolean isOmitted(byte @Nullable [] bytes, int sizeInKafka) {
+    return length(bytes) == 0 && sizeInKafka > 0;
   }
 
   /** Returns the length of a key or value that can be absent. */

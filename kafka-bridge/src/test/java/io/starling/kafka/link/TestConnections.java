@@ -12,7 +12,7 @@ public final class TestConnections {
   private TestConnections() {}
 
   public static AutoCloseable consumer(Connection connection) {
-    return connection.consumer(null, 1 << 20, new PollLimit(_ -> {}));
+    return connection.consumer(null, 1 << 20, new PollLimit(1 << 20, _ -> {}));
   }
 
   public static Connection of(String name, String node, Map<String, String> properties) {
@@ -24,6 +24,6 @@ public final class TestConnections {
         Tracer.NONE,
         BrokerAccess.in(Map.of()),
         unlimited,
-        new ConsumerMemory(unlimited.size()));
+        new ConsumerMemory(unlimited.size(), 4 << 20));
   }
 }

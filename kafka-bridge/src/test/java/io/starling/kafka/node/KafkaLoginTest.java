@@ -170,6 +170,7 @@ class KafkaLoginTest {
                     kafka.connections(),
                     Map.of(),
                     new MemoryBudget(64 << 20, 8 << 20),
+                    4 << 20,
                     Files.createTempDirectory(directory, "spool"),
                     JournalKeys.NONE,
                     Tracer.NONE,

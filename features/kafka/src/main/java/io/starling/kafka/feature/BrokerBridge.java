@@ -89,6 +89,7 @@ public interface BrokerBridge extends Feature {
    * @param clients by the names of connections
    * @param topics names that rules have for topics of the broker
    * @param budget is charged with parsed payloads
+   * @param messageSize the limit for a message, in bytes
    * @param directory for what waits on disk
    * @param keys encrypt what waits there
    * @param tracer records what goes to and from the broker
@@ -100,6 +101,7 @@ public interface BrokerBridge extends Feature {
       Map<String, Client> clients,
       Map<String, String> topics,
       MemoryBudget budget,
+      int messageSize,
       Path directory,
       JournalKeys keys,
       Tracer tracer,

@@ -110,6 +110,7 @@ public final class KafkaFeature implements Feature {
             settings.connections(node.credentials().current().follow(settings)),
             settings.topics(),
             node.messaging().budget(),
+            node.messaging().messageSize(),
             folder,
             node.folders().journalKeys(),
             tracer,
