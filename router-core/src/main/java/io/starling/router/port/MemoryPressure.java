@@ -6,8 +6,15 @@ import io.starling.wamp.uri.Uri;
  * How short of memory the node is. Each stage does what those before it do, too.
  *
  * @param spared the realm of administrators: they come in, and are not closed
+ * @param negligibleBytes a realm whose sessions hold less has not caused the shortage, so its small
+ *     sessions are not closed
  */
-public record MemoryPressure(Stage stage, Uri spared) {
+public record MemoryPressure(Stage stage, Uri spared, long negligibleBytes) {
+
+  /** A shortage that any realm can have caused. */
+  public MemoryPressure(Stage stage, Uri spared) {
+    this(stage, spared, 0);
+  }
 
   /** What the node does. */
   public enum Stage {

@@ -1,11 +1,13 @@
 package io.starling.router.session;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.summingLong;
 
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Function;
@@ -20,6 +22,9 @@ final class HeaviestSessions {
 
   /** One round frees this part of the sessions' memory. */
   private static final int PART = 8;
+
+  /** An idle session with a few subscriptions holds less. */
+  private static final long SMALL_SESSION = 16 << 10;
 
   private static final List<Function<Weight, Object>> LEVELS =
       List.of(Weight::realm, Weight::user, weight -> weight.session.id());
@@ -48,9 +53,22 @@ final class HeaviestSessions {
     this.bytes = sessions.stream().mapToLong(Weight::bytes).sum();
   }
 
-  /** Returns the sessions to close in one round. */
-  static List<Weight> of(List<Weight> all) {
-    HeaviestSessions node = new HeaviestSessions(all, 0);
+  /**
+   * Returns the sessions to close in one round.
+   *
+   * @param negligibleBytes the small sessions of a realm that holds less are never chosen
+   */
+  static List<Weight> of(List<Weight> all, long negligibleBytes) {
+    Map<Uri, Long> byRealm =
+        all.stream().collect(groupingBy(Weight::realm, summingLong(Weight::bytes)));
+    List<Weight> candidates =
+        all.stream()
+            .filter(
+                it ->
+                    it.bytes >= SMALL_SESSION
+                        || byRealm.getOrDefault(it.realm, 0L) >= negligibleBytes)
+            .toList();
+    HeaviestSessions node = new HeaviestSessions(candidates, 0);
     long target = node.bytes - node.bytes / PART;
     List<Weight> chosen = new ArrayList<>();
     while (node.bytes > target) {

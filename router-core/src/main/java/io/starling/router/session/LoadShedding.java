@@ -46,7 +46,8 @@ public final class LoadShedding {
           }
         });
     if (missing.decrementAndGet() == 0) {
-      for (Weight heavy : HeaviestSessions.of(List.copyOf(weights))) {
+      for (Weight heavy :
+          HeaviestSessions.of(List.copyOf(weights), memoryPressure.negligibleBytes())) {
         Session session = heavy.session();
         sessions.loop().post(session.loop(), () -> close(session), 0);
       }

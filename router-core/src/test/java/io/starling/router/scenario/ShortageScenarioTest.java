@@ -97,6 +97,22 @@ class ShortageScenarioTest extends ScenarioTest {
     crowd.forEach(name -> scenario().actor(name).unexpected().clear());
   }
 
+  @PerNode("the memory of a node")
+  void anIdleSessionOfASmallRealmIsNeverClosed() {
+    play("A joins\nB joins");
+    for (int i = 1; i <= 100; i++) {
+      play("B -> [32, %d, {}, 'com.%d']\nB <- [33, %d, *]".formatted(i, i, i));
+    }
+
+    MemoryPressure full = new MemoryPressure(Stage.CLOSE_HEAVIEST, Uri.of("master"), 1 << 20);
+    for (int round = 0; round < 3; round++) {
+      scenario().cluster().forEachRouter(router -> router.relieve(full));
+      scenario().cluster().run();
+    }
+
+    play("A <- nothing\nB <- [3, *, 'starling.error.limit_exceeded']\nB <- closed REFUSED");
+  }
+
   @PerNode("which sessions share a loop")
   void thenThoseWhoTakeMostAreClosed() {
     play("A joins\nB joins\nC joins\nD joins\nE joins lenient");
