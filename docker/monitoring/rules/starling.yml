@@ -194,6 +194,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses connections because of limits.{{ $labels.cause }}"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#alerts-without-an-alarm
+      - alert: StarlingConnectionsEvicted
+        expr: sum by (instance, state) (increase(starling_connections_evicted_total[5m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} closes connections for lack of memory: {{ $labels.state }}"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#alerts-without-an-alarm
       - alert: StarlingEventsDropped
         expr: sum by (instance, cause) (increase(starling_events_dropped_total[5m])) > 0
         for: 5m

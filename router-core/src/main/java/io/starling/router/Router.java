@@ -89,6 +89,7 @@ public final class Router {
   private final Observers observers = new Observers();
   private final Parties addresses = new Parties();
   private final OtherNodes otherNodes = new OtherNodes(realms::values);
+  private final NodeMemory nodeMemory;
   private final RoutingMemory memory;
   private final NodeMemory.Pool remoteRoutes;
   private final MemoryBudget budget;
@@ -159,6 +160,7 @@ public final class Router {
     randomness.secret().nextBytes(ownKey);
     long size = limits.quotas().of(Quota.ROUTING_SIZE);
     NodeMemory node = ports.values().node();
+    this.nodeMemory = node;
     NodeMemory.Pool routing = node.addPool("routing", size == 0 ? UNBOUNDED : size);
     this.memory = new RoutingMemory(routing, loopCount);
     this.remoteRoutes =
@@ -297,6 +299,11 @@ public final class Router {
    */
   public long routingBytes() {
     return memory.taken();
+  }
+
+  /** Returns the root of the node's memory accounts. */
+  public NodeMemory nodeMemory() {
+    return nodeMemory;
   }
 
   WallClock wallClock() {

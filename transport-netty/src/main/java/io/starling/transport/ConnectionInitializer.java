@@ -18,7 +18,10 @@ import io.starling.transport.http.Http2Connection;
 import io.starling.transport.http.HttpPipeline;
 import io.starling.transport.http.HttpService;
 import io.starling.transport.link.AddressLimit;
+import io.starling.transport.link.ConnectionAccount;
 import io.starling.transport.link.ConnectionInfo;
+import io.starling.transport.link.ConnectionMemory;
+import io.starling.transport.link.Disconnects;
 import io.starling.transport.link.Hops;
 import io.starling.transport.link.ListenerContext;
 import io.starling.transport.link.NettyLoop;
@@ -34,6 +37,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,6 +79,7 @@ final class ConnectionInitializer implements ListenerContext {
       Duration handshakeTimeout,
       HandshakeThreads handshakes,
       ConnectionGate gate,
+      ConnectionMemory memory,
       AddressLimit httpTransports) {}
 
   private final AtomicBoolean hasSeenUntrustedProxy = new AtomicBoolean();
@@ -145,6 +150,10 @@ final class ConnectionInitializer implements ListenerContext {
 
   /** Builds the pipeline of a connection; on its loop. */
   void admit(Channel channel, NettyLoop loop, ConnectionRelease connectionRelease) {
+    surroundings.memory.open(loop, channel, purpose == ListenerPurpose.ADMINISTRATION);
+    if (!channel.isOpen()) {
+      return;
+    }
     InetAddress peer = peer(channel);
     boolean proxy = peer != null && listener.proxies().isTrusted(peer);
     switch (listener.proxies().header()) {
@@ -208,7 +217,7 @@ final class ConnectionInitializer implements ListenerContext {
             channel
                 .eventLoop()
                 .schedule(
-                    () -> channel.unsafe().close(channel.unsafe().voidPromise()),
+                    () -> Disconnects.cut(channel),
                     REFUSAL_TIMEOUT.toNanos(),
                     TimeUnit.NANOSECONDS);
         channel.closeFuture().addListener(_ -> deadline.cancel(false));
@@ -223,12 +232,16 @@ final class ConnectionInitializer implements ListenerContext {
     }
     TlsContext encryption = tls;
     if (encryption != null) {
+      TlsRecords records = new TlsRecords(ConnectionAccount.of(channel));
+      channel.pipeline().addLast(records);
       SslHandler handler = encryption.addTo(channel, surroundings.handshakes);
+      channel.pipeline().addLast(records.plaintext());
       handler
           .handshakeFuture()
           .addListener(
               done -> {
                 if (done.isSuccess()) {
+                  records.established(subject(handler) != null);
                   encryption.watch(channel, handler);
                 } else {
                   loop.counters().add(TransportCounter.HANDSHAKES_FAILED_TLS);
@@ -436,8 +449,12 @@ final class ConnectionInitializer implements ListenerContext {
   }
 
   private static @Nullable String subject(SslHandler encryption) {
+    SSLEngine engine = encryption.engine();
+    if (!engine.getNeedClientAuth() && !engine.getWantClientAuth()) {
+      return null; // Saves the exception.
+    }
     try {
-      return encryption.engine().getSession().getPeerPrincipal().getName();
+      return engine.getSession().getPeerPrincipal().getName();
     } catch (SSLPeerUnverifiedException none) {
       return null;
     }

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.starling.transport.link.ConnectionAccount;
 import io.starling.transport.link.DeferredWork;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FirstRead extends ChannelInboundHandlerAdapter {
 
-  /** No memory budget covers the bytes that wait, so more than these do not wait. */
+  /** Enough for a ClientHello or an upgrade request. More bytes than these do not wait. */
   static final int WAITING_BYTES_MAX = 4 << 10;
 
   private final DeferredWork deferred;
@@ -39,7 +40,7 @@ final class FirstRead extends ChannelInboundHandlerAdapter {
       passWaiting(context);
       pass(context, message);
     } else if (earlier != null) {
-      append(earlier, in);
+      append(context, earlier, in);
     } else if (!deferred.tryRun(() -> pass(context, in))) {
       defer(context, in);
     }
@@ -53,13 +54,14 @@ final class FirstRead extends ChannelInboundHandlerAdapter {
     }
     ByteBuf copy = context.alloc().directBuffer(in.readableBytes());
     waiting = copy;
-    append(copy, in);
+    append(context, copy, in);
     deferred.add(() -> passWaiting(context));
   }
 
   /** Copies the bytes, because a read buffer can be much larger than its content. */
-  private static void append(ByteBuf copy, ByteBuf in) {
+  private static void append(ChannelHandlerContext context, ByteBuf copy, ByteBuf in) {
     try {
+      ConnectionAccount.of(context.channel()).add(in.readableBytes());
       copy.writeBytes(in);
     } finally {
       in.release();
@@ -70,6 +72,7 @@ final class FirstRead extends ChannelInboundHandlerAdapter {
     ByteBuf in = waiting;
     if (in != null) {
       waiting = null;
+      ConnectionAccount.of(context.channel()).add(-in.readableBytes());
       context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
       pass(context, in);
       context.pipeline().fireChannelReadComplete();

@@ -24,6 +24,7 @@ import io.starling.router.port.Origin;
 import io.starling.transport.http.HttpSettings;
 import io.starling.transport.limits.ConnectionLimits;
 import io.starling.transport.link.AddressLimit;
+import io.starling.transport.link.ConnectionMemory;
 import io.starling.transport.link.LinkSettings;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.link.ReceiveBudget;
@@ -88,6 +89,7 @@ public final class NettyTransport implements AutoCloseable {
   private final List<NettyLoop> loops = new ArrayList<>();
   private final List<RouterLoop> cores = new ArrayList<>();
   private final ConnectionGate gate;
+  private final ConnectionMemory memory;
   private final ReceiveBudget receiving;
   private final SendBudget sending;
   private final AddressLimit httpTransports;
@@ -131,6 +133,7 @@ public final class NettyTransport implements AutoCloseable {
             : new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("starling-accept"), backend.handlers());
     this.handshakes = new HandshakeThreads(router.loops());
+    this.memory = new ConnectionMemory(router.nodeMemory());
     this.receiving = new ReceiveBudget(settings.receiving());
     this.sending = new SendBudget(settings.sending());
     LinkSettings links =
@@ -201,6 +204,7 @@ public final class NettyTransport implements AutoCloseable {
                 settings.silence().handshakeTimeout(),
                 handshakes,
                 gate,
+                memory,
                 httpTransports));
     List<SocketAddress> addresses = listen(entrance, listener.addresses());
     entrances.add(entrance);
@@ -404,6 +408,11 @@ public final class NettyTransport implements AutoCloseable {
   /** Returns the memory for what clients have sent of messages that are not whole, in octets. */
   public long unfinishedBytes() {
     return receiving.taken();
+  }
+
+  /** Returns the memory that the connections themselves hold. */
+  public ConnectionMemory connectionMemory() {
+    return memory;
   }
 
   /** Returns the memory for what is queued for clients that do not keep up, in octets. */

@@ -8,6 +8,7 @@ import io.netty.handler.codec.haproxy.HAProxyMessage;
 import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
 import io.netty.util.ReferenceCountUtil;
 import io.starling.router.loop.Timer;
+import io.starling.transport.link.ConnectionAccount;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
 import java.net.InetAddress;
@@ -50,7 +51,7 @@ final class ProxyHeader extends ChannelInboundHandlerAdapter {
   static void await(
       NettyLoop loop, Channel channel, Duration timeout, Consumer<@Nullable InetAddress> next) {
     ProxyHeader header = new ProxyHeader(loop, channel, next);
-    channel.pipeline().addLast(new HAProxyMessageDecoder()).addLast(header);
+    channel.pipeline().addLast(new ChargedDecoder(channel)).addLast(header);
     loop.timers().schedule(header.timer, System.nanoTime() + timeout.toNanos());
   }
 
@@ -97,5 +98,20 @@ final class ProxyHeader extends ChannelInboundHandlerAdapter {
     loop.timers().cancel(timer);
     loop.counters().add(TransportCounter.HANDSHAKES_FAILED_PROXY);
     channel.close();
+  }
+
+  /** Charges the buffer of an unfinished header, which can have 64 KiB. */
+  private static final class ChargedDecoder extends HAProxyMessageDecoder {
+    private final ConnectionAccount.Charge input;
+
+    ChargedDecoder(Channel channel) {
+      this.input = ConnectionAccount.of(channel).newCharge();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
+      super.channelRead(context, message);
+      input.set(internalBuffer().capacity());
+    }
   }
 }

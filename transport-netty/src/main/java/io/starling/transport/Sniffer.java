@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.starling.router.loop.Timer;
+import io.starling.transport.link.ConnectionAccount;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,7 @@ final class Sniffer extends ByteToMessageDecoder {
   private final Runnable other;
   private final Timer timer;
   private final Runnable leave;
+  private final ConnectionAccount.Charge input;
 
   private Sniffer(
       List<byte[]> signatures, NettyLoop loop, Channel channel, Runnable match, Runnable other) {
@@ -44,6 +46,7 @@ final class Sniffer extends ByteToMessageDecoder {
     this.loop = loop;
     this.match = match;
     this.other = other;
+    this.input = ConnectionAccount.of(channel).newCharge();
     this.leave = channel::close;
     this.timer =
         new Timer() {
@@ -88,7 +91,9 @@ final class Sniffer extends ByteToMessageDecoder {
         undecided = true;
       }
     }
-    if (!undecided) {
+    if (undecided) {
+      input.set(in.capacity());
+    } else {
       goOn(context, other);
     }
   }
@@ -111,6 +116,7 @@ final class Sniffer extends ByteToMessageDecoder {
 
   @Override
   protected void handlerRemoved0(ChannelHandlerContext context) {
+    input.set(0);
     loop.forget(leave);
   }
 

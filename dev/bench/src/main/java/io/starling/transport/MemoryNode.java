@@ -17,6 +17,7 @@ import io.starling.router.port.RealmSettings;
 import io.starling.transport.limits.ConnectionLimits;
 import io.starling.transport.limits.SilenceLimits;
 import io.starling.transport.link.AddressLimit;
+import io.starling.transport.link.ConnectionMemory;
 import io.starling.transport.link.LinkSettings;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounters;
@@ -88,6 +89,7 @@ public final class MemoryNode implements AutoCloseable {
                 SilenceLimits.DEFAULT.handshakeTimeout(),
                 new HandshakeThreads(1),
                 gate,
+                new ConnectionMemory(router.nodeMemory()),
                 new AddressLimit(1, false)));
     server =
         new EmbeddedChannel(new Acceptor(loops, gate, new TransportCounters(), entrance, null));

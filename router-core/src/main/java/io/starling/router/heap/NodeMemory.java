@@ -30,13 +30,19 @@ public final class NodeMemory {
   public final class Pool {
     private final String name;
     private final long size;
+    private final boolean isInTotal;
     private final AtomicLong used = new AtomicLong();
 
     private volatile Supplier<Map<Uri, Long>> byRealm = Map::of;
 
     private Pool(String name, long size) {
+      this(name, size, true);
+    }
+
+    private Pool(String name, long size, boolean isInTotal) {
       this.name = name;
       this.size = size;
+      this.isInTotal = isInTotal;
     }
 
     /** Returns the configured size, in bytes. */
@@ -46,7 +52,17 @@ public final class NodeMemory {
 
     /** Returns how much of its size the pool can use now, given what the other pools use. */
     public long limit() {
-      return Math.clamp(capacity - (total.get() - used.get()), size / 4, size);
+      return limitWithout(0);
+    }
+
+    /** Returns the {@link #limit} if so many more bytes of the total are not available. */
+    public long limitWithout(long bytes) {
+      return Math.clamp(capacity - bytes - (total.get() - used.get()), size / 4, size);
+    }
+
+    /** Returns the charged bytes. */
+    public long used() {
+      return used.get();
     }
 
     /**
@@ -67,7 +83,9 @@ public final class NodeMemory {
     /** Records charged bytes, or released ones if the number is negative. */
     public void add(long bytes) {
       used.addAndGet(bytes);
-      total.addAndGet(bytes);
+      if (isInTotal) {
+        total.addAndGet(bytes);
+      }
     }
   }
 
@@ -110,6 +128,13 @@ public final class NodeMemory {
   /** Adds a pool that, unlike one from {@link #addPool}, never enlarges the total. */
   public Pool addPoolWithinTotal(String name, long size) {
     Pool pool = new Pool(name, size);
+    pools.add(pool);
+    return pool;
+  }
+
+  /** Adds a pool whose use does not shrink the others. Its limit is its size. */
+  public Pool addPoolOutsideTotal(String name, long size) {
+    Pool pool = new Pool(name, size, false);
     pools.add(pool);
     return pool;
   }

@@ -37,20 +37,23 @@ final class BodyGate extends ChannelInboundHandlerAdapter {
 
   private final NettyLoop loop;
   private final HttpService service;
+  private final RequestHeadMemory heads;
   private final Events events;
   private HttpHeaders head = EmptyHttpHeaders.INSTANCE;
   private @Nullable ByteBuf body;
   private int most;
   private boolean isRefused;
 
-  BodyGate(NettyLoop loop, HttpService service, Events events) {
+  BodyGate(NettyLoop loop, HttpService service, RequestHeadMemory heads, Events events) {
     this.loop = loop;
     this.service = service;
+    this.heads = heads;
     this.events = events;
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
+    heads.decoded(message);
     if (isRefused) {
       ReferenceCountUtil.release(message);
       if (message instanceof LastHttpContent) {

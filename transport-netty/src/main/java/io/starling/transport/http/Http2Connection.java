@@ -28,6 +28,8 @@ import io.netty.handler.codec.http2.HttpConversionUtil;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.starling.router.loop.Timer;
+import io.starling.transport.link.ConnectionAccount;
+import io.starling.transport.link.ConnectionCosts;
 import io.starling.transport.link.ConnectionInfo;
 import io.starling.transport.link.Http2Streams;
 import io.starling.transport.link.ListenerContext;
@@ -70,6 +72,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
   private final HttpSettings settings;
   private final Timer timer = new IdleTimer();
   private final Runnable leave = this::leave;
+  private final QueuedStreamInput queuedInput = new QueuedStreamInput();
   private int streams;
   private boolean isLeaving;
 
@@ -91,6 +94,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
     int most = Objects.requireNonNull(service.settings().http2()).streamsMax();
     channel
         .pipeline()
+        .addLast(new Http2Frames(channel))
         .addLast(new FlushConsolidationHandler(FLUSHES, true))
         .addLast(
             Http2FrameCodecBuilder.forServer()
@@ -100,6 +104,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
                         .maxConcurrentStreams(most)
                         .maxHeaderListSize(HttpPipeline.HEADERS_MAX))
                 .build())
+        .addLast(connection.queuedInput)
         .addLast(
             new Http2MultiplexHandler(
                 new ChannelInitializer<Http2StreamChannel>() {
@@ -109,6 +114,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
                   }
                 }))
         .addLast(connection);
+    ConnectionAccount.of(channel).addFixed(ConnectionCosts.HTTP2);
     long window = Math.min(WINDOW_MAX, (long) most * Http2CodecUtil.DEFAULT_WINDOW_SIZE);
     if (most > 1) {
       channel.writeAndFlush(
@@ -150,6 +156,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
     stream.config().setWriteBufferWaterMark(channel.config().getWriteBufferWaterMark());
     stream.pipeline().addLast(new Beginning(stream));
     stream.closeFuture().addListener(_ -> closed());
+    ConnectionAccount.of(channel).openStream(stream);
   }
 
   private void closed() {
@@ -207,6 +214,10 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws Http2Exception {
+      if (!channel.isActive()) { // The codec still decodes the rest of an evicted socket's read.
+        ReferenceCountUtil.release(message);
+        return;
+      }
       if (message instanceof Http2HeadersFrame begun
           && HttpMethod.CONNECT.asciiName().contentEquals(begun.headers().method())
           && begun.headers().contains(Http2Headers.PseudoHeaderName.PROTOCOL.value())) {
@@ -266,7 +277,8 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
       switch (WebSocketUpgrade.judgeStream(
           request,
           connectionInfo,
-          new WebSocketUpgrade.Endpoint(settings, service.pages(), protocol))) {
+          new WebSocketUpgrade.Endpoint(settings, service.pages(), protocol),
+          ConnectionAccount.of(stream))) {
         case WebSocketUpgrade.Refused refused -> {
           loop.counters().add(TransportCounter.HANDSHAKES_REFUSED_WEBSOCKET);
           refuse(refused.status(), refused.reason());
@@ -288,6 +300,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
               .headers()
               .forEach(header -> response.add(lower(header.getKey()), header.getValue()));
           stream.write(new DefaultHttp2HeadersFrame(response), stream.voidPromise());
+          queuedInput.watch(stream);
           Http2Streams.carryBytes(loop, stream);
           agreed
               .installer()

@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.starling.router.loop.Timer;
+import io.starling.transport.link.ConnectionAccount;
 import io.starling.transport.link.ListenerContext;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
@@ -50,6 +51,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private final List<HttpTransports<?>> transports;
   private final Timer timer = new RequestTimer();
   private final Runnable leave = this::leave;
+  private final RequestHeadMemory heads;
   private final RequestsAhead ahead;
   private final ResponseWriter responses;
   private final BodyGate gate;
@@ -75,9 +77,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     this.settings = service.settings();
     this.pages = service.pages();
     this.transports = service.transports();
+    this.heads = new RequestHeadMemory(ConnectionAccount.of(channel));
     this.ahead = new RequestsAhead(loop);
     this.responses = new ResponseWriter(this, loop, channel);
-    this.gate = new BodyGate(loop, service, new UnfinishedRequests());
+    this.gate = new BodyGate(loop, service, heads, new UnfinishedRequests());
     this.dispatcher = new RequestDispatcher(this, loop, channel, listenerContext, service);
   }
 
@@ -88,6 +91,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
+    heads.release();
     loop.forget(leave);
     loop.timers().cancel(timer);
     ahead.release();
@@ -137,6 +141,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     loop.timers().cancel(timer);
     loop.counters().add(TransportCounter.HTTP_REQUESTS);
     try {
+      heads.serve(request);
       dispatcher.dispatch(request);
     } finally {
       request.release();
@@ -200,6 +205,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** Ends the current request, before the end of its response is written. */
   void answered(boolean staysOpen) {
     current = null;
+    heads.answered();
     if (!staysOpen) {
       isEnding = true;
       loop.timers().cancel(timer); // The rest may take long.
@@ -208,6 +214,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   ResponseWriter responses() {
     return responses;
+  }
+
+  RequestHeadMemory heads() {
+    return heads;
+  }
+
+  ConnectionAccount account() {
+    return ConnectionAccount.of(channel);
   }
 
   BodyGate gate() {

@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.router.port.Origin;
+import io.starling.transport.http.ResponseWriter.Payer;
 import io.starling.transport.link.ConnectionInfo;
 import io.starling.transport.link.HttpLink;
 import io.starling.transport.link.NettyLoop;
@@ -228,19 +229,19 @@ public final class HttpExchange {
    *     needs no memory for a client that is slow
    */
   public CompletableFuture<Boolean> write(ByteBuf octets) {
-    return writeWatched(octets, false);
+    return writeWatched(octets, Payer.CONNECTION);
   }
 
   /** Writes octets of a body that was begun, which are taken over. */
   void write(ByteBuf octets, HttpLink.Delivery delivery) {
-    connection.responses().write(request, octets, delivery, false);
+    connection.responses().write(request, octets, delivery, Payer.SESSION);
   }
 
-  private CompletableFuture<Boolean> writeWatched(ByteBuf octets, boolean isCharged) {
+  private CompletableFuture<Boolean> writeWatched(ByteBuf octets, Payer payer) {
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
     connection
         .responses()
-        .write(request, octets, fate -> sent.complete(fate == HttpLink.Fate.SENT), isCharged);
+        .write(request, octets, fate -> sent.complete(fate == HttpLink.Fate.SENT), payer);
     connection.responses().closeIfStalled(sent);
     return sent;
   }
@@ -250,12 +251,12 @@ public final class HttpExchange {
    * limits.outbound-size}.
    */
   public CompletableFuture<Boolean> writeCharged(ByteBuf octets) {
-    return writeWatched(octets, true);
+    return writeWatched(octets, Payer.OUTBOUND_LIMIT);
   }
 
   /** Writes octets that count towards {@code limits.outbound-size} until they have left. */
   void writeCharged(ByteBuf octets, HttpLink.Delivery delivery) {
-    connection.responses().write(request, octets, delivery, true);
+    connection.responses().write(request, octets, delivery, Payer.OUTBOUND_LIMIT);
   }
 
   /** Ends a body that was begun. */

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.FullHttpMessage;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -50,6 +51,7 @@ public final class HttpPipeline {
       NettyLoop loop, Channel channel, ListenerContext listenerContext, HttpService service) {
     HttpConnection connection = new HttpConnection(loop, channel, listenerContext, service);
     connection.closeWhenLeaving();
+    RequestHeadMemory heads = connection.heads();
     channel
         .pipeline()
         .addLast(BEGINNING, new Beginning(connection))
@@ -57,6 +59,8 @@ public final class HttpPipeline {
             CODEC,
             new HttpServerCodec(
                 new HttpDecoderConfig()
+                    .setHeadersFactory(heads.watching(DefaultHttpHeadersFactory.headersFactory()))
+                    .setTrailersFactory(heads.watching(DefaultHttpHeadersFactory.trailersFactory()))
                     .setMaxInitialLineLength(LINE_MAX)
                     .setMaxHeaderSize(HEADERS_MAX)))
         .addLast(DATE, DateHeader.INSTANCE)
@@ -119,7 +123,11 @@ public final class HttpPipeline {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       connection.received();
-      context.fireChannelRead(message instanceof ByteBuf in ? fitting(in) : message);
+      ByteBuf in = fitting((ByteBuf) message);
+      int capacity = in.capacity();
+      context.fireChannelRead(in.retain());
+      boolean isKept = !in.release();
+      connection.heads().afterRead(isKept ? capacity : 0);
     }
 
     private ByteBuf fitting(ByteBuf in) {

@@ -144,6 +144,9 @@ abstract class HttpTransports<L extends HttpLink> {
       caller.gone();
       return;
     }
+    if (found.link.hasLoggedIn()) {
+      caller.exchange.connection().heads().serveSession();
+    }
     switch (verb) {
       case "receive" -> receive(found.link, caller);
       case "send" -> send(found.link, caller);
@@ -213,6 +216,7 @@ abstract class HttpTransports<L extends HttpLink> {
     InetAddress address = exchange.arrival().inetAddress();
     L link = chosen.newLink(exchange.connection().loop(), () -> forget(id, address));
     transports.put(id, new Transport<>(link, exchange.arrival().certificate()));
+    link.chargeLike(exchange.connection().account());
     link.begin(
         pages.arrived(exchange.headers(), exchange.arrival(), false),
         WebSocketUpgrade.keptHeaders(exchange.headers(), settings, basePath));

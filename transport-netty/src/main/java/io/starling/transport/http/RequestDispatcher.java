@@ -190,7 +190,7 @@ final class RequestDispatcher {
       ConnectionInfo connectionInfo,
       @Nullable StreamProtocol protocol) {
     WebSocketUpgrade.Endpoint endpoint = new WebSocketUpgrade.Endpoint(settings, pages, protocol);
-    switch (WebSocketUpgrade.judge(request, connectionInfo, endpoint)) {
+    switch (WebSocketUpgrade.judge(request, connectionInfo, endpoint, connection.account())) {
       case WebSocketUpgrade.Refused refused -> {
         loop.counters().add(TransportCounter.HANDSHAKES_REFUSED_WEBSOCKET);
         FullHttpResponse response = plain(refused.status(), refused.reason());

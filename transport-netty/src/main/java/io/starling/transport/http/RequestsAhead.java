@@ -50,7 +50,7 @@ final class RequestsAhead {
 
   /** Returns what a request takes while it waits, in octets. */
   static int memoryOf(FullHttpRequest request) {
-    return REQUEST + request.content().readableBytes();
+    return Math.max(REQUEST, RequestHeadMemory.of(request)) + request.content().readableBytes();
   }
 
   private void take(int octets) {

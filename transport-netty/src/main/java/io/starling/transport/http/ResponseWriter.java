@@ -37,6 +37,16 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
 final class ResponseWriter {
 
+  /** The account for a piece of a response. */
+  enum Payer {
+    /** {@code limits.outbound-size}. */
+    OUTBOUND_LIMIT,
+    /** The connection's account, for writers that wait for each piece to leave. */
+    CONNECTION,
+    /** The queue of a WAMP session, which has charged the piece already. */
+    SESSION
+  }
+
   private final HttpConnection connection;
   private final NettyLoop loop;
   private final Channel channel;
@@ -114,15 +124,13 @@ final class ResponseWriter {
 
   /** A response with a delivery belongs to a WAMP session, whose queue is charged already. */
   private ChannelFuture writeLast(HttpContent last, HttpLink.@Nullable Delivery delivery) {
-    return delivery == null
-        ? writeCharged(last, channel.newPromise())
-        : channel.writeAndFlush(last, promise(delivery));
-  }
-
-  private ChannelFuture writeCharged(HttpContent content, ChannelPromise promise) {
-    int size = content.content().readableBytes();
-    unread.add(channel.writeAndFlush(content, promise), size);
-    return promise;
+    if (delivery != null) {
+      return channel.writeAndFlush(last, promise(delivery));
+    }
+    int size = last.content().readableBytes();
+    ChannelFuture written = channel.writeAndFlush(last);
+    unread.add(written, size);
+    return written;
   }
 
   private ChannelPromise promise(HttpLink.Delivery delivery) {
@@ -161,19 +169,23 @@ final class ResponseWriter {
   /**
    * Writes a piece of a response; from any thread.
    *
-   * @param isCharged false if the writer bounds what is unread, or charges it itself
+   * @param payer where the piece is charged until it has left
    */
-  void write(
-      FullHttpRequest request, ByteBuf octets, HttpLink.Delivery delivery, boolean isCharged) {
+  void write(FullHttpRequest request, ByteBuf octets, HttpLink.Delivery delivery, Payer payer) {
     HttpContent piece = new DefaultHttpContent(octets);
     onLoop(
         () -> {
           if (!isServed(request)) {
             drop(piece, delivery);
-          } else if (isCharged) {
-            writeCharged(piece, promise(delivery));
-          } else {
-            channel.writeAndFlush(piece, promise(delivery));
+            return;
+          }
+          ChannelPromise written = promise(delivery);
+          int size = octets.readableBytes();
+          channel.writeAndFlush(piece, written);
+          switch (payer) {
+            case OUTBOUND_LIMIT -> unread.add(written, size);
+            case CONNECTION -> unread.addToConnection(written, size);
+            case SESSION -> {}
           }
         },
         () -> drop(piece, delivery));

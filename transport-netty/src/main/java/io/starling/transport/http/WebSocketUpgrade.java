@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.AsciiString;
 import io.starling.router.port.Origin;
+import io.starling.transport.link.ConnectionAccount;
 import io.starling.transport.link.ConnectionInfo;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.link.StreamLink;
@@ -67,7 +68,11 @@ final class WebSocketUpgrade {
 
   private WebSocketUpgrade() {}
 
-  static Verdict judge(FullHttpRequest request, ConnectionInfo connectionInfo, Endpoint endpoint) {
+  static Verdict judge(
+      FullHttpRequest request,
+      ConnectionInfo connectionInfo,
+      Endpoint endpoint,
+      ConnectionAccount account) {
     HttpHeaders headers = request.headers();
     if (!request.method().equals(HttpMethod.GET)) {
       return new Refused(
@@ -87,7 +92,7 @@ final class WebSocketUpgrade {
     if (keys.size() != 1 || !isKey(keys.getFirst())) {
       return new Refused(HttpResponseStatus.BAD_REQUEST, "Sec-WebSocket-Key is invalid");
     }
-    Verdict verdict = judge(headers, connectionInfo, endpoint);
+    Verdict verdict = judge(headers, connectionInfo, endpoint, account);
     if (verdict instanceof Agreed agreed) {
       HttpHeaders answer = agreed.headers();
       answer.set(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET);
@@ -99,9 +104,12 @@ final class WebSocketUpgrade {
 
   /** Judges a request on a stream of HTTP/2, which needs no proof (RFC 8441, section 5). */
   static Verdict judgeStream(
-      HttpHeaders headers, ConnectionInfo connectionInfo, Endpoint endpoint) {
+      HttpHeaders headers,
+      ConnectionInfo connectionInfo,
+      Endpoint endpoint,
+      ConnectionAccount account) {
     return VERSION.equals(headers.get(HttpHeaderNames.SEC_WEBSOCKET_VERSION))
-        ? judge(headers, connectionInfo, endpoint)
+        ? judge(headers, connectionInfo, endpoint, account)
         : new Refused(
             HttpResponseStatus.BAD_REQUEST,
             "only WebSocket version 13 is supported",
@@ -110,7 +118,10 @@ final class WebSocketUpgrade {
 
   /** Returns what applies in all versions of HTTP. */
   private static Verdict judge(
-      HttpHeaders headers, ConnectionInfo connectionInfo, Endpoint endpoint) {
+      HttpHeaders headers,
+      ConnectionInfo connectionInfo,
+      Endpoint endpoint,
+      ConnectionAccount account) {
     if (!endpoint.pages().admit(headers, connectionInfo)) {
       return new Refused(HttpResponseStatus.FORBIDDEN, "this origin is not allowed");
     }
@@ -127,7 +138,7 @@ final class WebSocketUpgrade {
           .orElse(NO_SUBPROTOCOL);
     }
     Subprotocol chosen = choose(offered, connectionInfo, endpoint.settings());
-    return chosen == null ? NO_SUBPROTOCOL : agree(headers, chosen, endpoint.settings());
+    return chosen == null ? NO_SUBPROTOCOL : agree(headers, chosen, endpoint.settings(), account);
   }
 
   private static Refused upgradeRequired(String reason) {
@@ -147,11 +158,14 @@ final class WebSocketUpgrade {
             StreamLink.installOnWebSocket(loop, channel, protocol, client, kept));
   }
 
-  private static Agreed agree(HttpHeaders request, Subprotocol chosen, HttpSettings settings) {
+  private static Agreed agree(
+      HttpHeaders request, Subprotocol chosen, HttpSettings settings, ConnectionAccount account) {
     HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
     headers.set(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, chosen.wireName());
     DeflateOffer deflate =
-        settings.compression().enabled() && !chosen.batched() ? chooseCompression(request) : null;
+        settings.compression().enabled() && !chosen.batched()
+            ? chooseCompression(request, account)
+            : null;
     if (deflate != null) {
       headers.set(HttpHeaderNames.SEC_WEBSOCKET_EXTENSIONS, deflate.response());
     }
@@ -171,10 +185,17 @@ final class WebSocketUpgrade {
         });
   }
 
-  private static @Nullable DeflateOffer chooseCompression(HttpHeaders request) {
+  /** Declines an offer that needs its own inflater, if there is no memory for one. */
+  private static @Nullable DeflateOffer chooseCompression(
+      HttpHeaders request, ConnectionAccount account) {
     DeflateOffer offer =
         DeflateOffer.choose(tokens(request, HttpHeaderNames.SEC_WEBSOCKET_EXTENSIONS));
-    return offer == null ? null : offer.adaptedTo(request);
+    if (offer == null) {
+      return null;
+    }
+    DeflateOffer answer = offer.adaptedTo(request);
+    boolean needsInflater = answer.compression() == WebSocketTerms.Compression.CONTINUED;
+    return !needsInflater || account.reserveInflater() ? answer : null;
   }
 
   private static boolean isKey(String key) {

@@ -67,6 +67,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
   private @Nullable Timer timer;
 
   private State state = State.HANDSHAKE;
+  private boolean hasLoggedIn;
   private boolean aborted;
   private boolean outputShut;
   private boolean hasWriteFailed;
@@ -95,6 +96,17 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     state = State.OPEN;
     Disconnects.pace(channel);
     connection = loop.core().connect(link, origin, System.nanoTime());
+    ConnectionAccount.of(channel)
+        .addFixed(ConnectionCosts.ofHeaders(origin.headers().entrySet().iterator()));
+  }
+
+  /** Every protocol answers a login, so a flush follows it. */
+  private void noticeLogin() {
+    Connection client = openConnection();
+    if (client != null && !client.isJoining() && !client.isClosed()) {
+      hasLoggedIn = true;
+      ConnectionAccount.of(channel).addSessions(1);
+    }
   }
 
   /** Releases all input that the router has not received. */
@@ -156,6 +168,9 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     }
     if (state == State.CLOSING) {
       dropInput();
+    }
+    if (!hasLoggedIn) {
+      noticeLogin();
     }
     if (output.handAll(state == State.OPEN)) {
       loop.counters().add(TransportCounter.FLUSHES);

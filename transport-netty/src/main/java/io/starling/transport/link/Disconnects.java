@@ -12,9 +12,14 @@ import java.util.concurrent.Future;
  * several times as long as reading the end of its input. So when many clients leave at once, their
  * connections are closed as {@link DeferredWork}.
  */
-final class Disconnects {
+public final class Disconnects {
 
   private Disconnects() {}
+
+  /** Closes a socket at once. The handlers for TLS and HTTP/2 would wait for the client. */
+  public static void cut(Channel socket) {
+    socket.unsafe().close(socket.unsafe().voidPromise());
+  }
 
   /**
    * Makes Netty report the end of a channel's input or output, instead of closing the channel. The
@@ -48,7 +53,7 @@ final class Disconnects {
     DeferredWork deferred = link.loop.deferred();
     Runnable close =
         () -> {
-          channel.unsafe().close(channel.unsafe().voidPromise());
+          cut(channel);
           link.loop.readClock();
           // Netty reports the close in a later task, where the turn would not count its cost.
           link.channelClosed();

@@ -106,6 +106,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   private final Deque<ByteBuf> queue = new ArrayDeque<>(4);
   private final Deque<Held> held = new ArrayDeque<>(1);
   private @Nullable Connection connection;
+  private ConnectionAccount account = ConnectionAccount.NONE;
   private State state = State.OPEN;
   private long queued;
   private long underWay;
@@ -133,12 +134,19 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   /** Returns the name of the transport for the router. */
   abstract String name();
 
+  /** Opens this transport's account next to its first connection's; before {@link #begin}. */
+  public final void chargeLike(ConnectionAccount opener) {
+    account = opener.openTransport(this::end);
+  }
+
   /** Tells the router of the client; on the loop. */
   public final void begin(ConnectionInfo connectionInfo, Map<String, String> headers) {
     loop.counters().add(TransportCounter.HTTP_TRANSPORTS_OPENED);
     scheduleIdle();
     connection =
         loop.core().connect(this, connectionInfo.unboundOrigin(name(), headers), System.nanoTime());
+    account.addFixed(
+        ConnectionCosts.CONNECTION + ConnectionCosts.ofHeaders(headers.entrySet().iterator()));
   }
 
   // Requests.
@@ -324,6 +332,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     aborted = message instanceof Abort;
     if (message instanceof Welcome) {
       hasLoggedIn = true;
+      account.addSessions(1);
     }
     fetchAtRoundEnd();
     return SendResult.SENT;
@@ -536,6 +545,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
       octets.release();
     }
     loop.slowReceivers().note(this, 0);
+    account.close();
     loop.counters().add(TransportCounter.HTTP_TRANSPORTS_CLOSED);
     forget.run();
   }

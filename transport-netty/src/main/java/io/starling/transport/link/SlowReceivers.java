@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class SlowReceivers {
 
   /** What is less is about to leave. */
-  private static final long LITTLE = 4 << 10;
+  static final long LITTLE = 4 << 10;
 
   /** A client with a queue. */
   interface Receiver {

@@ -27,6 +27,17 @@ public final class UnreadResponses implements SlowReceivers.Receiver {
     if (!write.isDone()) {
       change(size);
       write.addListener(_ -> change(-size));
+      addToConnection(write, Math.min(size, SlowReceivers.LITTLE)); // The limit ignores so little.
+    }
+  }
+
+  /** Charges a write and its bytes to the connection's account instead. */
+  public void addToConnection(ChannelFuture write, long size) {
+    if (!write.isDone()) {
+      ConnectionAccount account = ConnectionAccount.of(channel);
+      long memory = ConnectionCosts.QUEUED_WRITE + size;
+      account.add(memory);
+      write.addListener(_ -> account.add(-memory));
     }
   }
 

@@ -12,6 +12,10 @@ public enum TransportCounter {
   CONNECTIONS_REFUSED_TOTAL,
   /** Connections refused because there are too many from one address. */
   CONNECTIONS_REFUSED_ADDRESS,
+  /** Connections without a session or a request that were closed to free their memory. */
+  CONNECTIONS_EVICTED_UNUSED,
+  /** Other connections that were closed to free their memory. */
+  CONNECTIONS_EVICTED_IN_USE,
   /** Times that accepting paused because connections came faster than the accept rate. */
   ACCEPTS_PAUSED,
   /** Octets read from clients, before decryption is undone: as frames have them. */
@@ -28,6 +32,8 @@ public enum TransportCounter {
   INFLATERS_OPENED,
   /** Inflaters of such clients that ended with their connections. */
   INFLATERS_CLOSED,
+  /** Offers of compression that were declined for lack of memory. */
+  INFLATERS_REFUSED,
   /** Rawsocket handshakes refused. */
   HANDSHAKES_REFUSED_RAWSOCKET,
   /** WebSocket upgrades refused. */

@@ -63,7 +63,11 @@ public final class NodeMonitoring {
       stalls.watch("event loop " + i, loops.get(i), router.loop(i)::currentOwner);
     }
     this.resources =
-        new ResourceMonitor(storage.configuration().limits().memoryShort(), master, router);
+        new ResourceMonitor(
+            storage.configuration().limits().memoryShort(),
+            master,
+            router,
+            listeners.transport().connectionMemory());
     stack.push(CloseStack.Layer.BASE, resources::close);
     this.alarms =
         new Alarms(

@@ -39,6 +39,11 @@ public record MetricNames(Metric metric, @Nullable String label) {
           "cause");
   private static final Metric INTERNAL_ERRORS =
       counter("internal.errors", "Exceptions caused by bugs.", "part");
+  private static final Metric CONNECTIONS_EVICTED =
+      counter(
+          "connections.evicted",
+          "Connections closed because the memory for connections was full.",
+          "state");
   private static final Metric MEMORY_RELIEFS =
       counter("memory.reliefs", "Actions taken under memory pressure.", "by");
 
@@ -228,6 +233,8 @@ public record MetricNames(Metric metric, @Nullable String label) {
       case CONNECTIONS_REFUSED_TOTAL -> new MetricNames(CONNECTIONS_REFUSED, "connections");
       case CONNECTIONS_REFUSED_ADDRESS ->
           new MetricNames(CONNECTIONS_REFUSED, "connections_per_address");
+      case CONNECTIONS_EVICTED_UNUSED -> new MetricNames(CONNECTIONS_EVICTED, "unused");
+      case CONNECTIONS_EVICTED_IN_USE -> new MetricNames(CONNECTIONS_EVICTED, "in_use");
       case ACCEPTS_PAUSED ->
           of("accepts.paused", "Times that limits.accept-rate paused accepting connections.");
       case BYTES_IN -> of("bytes.received", "Frame bytes read from clients.");
@@ -242,6 +249,8 @@ public record MetricNames(Metric metric, @Nullable String label) {
                   + " between messages.");
       case INFLATERS_CLOSED ->
           of("inflaters.closed", "Decompressors released when their connection closed.");
+      case INFLATERS_REFUSED ->
+          of("inflaters.refused", "WebSockets that got no compression for lack of memory.");
       case HANDSHAKES_REFUSED_RAWSOCKET -> new MetricNames(HANDSHAKES_FAILED, "rawsocket");
       case HANDSHAKES_REFUSED_WEBSOCKET -> new MetricNames(HANDSHAKES_FAILED, "websocket");
       case HANDSHAKES_REFUSED_HTTP_TRANSPORT ->

@@ -3,6 +3,8 @@ package io.starling.node.monitoring;
 import io.starling.kit.Periodic;
 import io.starling.router.Router;
 import io.starling.router.port.MemoryPressure;
+import io.starling.router.port.MemoryPressure.Stage;
+import io.starling.transport.link.ConnectionMemory;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -18,6 +20,9 @@ import java.util.concurrent.ScheduledExecutorService;
 public final class ResourceMonitor implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
+  /** A realm whose sessions hold less than this part of the heap has not filled it. */
+  private static final int NEGLIGIBLE_PART = 64;
+
   private final MemoryWatch memory;
   private final ClockWatch clock;
 
@@ -32,7 +37,8 @@ public final class ResourceMonitor implements AutoCloseable {
    * @param memoryShort as {@link MemoryWatch} takes it
    * @param administration the realm whose sessions are spared when memory is short
    */
-  public ResourceMonitor(int memoryShort, Uri administration, Router router) {
+  public ResourceMonitor(
+      int memoryShort, Uri administration, Router router, ConnectionMemory connections) {
     Heap heap = Heap.ofProcess();
     GarbageWatch garbage = new GarbageWatch(heap);
     this.memory =
@@ -40,11 +46,22 @@ public final class ResourceMonitor implements AutoCloseable {
             memoryShort,
             heap,
             System::nanoTime,
-            stage -> router.relieve(new MemoryPressure(stage, administration)));
+            stage -> relieve(stage, administration, router, connections));
     this.clock = new ClockWatch(System::currentTimeMillis, System::nanoTime, router::setWallClock);
     Future<?> _ = Periodic.on(thread, "garbage-watch", PAUSE, PAUSE, garbage::look);
     Future<?> _ = Periodic.on(thread, "memory-watch", PAUSE, PAUSE, memory::look);
     Future<?> _ = Periodic.on(thread, "clock-watch", PAUSE, PAUSE, clock::look);
+  }
+
+  /** Sessions are closed only when closing other connections would not help. */
+  private static void relieve(
+      Stage stage, Uri administration, Router router, ConnectionMemory connections) {
+    boolean sparesSessions = connections.setHeapFull(stage == Stage.CLOSE_HEAVIEST);
+    router.relieve(
+        new MemoryPressure(
+            sparesSessions ? Stage.SLOW_PUBLISHERS : stage,
+            administration,
+            router.nodeMemory().heap() / NEGLIGIBLE_PART));
   }
 
   /** Returns how short memory is: 0 for not at all, to 3. */
