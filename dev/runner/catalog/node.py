@@ -54,6 +54,13 @@ TOOLS: list[Tool] = [
         details="""
             It compares the live heap with the charged memory, for every field of every input. REGEX selects loads, such as 'routed CALL.*'.
             -Dheap=128m, -Dnodes=3 and -Drepetitions=N change the size. -Dstarling.home=TREE tests another packaged node."""),
+    JavaTests(
+        'connection-memory', 'Resident memory compared with the charges, in every state of a connection',
+        Smallest('java-trials', '"http jdk .*(TLS|HTTP/2).*"', minutes=3),
+        module='dev/contract', tests='ConnectionMemoryIT',
+        arguments=[Parameter('REGEX', 'loads', '.*')],
+        details="""
+            REGEX selects loads by listener type, TLS engine and state, such as 'mqtt (plain|jdk|openssl) .*'. -Dconnections=N changes the size."""),
     Script(
         'scripts/fuzz', 'Fuzzing of serializers, framings, sessions and cluster messages',
         Smallest('java-trials', '1', minutes=4), needs_jdk=True),

@@ -1,6 +1,7 @@
 package io.starling.contract.heap;
 
 import io.starling.contract.Exceptions;
+import io.starling.node.config.ListenerSettings;
 import io.starling.router.realm.ReservedUris;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
@@ -57,6 +58,38 @@ class LoadCoverageTest {
   void everyCustomOptionHasALoad() {
     Exceptions.assertCovered(
         "options without a heap load", find("\"x_", "\"(x_[a-z_]*[a-z])\""), loaded("x_.*"));
+  }
+
+  @Test
+  void everyRestingStateOfAConnectionHasALoad() throws IOException {
+    String page = Files.readString(Path.of("../../docs/internals/connection-memory.md"));
+    List<String> listed = new ArrayList<>();
+    for (String row :
+        page.substring(page.indexOf("| listener types"))
+            .lines()
+            .skip(2)
+            .takeWhile(line -> !line.isEmpty())
+            .toList()) {
+      String[] cells = row.split("\\|", 3);
+      for (String state : matches(Stream.of(cells[2]), " (\\w[^,|]*\\w)")) {
+        matches(Stream.of(cells[1]), "([\\w-]+)").forEach(type -> listed.add(type + " " + state));
+      }
+    }
+
+    Exceptions.assertCovered(
+        "resting states without a load",
+        listed,
+        RestingState.all().stream()
+            .flatMap(state -> state.listeners().stream().map(type -> type + " " + state.name()))
+            .toList());
+  }
+
+  @Test
+  void everyListenerTypeHasRestingStates() {
+    Exceptions.assertCovered(
+        "listener types without resting states",
+        Stream.of(ListenerSettings.Type.values()).map(Object::toString).toList(),
+        RestingState.all().stream().flatMap(state -> state.listeners().stream()).toList());
   }
 
   private static List<String> loaded(String pattern) {

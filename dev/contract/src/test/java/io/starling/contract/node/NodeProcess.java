@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -43,13 +44,19 @@ public final class NodeProcess implements AutoCloseable {
   private Process process;
   private Map<?, ?> listeners;
 
-  NodeProcess(Path directory, String configuration, int processors) throws IOException {
+  public NodeProcess(Path directory, String configuration, int processors, String... jvmOptions)
+      throws IOException {
     this.directory = directory;
     Files.writeString(directory.resolve("starling.yaml"), configuration);
     Files.writeString(
         directory.resolve("jvm-options"),
-        "%s -XX:ActiveProcessorCount=%d -cp \"%s\" %s"
-            .formatted(JVM_OPTIONS, processors, classPath(), Meter.class.getName()));
+        "%s %s -XX:ActiveProcessorCount=%d -cp \"%s\" %s"
+            .formatted(
+                JVM_OPTIONS,
+                String.join(" ", jvmOptions),
+                processors,
+                classPath(),
+                Meter.class.getName()));
     start();
   }
 
@@ -105,6 +112,14 @@ public final class NodeProcess implements AutoCloseable {
   /** Collects the node's garbage, and returns the bytes that remain on its heap. */
   public long liveHeap() {
     return Long.parseLong(askMeter(Meter.LIVE_HEAP)[1]);
+  }
+
+  /** Returns the resident memory that no file backs, in bytes. Only on Linux. */
+  public long residentBytes() {
+    return new Scanner(read("/proc/" + process.pid() + "/status"))
+        .findAll("RssAnon:\\s*(\\d+) kB")
+        .mapToLong(line -> Long.parseLong(line.group(1)) << 10)
+        .sum();
   }
 
   private synchronized String[] askMeter(char request) {
@@ -168,7 +183,7 @@ public final class NodeProcess implements AutoCloseable {
     return new AssertionError("the node exited with " + code + cause + ":\n" + endOfLog());
   }
 
-  String read(String file) {
+  public String read(String file) {
     try {
       return Files.readString(directory.resolve(file));
     } catch (IOException e) {
