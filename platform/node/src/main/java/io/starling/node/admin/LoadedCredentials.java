@@ -102,7 +102,7 @@ record LoadedCredentials(
         .values()
         .forEach(
             (name, value) -> {
-              if (!value.equals(old.get(name))) {
+              if (!Objects.equals(value, old.get(name))) {
                 keys.add("secrets." + name);
               }
             });
