@@ -102,7 +102,7 @@ final class TestBroker implements AutoCloseable {
   private long elapsed;
   private long rightsVersion;
   private String role = "user";
-  private Set<String> declinedGroups = Set.of();
+  private Set<String> bindingGroups = Set.of();
   private Predicate<Uri> isDenied = uri -> uri.text().startsWith("denied");
   private @Nullable DynamicAuthorizer dynamic;
   private @Nullable Policy policy;
@@ -262,7 +262,7 @@ final class TestBroker implements AutoCloseable {
 
   /** Sets the role of all users. */
   void assignRole(String authrole, String... declined) {
-    declinedGroups = Set.of(declined);
+    bindingGroups = Set.of(declined);
     role = authrole;
     deny(isDenied);
   }
@@ -441,7 +441,7 @@ final class TestBroker implements AutoCloseable {
     @Override
     public Principal current(Uri realm, Principal principal) {
       return principal.authmethod().equals("password")
-          ? principal.withAuthrole(role).withDeclinedGroups(declinedGroups)
+          ? principal.withAuthrole(role).withBindingGroups(bindingGroups)
           : principal;
     }
   }

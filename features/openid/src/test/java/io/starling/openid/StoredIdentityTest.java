@@ -101,10 +101,10 @@ class StoredIdentityTest {
     Principal asStaff =
         site.router.current(REALM, stored.withCredential(stored.credential() + " staff"));
     assertThat(asStaff.authrole()).isEqualTo("staff");
-    assertThat(asStaff.declinedGroups()).containsExactly("managers");
+    assertThat(asStaff.bindingGroups()).containsExactlyInAnyOrder("staff", "managers");
 
     refreshWith("employee");
-    assertThat(site.router.current(REALM, asStaff).declinedGroups()).isEmpty();
+    assertThat(site.router.current(REALM, asStaff).bindingGroups()).containsExactly("staff");
 
     refreshWith("employee", "boss");
     roleAfterLogout();

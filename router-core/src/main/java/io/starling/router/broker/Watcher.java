@@ -110,7 +110,7 @@ final class Watcher extends Timer {
     Principal before = viewer;
     viewer = peer.principal();
     if (!before.authrole().equals(viewer.authrole())
-        || !before.declinedGroups().equals(viewer.declinedGroups())) {
+        || !before.bindingGroups().equals(viewer.bindingGroups())) {
       reload();
     }
   }

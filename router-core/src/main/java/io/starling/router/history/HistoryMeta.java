@@ -286,7 +286,7 @@ public final class HistoryMeta {
             bounds.before(),
             view.createdMillis(),
             (long) incarnation,
-            view.declinedGroups().isEmpty() ? null : view.declinedGroups());
+            view.bindingGroups().isEmpty() ? null : view.bindingGroups());
     FindEvents request = new FindEvents(view.viewer(), scope, call.keywords());
     find(
         call,
@@ -324,7 +324,7 @@ public final class HistoryMeta {
     HistoryView view =
         HistoryView.of(
             request.viewer(),
-            Objects.requireNonNullElse(scope.declinedGroups(), List.of()),
+            Objects.requireNonNullElse(scope.bindingGroups(), List.of()),
             Objects.requireNonNullElse(scope.userCreatedMillis(), 0L));
     find(call, view, query(call), new HistoryBounds(scope.after(), scope.before()), reply);
   }

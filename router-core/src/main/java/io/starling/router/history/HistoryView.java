@@ -24,7 +24,7 @@ public record HistoryView(
     long session,
     String authid,
     String authrole,
-    List<String> declinedGroups,
+    List<String> bindingGroups,
     long createdMillis) {
 
   public static HistoryView of(long subscription, MatchPolicy match, Uri uri, Peer viewer) {
@@ -35,12 +35,12 @@ public record HistoryView(
         viewer.id(),
         viewer.principal().authid(),
         viewer.principal().authrole(),
-        List.copyOf(viewer.principal().declinedGroups()),
+        List.copyOf(viewer.principal().bindingGroups()),
         viewer.principal().createdMillis());
   }
 
   /** Returns the view that another node has told. */
-  static HistoryView of(Viewer viewer, List<String> declinedGroups, long createdMillis) {
+  static HistoryView of(Viewer viewer, List<String> bindingGroups, long createdMillis) {
     return new HistoryView(
         viewer.subscription(),
         viewer.match(),
@@ -48,7 +48,7 @@ public record HistoryView(
         viewer.session(),
         viewer.authid(),
         viewer.authrole(),
-        declinedGroups,
+        bindingGroups,
         createdMillis);
   }
 
@@ -59,7 +59,7 @@ public record HistoryView(
   /** Returns whether an event is one of the subscription, and for who looks. */
   public boolean shows(KeptEvent event) {
     return TopicMatch.matches(match, uri, event.topic())
-        && event.receivers().include(session, authid, authrole, declinedGroups)
+        && event.receivers().include(session, authid, authrole, bindingGroups)
         && !event.predates(createdMillis);
   }
 }

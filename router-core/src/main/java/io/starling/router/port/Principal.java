@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param publicExtra the part of {@code authextra} that is in the session's details
  * @param roleLimit the only groups that a stored user's ticket or cookie allows, whichever role the
  *     session has asked for; empty for no limit
- * @param declinedGroups the user's groups that {@code authrole} omits, but that {@code
- *     exclude_authrole} still applies to
+ * @param bindingGroups in a realm with {@code binding_denials}, all of the user's groups and their
+ *     parents, whichever role the session has. Each of them can exclude or end the session
  */
 public record Principal(
     String authid,
@@ -40,9 +40,9 @@ public record Principal(
     long createdMillis,
     Map<String, Object> publicExtra,
     Set<String> roleLimit,
-    Set<String> declinedGroups) {
+    Set<String> bindingGroups) {
 
-  /** Creates an identity without declined groups, which {@link Authenticator#current} adds. */
+  /** Creates an identity without binding groups, which {@link Authenticator#current} adds. */
   public Principal(
       String authid,
       String authrole,
@@ -70,7 +70,7 @@ public record Principal(
 
   /** Returns whether a session with this identity passes an event's receiver lists. */
   public boolean isAmong(Receivers receivers, long session) {
-    return receivers.include(session, authid, authrole, declinedGroups);
+    return receivers.include(session, authid, authrole, bindingGroups);
   }
 
   /** Returns the groups that {@link #authrole} lists. */
@@ -160,7 +160,7 @@ public record Principal(
         createdMillis,
         publicExtra,
         roleLimit,
-        declinedGroups);
+        bindingGroups);
   }
 
   /** Returns this identity with another authrole. */
@@ -176,11 +176,11 @@ public record Principal(
         createdMillis,
         publicExtra,
         roleLimit,
-        declinedGroups);
+        bindingGroups);
   }
 
-  /** Returns this identity with other declined groups. */
-  public Principal withDeclinedGroups(Set<String> groups) {
+  /** Returns this identity with other binding groups. */
+  public Principal withBindingGroups(Set<String> groups) {
     return new Principal(
         authid,
         authrole,
@@ -208,7 +208,7 @@ public record Principal(
         createdMillis,
         publicExtra,
         roleLimit,
-        declinedGroups);
+        bindingGroups);
   }
 
   /** Returns this identity with a name for its credential. */
@@ -224,7 +224,7 @@ public record Principal(
         createdMillis,
         publicExtra,
         roleLimit,
-        declinedGroups);
+        bindingGroups);
   }
 
   /** The subject of authorisation. Two are equal only if they are the same object. */

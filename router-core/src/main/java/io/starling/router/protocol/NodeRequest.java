@@ -176,7 +176,7 @@ public sealed interface NodeRequest<R> {
         long before,
         @Trailing @Nullable Long userCreatedMillis,
         @Trailing @Nullable Long incarnation,
-        @Trailing @Nullable List<String> declinedGroups) {}
+        @Trailing @Nullable List<String> bindingGroups) {}
   }
 
   /** Asks what the receiver's histories contain. */

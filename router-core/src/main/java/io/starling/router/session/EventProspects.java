@@ -78,8 +78,9 @@ final class EventProspects {
     told.put("session", session.id());
     told.put("authid", session.principal().authid());
     told.put("authrole", session.principal().authrole());
-    if (!session.principal().declinedGroups().isEmpty()) {
-      told.put("declined_groups", List.copyOf(session.principal().declinedGroups()));
+    if (!session.principal().bindingGroups().isEmpty()) {
+      // Older nodes read this key.
+      told.put("declined_groups", List.copyOf(session.principal().bindingGroups()));
     }
     Rights rights = session.principal().rights();
     told.put("is_external", rights.isVouched());

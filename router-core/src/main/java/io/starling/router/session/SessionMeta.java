@@ -78,10 +78,13 @@ final class SessionMeta {
         Signature.of(Argument.TEXT).onlyKeywords(FAREWELL),
         ScatterGather.SUM,
         call -> {
-          Set<String> authrole = Set.of(call.text(0));
+          String role = call.text(0);
+          Set<String> authrole = Set.of(role);
           kill(
               call,
-              session -> Authrole.isOneOf(session.principal().authrole(), authrole),
+              session ->
+                  Authrole.isOneOf(session.principal().authrole(), authrole)
+                      || session.principal().bindingGroups().contains(role),
               killed -> call.result(killed.size()));
         });
     procedures.add(

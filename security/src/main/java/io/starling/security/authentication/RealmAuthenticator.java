@@ -434,7 +434,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
             ? null
             : Roles.current(present, principal.rights().shared());
     return (current == null ? principal : principal.withAuthrole(current))
-        .withDeclinedGroups(BindingDenials.declined(present, principal.rights()));
+        .withBindingGroups(BindingDenials.groups(present, principal.rights()));
   }
 
   @Override

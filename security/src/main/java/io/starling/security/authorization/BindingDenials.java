@@ -3,7 +3,9 @@ package io.starling.security.authorization;
 import io.starling.router.port.Principal.Rights;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.Grant;
+import io.starling.security.model.Group;
 import io.starling.security.model.User;
+import io.starling.wamp.message.Copies;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -47,8 +49,26 @@ public final class BindingDenials {
     return roles.stream().filter(role -> !role.startsWith(DECLINED)).toList();
   }
 
+  /** Returns what {@code Principal.bindingGroups} is for a session now. */
+  public static Set<String> groups(Realm realm, Rights rights) {
+    return realm.hasBindingDenials()
+        ? Copies.ofSet(Group.withParents(held(realm, rights), realm::effectiveGroup))
+        : Set.of();
+  }
+
+  /** Returns the user's own groups, both chosen and declined. */
+  private static Collection<String> held(Realm realm, Rights rights) {
+    if (rights.isVouched()) {
+      return rights.roles().stream()
+          .map(role -> role.startsWith(DECLINED) ? role.substring(DECLINED.length()) : role)
+          .toList();
+    }
+    User user = realm.user(rights.subject());
+    return user == null || rights.roles().isEmpty() ? Set.of() : user.groups();
+  }
+
   /** Returns the declined groups that bind a session now, without their parents. */
-  public static Set<String> declined(Realm realm, Rights rights) {
+  static Set<String> declined(Realm realm, Rights rights) {
     if (!realm.hasBindingDenials()) {
       return Set.of();
     }

@@ -221,7 +221,7 @@ class OAuthMethodTest {
     Principal zoe = logins.authenticator.current(REALM, Logins.accepted(answer(challenge, token)));
 
     assertThat(zoe.authrole()).isEqualTo("staff");
-    assertThat(zoe.declinedGroups()).containsExactly("chiefs");
+    assertThat(zoe.bindingGroups()).containsExactlyInAnyOrder("chiefs", "staff");
   }
 
   @Test

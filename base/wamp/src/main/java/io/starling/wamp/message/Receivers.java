@@ -45,9 +45,9 @@ public record Receivers(
 
   /** Like {@link #include(long, String, String)}, with further groups that can only exclude. */
   public boolean include(
-      long session, String authid, String authrole, Collection<String> declinedGroups) {
+      long session, String authid, String authrole, Collection<String> bindingGroups) {
     return include(session, authid, authrole)
-        && (excludeAuthrole == null || Collections.disjoint(excludeAuthrole, declinedGroups));
+        && (excludeAuthrole == null || Collections.disjoint(excludeAuthrole, bindingGroups));
   }
 
   /**

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ann is in staff and contractors, and tries to leave the contractors' restrictions behind. */
@@ -51,6 +52,7 @@ class BindingDenialsTest {
           event_history: [{uri: desk.news., match: prefix}]
           grants:
             - {roles: [service], permissions: [wamp.register, wamp.publish], uri: "*"}
+            - {roles: [service], permissions: [wamp.call], uri: wamp.session.kill_by_authrole}
             - {roles: [staff], permissions: [wamp.subscribe], uri: desk., match: prefix}
             - {roles: [staff], permissions: [wamp.call, starling.issue], uri: "*"}
             - {roles: [contractors], permissions: [wamp.subscribe], uri: agency}
@@ -138,6 +140,7 @@ class BindingDenialsTest {
           .until(
               () -> {
                 publishExcluding("contractors", topic);
+                publishExcluding("outsiders", topic);
                 publishExcluding("guests", topic);
                 return events.size() >= 2;
               });
@@ -145,7 +148,7 @@ class BindingDenialsTest {
       assertThat(events).containsOnly("not for guests");
       assertThat(outcome(ann, "wamp.subscription.get_events", id))
           .contains("not for guests")
-          .doesNotContain("contractors");
+          .doesNotContain("contractors", "outsiders");
     }
   }
 
@@ -158,6 +161,35 @@ class BindingDenialsTest {
                 .withReceivers(
                     new Receivers(null, null, Set.of(group), null, null, Set.of("staff"))))
         .join();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"all, staff", "all, outsiders", "ticket, contractors", "external, outsiders"})
+  void killingAGroupEndsTheSessionsOfAllItsMembers(String way, String group) {
+    try (WampClient ann = way.equals("all") ? first.join("desk", ANN) : annAsStaff(way)) {
+      assertThat(kill("guests")).isZero();
+      assertThat(kill(group)).isPositive();
+      await().until(() -> ann.closed().isDone());
+    }
+  }
+
+  private static long kill(String group) {
+    return (Long) service.call("wamp.session.kill_by_authrole", group).join().value();
+  }
+
+  @Test
+  void aNewParentGroupAppliesToOpenSessions() {
+    try (WampClient ann = annAsStaff("authrole")) {
+      publishExcluding("vendors", "desk.prices");
+      await().until(() -> outcome(ann, "starling.topic.get", "desk.prices").contains("not for"));
+
+      admin.call("starling.group.add", "desk", Map.of("name", "vendors")).join();
+      admin
+          .call("starling.group.update", "desk", "outsiders", Map.of("groups", List.of("vendors")))
+          .join();
+
+      await().until(() -> !outcome(ann, "starling.topic.get", "desk.prices").contains("not for"));
+    }
   }
 
   @Test

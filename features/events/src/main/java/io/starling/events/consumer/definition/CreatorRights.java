@@ -39,7 +39,7 @@ public final class CreatorRights {
       @Nullable String refusal,
       String authid,
       String authrole,
-      Set<String> declinedGroups,
+      Set<String> bindingGroups,
       long createdMillis) {}
 
   private final RealmRights grants;
@@ -101,7 +101,7 @@ public final class CreatorRights {
     }
     Decision now = decision();
     return now.refusal == null
-        && (!event.receivers().include(0, now.authid, now.authrole, now.declinedGroups)
+        && (!event.receivers().include(0, now.authid, now.authrole, now.bindingGroups)
             || event.predates(now.createdMillis));
   }
 
@@ -171,7 +171,7 @@ public final class CreatorRights {
             null,
             creator,
             authrole,
-            BindingDenials.declined(realm, rights),
+            BindingDenials.groups(realm, rights),
             directory.createdMillis(realm.uri(), creator))
         : refused(version, lack);
   }

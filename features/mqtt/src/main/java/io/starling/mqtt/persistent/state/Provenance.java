@@ -31,7 +31,7 @@ public record Provenance(
   /** Returns whether a client may receive the message. */
   public boolean admits(Principal client) {
     return Receivers.includesRole(eligibleRoles, excludedRoles, client.authrole())
-        && Collections.disjoint(excludedRoles, client.declinedGroups());
+        && Collections.disjoint(excludedRoles, client.bindingGroups());
   }
 
   /** Returns the approximate memory of the role lists, in bytes. */
