@@ -32,6 +32,27 @@ class BackupLoadTest extends NodeCommands {
   }
 
   @Test
+  void aPlanNamesEveryGroupThatAUserGains() throws IOException {
+    makeShop();
+    done("backup", "create", "all");
+    done("user", "delete", "com.shop", "ann");
+    String wide = "a".repeat(80);
+    String groups =
+        "{uri: com.shop, groups: [{name: payroll}, {name: staff, groups: [payroll]}, {name: %s}],"
+            .formatted(wide);
+    Path bob = file("bob.yaml", groups + " users: [{username: bob}]}");
+    assertThat(run("apply", bob.toString()).out()).containsPattern("(?m)add +user +bob[ -]*$");
+
+    assertThat(run("backup", "restore", "all", "--realm=com.shop", "--user=ann").out())
+        .containsPattern("add +user +ann +groups: \\[staff]; inherits: \\[payroll]");
+
+    Path promoted =
+        file("bob.yaml", groups + " users: [{username: bob, groups: [" + wide + ", staff]}]}");
+    assertThat(run("diff", promoted.toString()).out())
+        .contains(wide + ", staff]; inherits: [payroll]");
+  }
+
+  @Test
   void aBackupIsRestoredIntoTheSameNodeAndIntoAnEmptyOne() throws IOException {
     makeShop();
     done("realm", "create", "com.yard");

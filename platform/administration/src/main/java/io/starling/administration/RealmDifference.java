@@ -18,6 +18,7 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +46,7 @@ final class RealmDifference {
   private static final int SHOWN_MAX = 80;
 
   private static final String HISTORY = "history";
+  private static final String GROUPS = "groups";
 
   static final String ITEM_SHAPE =
       "Difference {action: string, kind: string, name: string, changes?: string, realm?: string}";
@@ -56,6 +58,7 @@ final class RealmDifference {
 
   private final @Nullable Realm present;
   private final RealmContent wanted;
+  private final Map<String, Group> wantedGroups = new HashMap<>();
   private final Set<String> replaced;
   private final Predicate<Role> prunes;
   private final List<Kept> kept = new ArrayList<>();
@@ -84,17 +87,20 @@ final class RealmDifference {
     this.replaced = replaced;
     this.wanted = wanted.withUsers(wanted.users().stream().map(this::withPassword).toList());
     this.prunes = prunes;
+    wanted.groups().forEach(group -> wantedGroups.put(group.name(), group));
     String uri = wanted.definition().uri().text();
     if (present == null) {
       item("add", "realm", uri);
     } else if (!present
         .definition()
         .equals(wanted.definition().withHistories(present.definition().histories()))) {
-      update(
+      item(
+          "update",
           "realm",
           uri,
-          ObjectForms.withRouting(present.definition()),
-          ObjectForms.withRouting(wanted.definition()));
+          changes(
+              ObjectForms.withRouting(present.definition()),
+              ObjectForms.withRouting(wanted.definition())));
     }
     List<HistorySettings> histories =
         present == null ? List.of() : present.definition().histories();
@@ -206,9 +212,14 @@ final class RealmDifference {
     for (T one : then) {
       T before = byName.get(name.apply(one));
       if (before == null) {
-        item("add", kind, name.apply(one));
+        add(kind, name.apply(one), groupsOf(one));
       } else if (!one.equals(before)) {
-        update(kind, name.apply(one), form.apply(before), form.apply(one));
+        item(
+            "update",
+            kind,
+            name.apply(one),
+            changes(form.apply(before), form.apply(one))
+                + inherited(groupsOf(before), groupsOf(one)));
       }
     }
   }
@@ -239,30 +250,65 @@ final class RealmDifference {
     items.add(Map.of("action", action, "kind", kind, "name", name));
   }
 
-  private void update(
-      String kind, String name, Map<String, Object> before, Map<String, Object> after) {
+  private void item(String action, String kind, String name, String changes) {
+    items.add(Map.of("action", action, "kind", kind, "name", name, "changes", changes));
+  }
+
+  private void add(String kind, String name, Set<String> groups) {
+    if (groups.isEmpty()) {
+      item("add", kind, name);
+    } else {
+      item("add", kind, name, GROUPS + ": " + new TreeSet<>(groups) + inherited(Set.of(), groups));
+    }
+  }
+
+  private static Set<String> groupsOf(Object member) {
+    return switch (member) {
+      case User user -> user.groups();
+      case Group group -> group.groups();
+      default -> Set.of();
+    };
+  }
+
+  /** Names the parents that a member gains with its groups; empty if there are none. */
+  private String inherited(Set<String> before, Set<String> after) {
+    Set<String> gained = new TreeSet<>(Group.withParents(after, this::futureGroup));
+    gained.removeAll(after);
+    gained.removeAll(Group.withParents(before, this::presentGroup));
+    return gained.isEmpty() ? "" : "; inherits: " + gained;
+  }
+
+  private @Nullable Group presentGroup(String name) {
+    return present == null ? null : present.effectiveGroup(name);
+  }
+
+  private @Nullable Group futureGroup(String name) {
+    return wantedGroups.containsKey(name) ? wantedGroups.get(name) : presentGroup(name);
+  }
+
+  private static String changes(Map<String, Object> before, Map<String, Object> after) {
     Set<String> keys = new TreeSet<>(before.keySet());
     keys.addAll(after.keySet());
-    String changes =
-        keys.stream()
-            .filter(key -> !Objects.equals(before.get(key), after.get(key)))
-            .map(key -> key.equals("password") ? key : key + ": " + change(before, after, key))
-            .collect(Collectors.joining("; "));
-    items.add(Map.of("action", "update", "kind", kind, "name", name, "changes", changes));
+    return keys.stream()
+        .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+        .map(key -> key.equals("password") ? key : key + ": " + change(before, after, key))
+        .collect(Collectors.joining("; "));
   }
 
   private static String change(Map<String, Object> before, Map<String, Object> after, String key) {
-    return shown(before.get(key)) + " -> " + shown(after.get(key));
+    int max = key.equals(GROUPS) ? Integer.MAX_VALUE : SHOWN_MAX; // A cut could hide new access.
+    return shown(before.get(key), max) + " -> " + shown(after.get(key), max);
   }
 
-  private static String shown(@Nullable Object value) {
+  private static String shown(@Nullable Object value, int max) {
     String text = value == null ? "default" : UrlSecrets.hiddenIn(value.toString());
-    return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "...";
+    return text.length() <= max ? text : text.substring(0, max) + "...";
   }
 
   /**
    * Returns what is to be done: {@code action} (add, update, remove), {@code kind}, {@code name},
-   * and for an update {@code changes}, the keys with their old and new values.
+   * and for an update {@code changes}, the keys with their old and new values. A new user or group
+   * has {@code changes} if it joins groups.
    */
   List<Map<String, String>> items() {
     return items;
