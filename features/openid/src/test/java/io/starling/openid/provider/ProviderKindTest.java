@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.kit.document.Reading;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,6 +82,33 @@ class ProviderKindTest {
 
     assertThat(provider.returnUrl(address)).isNull();
     assertThat(provider.returnUrl("https://APP.example.org:443/shop/cart")).isNotNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | accounts.google.com |
+          true  | accounts.google.com | required_claims: {email_verified: true}
+          false | accounts.google.com | required_claims: {hd: example.com}
+          false | accounts.google.com | required_claims: {aud: starling}
+          true  | appleid.apple.com |
+          true  | gitlab.com |
+          false | gitlab.company.example |
+          true  | example.eu.auth0.com/ |
+          true  | cognito-idp.eu-west-1.amazonaws.com/eu-west-1_EXAMPLE |
+          true  | login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0 |
+          false | login.microsoftonline.com/aaaabbbb-0000-cccc-1111-dddd2222eeee/v2.0 |
+          true  | login.microsoftonline.com/{tenantid}/v2.0 | allowed_tenants: [9188040d-6c67-4c5b-b112-36a304b66dad]
+          """)
+  void defaultGroupsThatAnyoneCanGetCauseAWarning(boolean warns, String issuer, String line) {
+    String mapped = EXAMPLE.replace("login.example.org", issuer) + Objects.toString(line, "");
+
+    assertThat(KIND.check(mapped)).isEmpty();
+    assertThat(KIND.check(mapped + "\ndefault_groups: [staff]"))
+        .hasSize(warns ? 1 : 0)
+        .allMatch(warning -> warning.contains("required_claims"));
   }
 
   @Test
