@@ -140,6 +140,36 @@ class RecoveryStepsTest {
     assertThat(administer("history read shop com.orders").lines()).hasSize(size);
   }
 
+  /** Root has no credentials in the second case, so the node keeps a token of its own. */
+  @ParameterizedTest
+  @ValueSource(strings = {"password: lost password", "enabled: true"})
+  void aRecoveryTokenNeedsNoMethodOrSourceOfTheRealm(String root) throws IOException {
+    String master =
+        """
+        realms:
+          - uri: starling.master
+            authmethods: [wamp-scram]
+            groups: [{name: administrators}]
+            users: [{username: root, groups: [administrators], %s}]
+            sources: [{usernames: all, authmethod: wamp-scram}]
+            grants:
+              - {roles: [administrators], permissions: [wamp.call], uri: starling., match: prefix}
+        """;
+    TestNode node =
+        TestNode.start(Files.createDirectories(folder.resolve("n0")), master.formatted(root));
+    nodes.add(node);
+    String token = done(run("user secret")).strip();
+    Files.writeString(tokenFile(), token);
+
+    assertThat(login(node, "bootstrap", "a wrong token")).contains(DENIED);
+    assertThat(login(node, "root", "lost password")).contains("no_matching_auth_method");
+    assertThat(administer("user list starling.master")).contains("root");
+
+    assertThat(login(node, "bootstrap", token)).contains("no_matching_auth_method");
+    assertThat(Files.exists(tokenFile()) ? Files.readString(tokenFile()).strip() : null)
+        .isEqualTo(node.node().bootstrapToken());
+  }
+
   /** Adds a user, and through each node a retained durable event and a task. */
   private void work(String realm, String name) {
     administer("user add " + realm + " " + name);

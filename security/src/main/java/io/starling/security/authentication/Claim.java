@@ -52,6 +52,7 @@ final class Claim {
   private final @Nullable Identity identity;
   private final @Nullable DynamicDecision decision;
   private final boolean isGuessable;
+  private final boolean isRecovery;
   private final Lockouts.Who who;
 
   Claim(
@@ -72,7 +73,23 @@ final class Claim {
         identity,
         null,
         !MAYBE_UNGUESSABLE.contains(method)
-            || Admission.authenticator(realm, method, attempt.origin()) != null);
+            || Admission.authenticator(realm, method, attempt.origin()) != null,
+        false);
+  }
+
+  /** Returns a claim for {@link RealmAuthenticator#beginRecovery}, whose secret is random. */
+  static Claim ofRecovery(LoginPolicy policy, Attempt attempt, Realm realm, String authid) {
+    return new Claim(
+        policy,
+        attempt,
+        realm,
+        AuthMethod.WAMPCRA,
+        Admission.addressOf(attempt.origin()),
+        authid,
+        Identity.find(realm, authid),
+        null,
+        false,
+        true);
   }
 
   private Claim(
@@ -84,7 +101,8 @@ final class Claim {
       String authid,
       @Nullable Identity identity,
       @Nullable DynamicDecision decision,
-      boolean isGuessable) {
+      boolean isGuessable,
+      boolean isRecovery) {
     this.policy = policy;
     this.attempt = attempt;
     this.realm = realm;
@@ -94,6 +112,7 @@ final class Claim {
     this.identity = identity;
     this.decision = decision;
     this.isGuessable = isGuessable;
+    this.isRecovery = isRecovery;
     this.who = policy.lockouts().who(realm.uri(), authid, address);
   }
 
@@ -113,6 +132,11 @@ final class Claim {
     return isGuessable;
   }
 
+  /** Returns whether the claim needs no source of the realm. */
+  boolean isRecovery() {
+    return isRecovery;
+  }
+
   /** Returns who the client claims to be, in its own words. */
   String authid() {
     return authid;
@@ -120,7 +144,7 @@ final class Claim {
 
   /** Returns the procedure that decides on this claim, or null if the realm's users do. */
   @Nullable DynamicAuthenticator authenticator() {
-    return Admission.authenticator(realm, method, attempt.origin());
+    return isRecovery ? null : Admission.authenticator(realm, method, attempt.origin());
   }
 
   /** Returns the role of a client to which the dynamic authenticator assigns none, or null. */
@@ -207,12 +231,14 @@ final class Claim {
 
   /** Returns the same claim, on which a procedure of a client has decided. */
   Claim decided(DynamicDecision decided) {
-    return new Claim(policy, attempt, realm, method, address, authid, null, decided, isGuessable);
+    return new Claim(
+        policy, attempt, realm, method, address, authid, null, decided, isGuessable, isRecovery);
   }
 
   /** Returns the same claim, whose proof has turned out to be a password. */
   Claim byPassword() {
-    return new Claim(policy, attempt, realm, method, address, authid, identity, decision, true);
+    return new Claim(
+        policy, attempt, realm, method, address, authid, identity, decision, true, isRecovery);
   }
 
   /** Returns the same client's claim to be somebody else, whom its proof has named. */

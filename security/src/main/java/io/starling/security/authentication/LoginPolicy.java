@@ -109,7 +109,8 @@ final class LoginPolicy {
       return "the user is disabled";
     }
     Role user = new Role.OfUser(identity.user().username());
-    return Admission.isForUser(user, realm, claim.method(), claim.attempt().origin())
+    return claim.isRecovery()
+            || Admission.isForUser(user, realm, claim.method(), claim.attempt().origin())
         ? null
         : Admission.whyNot(claim.method(), user, claim.attempt().origin());
   }

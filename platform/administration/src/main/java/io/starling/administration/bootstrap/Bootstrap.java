@@ -182,23 +182,36 @@ public final class Bootstrap {
 
   // ---------------------------------------------------------------------------- logins
 
-  /** Returns an authenticator whose logins with the token spend it. */
-  public Authenticator guard(Authenticator inner) {
+  /**
+   * Returns an authenticator whose logins with the token spend it.
+   *
+   * @param recovery checks a recovery token, which must work whatever the realm's methods are
+   */
+  public Authenticator guard(Authenticator inner, Authenticator recovery) {
     return new Authenticator() {
       @Override
       public void begin(Attempt attempt, Consumer<Step> next) {
-        String good = token;
         if (!attempt.realm().equals(realm)) {
           inner.begin(attempt, next);
-        } else if (good == null && USER.equals(attempt.hello().authid())) {
-          executor.execute(() -> beginWith(loadRecoveryToken(), attempt, next));
+        } else if (USER.equals(attempt.hello().authid())) {
+          executor.execute(() -> beginAsUser(attempt, next));
         } else {
-          beginWith(good, attempt, next);
+          beginWith(inner, token, attempt, next);
         }
       }
 
-      private void beginWith(@Nullable String good, Attempt attempt, Consumer<Step> next) {
-        inner.begin(attempt, good == null ? next : step -> judge(attempt, good, step, next));
+      private void beginAsUser(Attempt attempt, Consumer<Step> next) {
+        String written = loadRecoveryToken();
+        if (written == null) {
+          beginWith(inner, token, attempt, next);
+        } else {
+          beginWith(recovery, written, attempt, next);
+        }
+      }
+
+      private void beginWith(
+          Authenticator checker, @Nullable String good, Attempt attempt, Consumer<Step> next) {
+        checker.begin(attempt, good == null ? next : step -> judge(attempt, good, step, next));
       }
 
       @Override
@@ -336,7 +349,9 @@ public final class Bootstrap {
       if (DeviceSecret.isOne(written)) {
         return written;
       }
-      warnUnusable("it must be the output of 'starling user secret'");
+      if (!written.equals(token)) {
+        warnUnusable("it must be the output of 'starling user secret'");
+      }
     } catch (NoSuchFileException _) {
       // No operator has asked for a recovery.
     } catch (IOException failure) {
@@ -352,10 +367,14 @@ public final class Bootstrap {
         .log("the recovery token cannot be used");
   }
 
+  /** A node without an administrator returns to a token of its own. */
   private void endRecovery() {
     if (recoveryToken != null) {
       setForms(List.of());
       recoveryToken = null;
+      if (token != null) {
+        renew();
+      }
     }
   }
 

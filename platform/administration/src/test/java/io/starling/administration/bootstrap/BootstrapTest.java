@@ -75,8 +75,9 @@ class BootstrapTest {
     Principal user =
         new Principal(Bootstrap.USER, "", "password", "", Map.of(), Principal.Rights.BRIDGE);
     Origin origin = new Origin("admin-http", "http", null, Set.of(), false, null, Map.of());
+    Authenticator accepting = (_, next) -> next.accept(new Authenticator.Accept(user));
     bootstrap
-        .guard((_, next) -> next.accept(new Authenticator.Accept(user)))
+        .guard(accepting, accepting)
         .begin(
             new Authenticator.Attempt(
                 MASTER, 1, HelloDetails.anonymous(PeerRoles.NONE), origin, ""),

@@ -54,7 +54,8 @@ public final class Logins {
 
   /** Returns the router's authenticator, which also admits the node and the bootstrap token. */
   public Authenticator port() {
-    return internal.guard(administration.bootstrap().guard(authenticator));
+    return internal.guard(
+        administration.bootstrap().guard(authenticator, authenticator::beginRecovery));
   }
 
   /** Returns the origin of the node's own clients, which need no credentials. */
