@@ -574,6 +574,7 @@ export type BridgeStatus = {
   realm: string
   refused?: { [key: string]: string }
   since?: string
+  skipped: number
   state: string
   waits: { [key: string]: string }
 }
@@ -832,6 +833,7 @@ export type ConsumerProgress = {
   pending: number
   rate: number
   retrying: number
+  skipped: number
   waits: string | null
 }
 
@@ -853,6 +855,7 @@ export type ConsumerStatus = {
   problem: string | null
   rate?: number
   retrying?: number
+  skipped?: number
   state: string
   waits?: string | null
 }
@@ -887,6 +890,7 @@ export type ConsumerView = {
   run_as?: string | null
   run_as_deleted?: boolean | null
   run_as_role?: string | null
+  skipped: number
   start?: string | null
   timeout?: string | null
   topic: string

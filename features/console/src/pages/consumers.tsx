@@ -35,6 +35,7 @@ const TOLD = [
   'behind_since',
   'missed',
   'missed_by_cause',
+  'skipped',
   'waits',
   'last_error',
 ]
@@ -211,6 +212,7 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
                 ['Events per second', rate(value.rate)],
                 ['Behind since', behind(value)],
                 ['Missed events', <Count of={value.missed} state="lost" />],
+                ['Skipped by receiver lists', count(value.skipped)],
                 ['Node', plain(value.node)],
                 ['Created by', value.created_by],
                 ['Last error', value.last_error ?? undefined],

@@ -124,6 +124,9 @@ class KafkaBridgeTest {
         .containsExactly("1", "2", "3", "4", "5");
     assertThat(router.measured("skipped.addressed")).isEqualTo(2);
     assertThat(router.measured("skipped.relayed")).as("once for each rule").isEqualTo(2);
+    assertThat(router.losses.skips())
+        .map(count -> count.cause().label() + " " + count.messages())
+        .containsExactlyInAnyOrder("receiver_lists 2", "relayed 2");
   }
 
   private void mail(long number, Receivers receivers) {

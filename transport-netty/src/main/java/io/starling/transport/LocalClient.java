@@ -22,6 +22,7 @@ import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Serializer;
 import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.serializer.UnrepresentableException;
+import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -58,6 +59,9 @@ public final class LocalClient {
     default long queuedBytes() {
       return 0;
     }
+
+    /** See {@link Link#skippedEvent}. It is called inside the router, and must not send. */
+    default void skippedEvent(Uri topic) {}
 
     /** See {@link Link#wantsReceiverLists}. */
     default boolean wantsReceiverLists() {
@@ -242,6 +246,11 @@ public final class LocalClient {
     @Override
     public @Nullable PageGate pageGate() {
       return receiver.pageGate();
+    }
+
+    @Override
+    public void skippedEvent(Uri topic) {
+      receiver.skippedEvent(topic);
     }
 
     @Override

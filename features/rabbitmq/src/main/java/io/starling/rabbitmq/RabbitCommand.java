@@ -24,6 +24,7 @@ final class RabbitCommand extends DocumentCommand {
         "received",
         "pending",
         "lost",
+        "skipped",
         "problem",
         "last_error");
   }

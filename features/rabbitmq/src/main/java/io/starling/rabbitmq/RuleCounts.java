@@ -2,6 +2,8 @@ package io.starling.rabbitmq;
 
 import io.starling.kit.history.BacklogGauge;
 import io.starling.kit.job.Throughput;
+import io.starling.kit.report.Losses;
+import io.starling.kit.report.Subject;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,7 +27,14 @@ final class RuleCounts {
   final BacklogGauge backlog = new BacklogGauge();
   private final Throughput throughput = new Throughput();
   private final Map<Skip, Long> skipped = new ConcurrentHashMap<>();
+  private final Losses losses;
+  private final Subject rule;
   private volatile @Nullable String lastError;
+
+  RuleCounts(Losses losses, Subject rule) {
+    this.losses = losses;
+    this.rule = rule;
+  }
 
   static String shorten(String error) {
     return error.length() <= ERROR_MAX ? error : error.substring(0, ERROR_MAX) + "...";
@@ -37,6 +46,7 @@ final class RuleCounts {
 
   void skip(Skip cause, long messages) {
     skipped.merge(cause, messages, Long::sum);
+    losses.count(rule, cause.cause(), messages);
   }
 
   /** Returns the skipped messages and events by cause, including the causes that have none. */

@@ -144,7 +144,8 @@ final class Rules implements DocumentHandler<Rule> {
   }
 
   RuleCounts counts(Document<Rule> rule) {
-    return counts.computeIfAbsent(subject(rule), _ -> new RuleCounts());
+    return counts.computeIfAbsent(
+        subject(rule), subject -> new RuleCounts(realms.losses(), subject));
   }
 
   /** Returns what a durable entry has yet to send, whether or not a history stores it. */

@@ -1,17 +1,35 @@
 package io.starling.rabbitmq;
 
-import java.util.Locale;
+import io.starling.kit.report.LossCause;
 
 /** Why a rule passes over a message or an event on purpose. A skip is not a loss. */
+@SuppressWarnings("ImmutableEnumChecker") // A cause is a record of constants.
 enum Skip {
-  /** It would return to where it came from. */
-  ECHO,
-  /** Its deduplication id was published recently. */
-  DUPLICATE,
-  /** A durable event's receiver lists exclude the rule. */
-  RECEIVER_LISTS;
+  ECHO(
+      LossCause.skip(
+          "echo",
+          "skipped, because the messages would return to where they came from",
+          "this prevents loops, and needs no action")),
+  DUPLICATE(
+      LossCause.skip(
+          "duplicate",
+          "skipped, because a message with the same id was published recently",
+          "if different messages share an id, set the entry's id to null")),
+  RECEIVER_LISTS(
+      LossCause.receiverLists(
+          "if RabbitMQ needs these events, publish them with lists that admit the role rabbitmq"));
+
+  private final LossCause cause;
+
+  Skip(LossCause cause) {
+    this.cause = cause;
+  }
+
+  LossCause cause() {
+    return cause;
+  }
 
   String label() {
-    return name().toLowerCase(Locale.ROOT);
+    return cause.label();
   }
 }

@@ -38,6 +38,7 @@ final class BridgeCommand extends DocumentCommand {
         "oldest_pending_seconds",
         "rate",
         "lost",
+        "skipped",
         "problem",
         "refused");
   }

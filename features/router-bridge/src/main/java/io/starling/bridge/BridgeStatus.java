@@ -26,7 +26,7 @@ final class BridgeStatus {
         bridge: string, realm: string, node: string, ...JobStatus, since?: instant,
         refused?: {*: string}, in_flight?: integer, dead_letters?: integer, rate?: number,
         pending_is_exact: boolean, oldest_pending_seconds: integer | null, waits: {*: string},
-        durable_lost: integer, lost_by_cause: {*: integer}, in?: BridgeTraffic,
+        durable_lost: integer, lost_by_cause: {*: integer}, skipped: integer, in?: BridgeTraffic,
         out?: BridgeTraffic {events: integer, calls: integer, dead_letters: integer,
           lost: integer, last_loss: string | null}
       }

@@ -1,6 +1,7 @@
 package io.starling.bridge;
 
 import io.starling.bridge.crossing.OutgoingBacklog;
+import io.starling.bridge.crossing.Traffic;
 import io.starling.client.ClientConfig;
 import io.starling.client.ClientLimits;
 import io.starling.client.ClientLoops;
@@ -48,11 +49,13 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
 
   private final BacklogWindow window;
   private final OutgoingBacklog backlog;
+  private final Traffic outgoing;
 
   private @Nullable LocalClient router;
   private @Nullable TransportListener listener;
 
-  InnerConnection(BacklogWindow window) {
+  InnerConnection(BacklogWindow window, Traffic outgoing) {
+    this.outgoing = outgoing;
     this.window = window;
     this.backlog = new OutgoingBacklog(window, this::onLoop);
   }
@@ -175,6 +178,11 @@ final class InnerConnection implements Connector, Transport, LocalClient.Receive
   @Override
   public boolean wantsReceiverLists() {
     return true;
+  }
+
+  @Override
+  public void skippedEvent(Uri topic) {
+    outgoing.skipped(topic.text());
   }
 
   @Override

@@ -109,7 +109,16 @@ final class Ledger {
             .mapToLong(Losses.Count::messages)
             .sum();
     long all = counts.stream().mapToLong(Losses.Count::messages).sum();
-    return new TreeMap<>(Map.of("lost", all, "durable_lost", durable, "lost_by_cause", byCause));
+    return new TreeMap<>(
+        Map.of(
+            "lost",
+            all,
+            "durable_lost",
+            durable,
+            "lost_by_cause",
+            byCause,
+            "skipped",
+            realms.losses().skipped(subject)));
   }
 
   void forgetLosses() {

@@ -130,7 +130,10 @@ final class Span {
         new OutageCounter(
             shared,
             ledger.out(),
-            () -> joinLocally(new InnerConnection(window.successor()), new SessionListener() {}));
+            () ->
+                joinLocally(
+                    new InnerConnection(window.successor(), ledger.out()),
+                    new SessionListener() {}));
     this.thread = Thread.ofVirtual().name("starling-bridge-" + bridge.name()).unstarted(this::run);
   }
 
@@ -201,7 +204,7 @@ final class Span {
   private void join() throws InterruptedException, ExecutionException {
     BacklogWindow memory = window.successor();
     window = memory;
-    InnerConnection inner = new InnerConnection(memory);
+    InnerConnection inner = new InnerConnection(memory, ledger.out());
     try (memory;
         Crossings all = new Crossings();
         WampClient there =

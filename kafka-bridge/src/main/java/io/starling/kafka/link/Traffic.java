@@ -58,8 +58,16 @@ public final class Traffic {
             "queue_full",
             "too many messages were waiting for Kafka",
             "send fewer messages, or find out why Kafka is slow")),
-    SKIPPED_ADDRESSED(KafkaMetrics.SKIPPED_ADDRESSED),
-    SKIPPED_RELAYED(KafkaMetrics.SKIPPED_RELAYED),
+    SKIPPED_ADDRESSED(
+        KafkaMetrics.SKIPPED_ADDRESSED,
+        LossCause.receiverLists(
+            "if Kafka needs these events, set the rule's option ignore_receiver_lists")),
+    SKIPPED_RELAYED(
+        KafkaMetrics.SKIPPED_RELAYED,
+        LossCause.skip(
+            "relayed",
+            "skipped, because the events came from Kafka or RabbitMQ, or are dead letters",
+            "this prevents loops; if Kafka needs these events, have a client publish them again")),
     RECEIVED(KafkaMetrics.RECEIVED),
     RECEIVED_BYTES(KafkaMetrics.RECEIVED_BYTES),
     UNREADABLE(
@@ -94,7 +102,7 @@ public final class Traffic {
   private final RefusedTopics refusedTopics = new RefusedTopics();
   private volatile @Nullable String lastError;
 
-  /** Creates empty counts, and passes those that are losses on. */
+  /** Creates empty counts, and passes the losses and skips on. */
   public Traffic(ObjLongConsumer<LossCause> losses) {
     this.losses = losses;
     for (Count count : Count.values()) {

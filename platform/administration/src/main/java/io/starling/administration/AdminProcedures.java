@@ -91,6 +91,7 @@ public final class AdminProcedures implements Services {
   private volatile ProtectedProcedures protection = ProtectedProcedures.NONE;
   private volatile Function<Uri, List<HistoryReader>> historyReaders = _ -> List.of();
   private volatile Supplier<List<DurableLoss>> durableLosses = List::of;
+  private volatile Supplier<List<DurableLoss>> skips = List::of;
   private volatile String nodeName = "";
   private volatile Explainer explainer = Explainer.NONE;
   private volatile EventArchive eventArchive = new CombinedArchive(Map.of());
@@ -146,11 +147,14 @@ public final class AdminProcedures implements Services {
     explainer = features;
   }
 
-  /** Makes {@code history.*} and {@code why.dropped} include these readers and losses. */
+  /** Makes {@code history.*} and {@code why.dropped} include these readers, losses and skips. */
   public void consult(
-      Function<Uri, List<HistoryReader>> readers, Supplier<List<DurableLoss>> losses) {
+      Function<Uri, List<HistoryReader>> readers,
+      Supplier<List<DurableLoss>> losses,
+      Supplier<List<DurableLoss>> skipped) {
     historyReaders = readers;
     durableLosses = losses;
+    skips = skipped;
   }
 
   /** Answers a change only when the losses that it has counted are on disk too. */
@@ -210,7 +214,14 @@ public final class AdminProcedures implements Services {
     RightsProcedures rights = rightsProcedures();
     TraceProcedures added =
         new TraceProcedures(
-            context, all, masterRealm, node, settings, budget, () -> durableLosses.get());
+            context,
+            all,
+            masterRealm,
+            node,
+            settings,
+            budget,
+            () -> durableLosses.get(),
+            () -> skips.get());
     traces = added;
     return with(new WhyProcedures(all, rights, masterRealm, quotas, () -> explainer).all())
         .with(added.all());

@@ -94,6 +94,7 @@ final class TraceProcedures {
   private final TraceSlots slots;
   private final MemoryBudget budget;
   private final Supplier<List<DurableLoss>> durableLosses;
+  private final Supplier<List<DurableLoss>> skips;
 
   /** Is open for each session that has had a trace. */
   private final Map<Long, CountDownLatch> sessions = new ConcurrentHashMap<>();
@@ -110,8 +111,10 @@ final class TraceProcedures {
       String node,
       TraceSettings settings,
       MemoryBudget budget,
-      Supplier<List<DurableLoss>> durableLosses) {
+      Supplier<List<DurableLoss>> durableLosses,
+      Supplier<List<DurableLoss>> skips) {
     this.durableLosses = durableLosses;
+    this.skips = skips;
     this.context = context;
     this.meta = meta;
     this.masterRealm = masterRealm;
@@ -136,7 +139,7 @@ final class TraceProcedures {
                 duration("seconds"))
             .at("GET /trace")
             .at("GET /realms/{realm}/trace"),
-        ofRealm("why.dropped", call -> latest(call, LOSSES, durableLosses.get()))
+        ofRealm("why.dropped", this::dropped)
             .returns(LOSS_SHAPE + "[]")
             .at("GET /dropped")
             .at("GET /realms/{realm}/dropped"),
@@ -313,6 +316,11 @@ final class TraceProcedures {
   }
 
   // -------------------------------------------------------------------------------- losses
+
+  private Object dropped(AdminCall call) {
+    return latest(
+        call, LOSSES, Stream.concat(durableLosses.get().stream(), skips.get().stream()).toList());
+  }
 
   /** Returns what all nodes remember of the realms that a call is about, the latest first. */
   private Object latest(AdminCall call, Uri remembered, List<DurableLoss> stored) {

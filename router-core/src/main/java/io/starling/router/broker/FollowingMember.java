@@ -193,6 +193,8 @@ final class FollowingMember extends Follower {
       Event event = next.message(membership.members.id, membership.members.match, due);
       peer.send(EventReceivers.attach(event, next.placed.event().receivers(), peer.link()));
       gap = due.reported();
+    } else if (isAllowed && !next.placed.event().isAddressedTo(peer.id(), peer.principal())) {
+      peer.link().skippedEvent(next.placed.event().topic());
     }
   }
 

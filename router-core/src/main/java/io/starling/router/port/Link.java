@@ -3,6 +3,7 @@ package io.starling.router.port;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.uri.Uri;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +88,9 @@ public interface Link {
   default boolean wantsReceiverLists() {
     return false;
   }
+
+  /** Reports a durable event that the session does not get, because of its receiver lists. */
+  default void skippedEvent(Uri topic) {}
 
   /** Reports that the session's permissions may have changed. */
   default void rightsChanged() {}

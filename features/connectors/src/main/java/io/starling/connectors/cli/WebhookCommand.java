@@ -107,6 +107,7 @@ public final class WebhookCommand {
           "paused",
           "pending",
           "dead_letters",
+          "skipped",
           "next_attempt",
           "waits",
           "last_error");

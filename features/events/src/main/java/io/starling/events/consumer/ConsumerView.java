@@ -33,6 +33,7 @@ final class ConsumerView {
           "behind_since",
           "missed",
           "missed_by_cause",
+          "skipped",
           "waits",
           "last_error");
 
@@ -42,7 +43,7 @@ final class ConsumerView {
         paused: boolean, node: string | null, pending: integer, in_flight: integer,
         retrying: integer, next_attempt: instant | null, delayed: integer, dead_letters: integer,
         rate: number, oldest_pending_seconds: integer | null, behind_since: instant | null,
-        missed: integer, missed_by_cause: {*: integer}, waits: string | null,
+        missed: integer, missed_by_cause: {*: integer}, skipped: integer, waits: string | null,
         last_error: string | null
       }
       """;
@@ -83,6 +84,7 @@ final class ConsumerView {
     view.put("behind_since", oldest == 0 ? null : Instant.ofEpochMilli(oldest).toString());
     view.put("missed", missed.values().stream().mapToLong(Long::longValue).sum());
     view.put("missed_by_cause", missed);
+    view.put("skipped", consumers.losses().skipped(definition.subject()));
     view.put(
         "waits",
         switch (definition.pause()) {

@@ -39,6 +39,8 @@ final class KafkaCommand extends DocumentCommand {
         "send_errors",
         "unreadable",
         "lost",
+        "skipped_addressed",
+        "skipped_relayed",
         "last_error",
         "problem");
   }

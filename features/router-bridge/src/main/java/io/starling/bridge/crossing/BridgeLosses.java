@@ -61,5 +61,10 @@ public final class BridgeLosses {
               + " was recreated, are lost. Each deletion counts as at least one loss",
           "on the remote side, republish any events from that time");
 
+  static final LossCause NOT_LISTED =
+      LossCause.receiverLists(
+          "if the remote side may see these events, publish them with lists that admit the"
+              + " bridge's run_as user, or else its authid bridge.NAME");
+
   private BridgeLosses() {}
 }

@@ -49,6 +49,11 @@ public final class Traffic {
     losses.count(subject, cause, number, topic);
   }
 
+  /** Counts a durable event whose receiver lists exclude the bridge. */
+  public void skipped(String topic) {
+    losses.count(subject, BridgeLosses.NOT_LISTED, 1, topic);
+  }
+
   /** Shows a loss in this node's status, without adding it to the cluster's counts. */
   public void noteLoss(String topic, long number, String reason) {
     lastLoss = topic + ": " + reason;

@@ -12,6 +12,7 @@ import io.starling.client.auth.Authentication;
 import io.starling.node.testing.Commands;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
+import io.starling.wamp.message.Receivers;
 import io.starling.wamp.message.SerializerFormat;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -118,6 +120,21 @@ class DurableBridgeTest {
 
   private static List<Object> numbers(int to) {
     return LongStream.range(0, to).<Object>mapToObj(number -> number).toList();
+  }
+
+  @Test
+  void anEventForOtherReceiversIsCountedAsSkipped() {
+    publish(centre, "com.both", 0, 1); // The bridge does not count the events that it has brought.
+    Receivers ann = new Receivers(null, null, null, null, Set.of("ann"), null);
+    join(plant).publish(PublishRequest.to("com.both").withReceivers(ann).withAcknowledge()).join();
+    publish(plant, "com.both", 1, 2);
+    List<Object> crossed = follow(centre, "com.both");
+    await().until(() -> crossed.contains(1L));
+
+    WampClient root = plant.join("starling.master", Authentication.wampCra("root", "secret"));
+    assertThat(TestNode.outcome(root, "starling.bridge.status")).contains("skipped=1", " lost=0");
+    assertThat(TestNode.outcome(root, "starling.why.dropped"))
+        .contains("receiver_lists", "bridge centre");
   }
 
   @Test

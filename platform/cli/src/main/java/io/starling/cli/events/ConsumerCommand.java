@@ -41,6 +41,7 @@ public final class ConsumerCommand {
     "rate",
     "behind_since",
     "missed",
+    "skipped",
     "waits",
     "last_error"
   };

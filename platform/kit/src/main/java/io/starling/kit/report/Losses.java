@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Counts the messages that features lose. A feature only calls {@link #count}. The node derives a
- * metric, {@code why dropped}, {@code starling status} and an alarm from the counts.
+ * metric, {@code why dropped}, {@code starling status} and an alarm from the counts. Deliberate
+ * skips are counted in the same way, but only {@link #skips} and {@link #skipped} return them.
  *
  * <p>Each node saves its own counts in the replicated store, and a total is the sum over all nodes.
  * Totals therefore survive restarts and failover, and need no coordination. A crash loses only the
@@ -48,6 +49,9 @@ public final class Losses implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Losses.class);
   private static final String KIND = "losses";
+
+  /** Older nodes would take a skip in {@link #KIND} for a loss. */
+  private static final String SKIPS = "skips";
 
   /** Each subject and cause is logged once in this interval. */
   private static final long LOG_MILLIS = 60_000;
@@ -80,6 +84,10 @@ public final class Losses implements AutoCloseable {
       return Json.write(List.of(subject.kind(), subject.name(), cause.label(), node));
     }
 
+    private String storedKind() {
+      return cause.isSkip() ? SKIPS : KIND;
+    }
+
     private String fullId() {
       return subject.realm() + " " + id();
     }
@@ -92,17 +100,18 @@ public final class Losses implements AutoCloseable {
       List<?> value =
           Arrays.asList(
               messages, latestMillis, cause.isDurable(), cause.text(), cause.remedy(), latestTopic);
-      return new Entry(subject.realm(), KIND, id(), Json.write(value), null);
+      return new Entry(subject.realm(), storedKind(), id(), Json.write(value), null);
     }
 
     private static Count of(Entry entry) {
       List<?> id = (List<?>) Objects.requireNonNull(Json.read(entry.id()));
       List<?> value = (List<?>) Objects.requireNonNull(Json.read(entry.value()));
+      LossCause.Kind loss = (Boolean) value.get(2) ? LossCause.Kind.DURABLE : LossCause.Kind.LIVE;
       return new Count(
           new Subject(entry.realm(), (String) id.get(0), (String) id.get(1)),
           new LossCause(
               (String) id.get(2),
-              (Boolean) value.get(2),
+              entry.kind().equals(SKIPS) ? LossCause.Kind.SKIP : loss,
               (String) value.get(3),
               (String) value.get(4)),
           (String) id.get(3),
@@ -161,6 +170,7 @@ public final class Losses implements AutoCloseable {
     this.clock = clock;
     this.later = later;
     store.follow(KIND, changes -> changes.forEach(this::apply));
+    store.follow(SKIPS, changes -> changes.forEach(this::apply));
   }
 
   /** Counts lost messages. */
@@ -178,11 +188,13 @@ public final class Losses implements AutoCloseable {
     long total = messages + (before == null ? 0 : before.messages);
     Count after = new Count(subject, cause, node, total, clock.millis(), ifShort(topic));
     counts.computeIfAbsent(subject, _ -> new HashMap<>()).put(after.key(), after);
-    if (before == null || before.latestMillis / LOG_MILLIS != after.latestMillis / LOG_MILLIS) {
-      log(after);
+    if (!cause.isSkip()) {
+      if (before == null || before.latestMillis / LOG_MILLIS != after.latestMillis / LOG_MILLIS) {
+        log(after);
+      }
+      sinceStart.merge(
+          new Series(subject.realm(), subject.kind(), cause.label()), messages, Long::sum);
     }
-    sinceStart.merge(
-        new Series(subject.realm(), subject.kind(), cause.label()), messages, Long::sum);
     unsaved.add(subject);
     schedule();
   }
@@ -319,7 +331,9 @@ public final class Losses implements AutoCloseable {
   public synchronized Map<String, Long> byCause(Subject subject) {
     Map<String, Long> totals = new TreeMap<>();
     for (Count count : counts.getOrDefault(subject, Map.of()).values()) {
-      totals.merge(count.cause.label(), count.messages, Long::sum);
+      if (!count.cause.isSkip()) {
+        totals.merge(count.cause.label(), count.messages, Long::sum);
+      }
     }
     return totals;
   }
@@ -329,9 +343,29 @@ public final class Losses implements AutoCloseable {
     return byCause(subject).values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Returns the counts of all nodes. */
-  public synchronized List<Count> all() {
-    return counts.values().stream().flatMap(ofSubject -> ofSubject.values().stream()).toList();
+  /** Returns how many messages a subject has skipped on purpose, in the whole cluster. */
+  public synchronized long skipped(Subject subject) {
+    return counts.getOrDefault(subject, Map.of()).values().stream()
+        .filter(count -> count.cause.isSkip())
+        .mapToLong(Count::messages)
+        .sum();
+  }
+
+  /** Returns the losses that all nodes have counted. */
+  public List<Count> all() {
+    return select(count -> !count.cause.isSkip());
+  }
+
+  /** Returns the deliberate skips that all nodes have counted. */
+  public List<Count> skips() {
+    return select(count -> count.cause.isSkip());
+  }
+
+  private synchronized List<Count> select(Predicate<Count> which) {
+    return counts.values().stream()
+        .flatMap(ofSubject -> ofSubject.values().stream())
+        .filter(which)
+        .toList();
   }
 
   /** Returns what this process has counted. {@link #forget} does not lower these counters. */
@@ -392,7 +426,7 @@ public final class Losses implements AutoCloseable {
     for (Count count : Stream.concat(batch.removed.stream(), batch.changed.stream()).toList()) {
       Count current = count.node.equals(node) ? own(count.subject, count.cause) : null;
       if (current == null) {
-        writing.remove(count.subject.realm(), KIND, count.id());
+        writing.remove(count.subject.realm(), count.storedKind(), count.id());
       } else {
         writing.put(current.toEntry());
       }

@@ -56,6 +56,21 @@ class LossesTest {
   }
 
   @Test
+  void aSkipIsSavedAndForgottenLikeALossButIsNotOne() {
+    a.count(MAILS, LossCause.receiverLists("list it"), 2);
+    save();
+
+    assertThat(b.skipped(MAILS)).isEqualTo(2);
+    assertThat(b.total(MAILS)).isZero();
+    assertThat(b.all()).isEmpty();
+    assertThat(a.sinceStart()).isEmpty();
+
+    b.forget(MAILS);
+    save();
+    assertThat(start("a").skips()).isEmpty();
+  }
+
+  @Test
   void manyLossesAreSavedInOneChange() {
     for (int i = 0; i < 1000; i++) {
       a.count(MAILS, FULL, 1);

@@ -91,7 +91,8 @@ public record FeatureStage(
     documents.addTo(administration);
     procedures.explain(all.extensions().get(ProtectedProcedures.class, ProtectedProcedures.NONE));
     procedures.explain(all.explainer());
-    procedures.consult(all::historyReaders, () -> LossReports.durable(losses));
+    procedures.consult(
+        all::historyReaders, () -> LossReports.durable(losses), () -> LossReports.skipped(losses));
     procedures.saveLossesWith(losses::flush);
     procedures.backUp(archive);
     procedures.restrictUntil(gate::isOpen);

@@ -67,6 +67,11 @@ public record LossReports(Losses losses, InstantSource clock) implements Feature
     return losses.all().stream().map(LossReports::total).toList();
   }
 
+  /** Returns the messages that jobs have skipped on purpose, in the whole cluster. */
+  public static List<DurableLoss> skipped(Losses losses) {
+    return losses.skips().stream().map(LossReports::total).toList();
+  }
+
   private static DurableLoss total(Count count) {
     return new DurableLoss(
         count.subject().realm(),

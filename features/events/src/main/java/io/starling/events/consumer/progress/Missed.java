@@ -2,7 +2,7 @@ package io.starling.events.consumer.progress;
 
 import io.starling.kit.report.LossCause;
 
-/** The causes for which a consumer loses events. */
+/** The causes for which a consumer loses or skips events. */
 public final class Missed {
 
   private static final String RAISE_LIMITS = "raise the history's limits, or set full: refuse";
@@ -47,6 +47,11 @@ public final class Missed {
           "skipped",
           "an operator skipped the events",
           "set dead_letter, so that events that keep failing can be replayed");
+
+  public static final LossCause NOT_LISTED =
+      LossCause.receiverLists(
+          "if the consumer needs these events, set its run_as to a user whom the lists admit, or"
+              + " publish without lists; 'starling consumer seek' returns to the skipped events");
 
   private Missed() {}
 }

@@ -385,6 +385,11 @@ public final class Consumers implements Surroundings {
     countLoss(consumer, cause, events, 0);
   }
 
+  @Override
+  public void skipped(Subject consumer, Uri topic) {
+    losses.count(consumer, Missed.NOT_LISTED, 1, topic.text());
+  }
+
   /**
    * Counts expired events that a census has found ahead of a consumer.
    *

@@ -282,6 +282,7 @@ final class Dispatch implements Feed.Host, Attempts.Host {
     boolean isExcluded = rights.isExcludedFrom(event);
     if (isExcluded) {
       traffic.skipped();
+      surroundings.skipped(definition.subject(), event.topic());
     }
     return isExcluded;
   }

@@ -57,6 +57,9 @@ public interface Surroundings {
   /** Counts lost events. */
   void lost(Subject consumer, LossCause cause, long events);
 
+  /** Counts an event whose receiver lists exclude a consumer. */
+  void skipped(Subject consumer, Uri topic);
+
   Traffic trafficIn(Uri realm);
 
   MemoryAccount memoryIn(Uri realm);
