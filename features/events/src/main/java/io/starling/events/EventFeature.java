@@ -1,6 +1,7 @@
 package io.starling.events;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.administration.Explainer;
 import io.starling.administration.backup.EventArchive;
 import io.starling.events.EventStorage.Name;
 import io.starling.events.backup.EventBackup;
@@ -70,6 +71,7 @@ public final class EventFeature implements Feature, StoredData {
   private final Eraser eraser;
   private final ClusterReport erasures;
   private final StoredLogs logs;
+  private final RecoverableHistories recoverable;
   private final CompletableFuture<Router> started = new CompletableFuture<>();
 
   /**
@@ -145,6 +147,7 @@ public final class EventFeature implements Feature, StoredData {
               }
             });
     this.logs = new StoredLogs(storage, started::join);
+    this.recoverable = new RecoverableHistories(directory, storage.removed(), node.reports());
     this.losses = new HistoryLosses(node.realms(), node.features(), storage);
     directory.onChange(losses::changed); // The router registers its listener later.
     this.folder = folder.toString();
@@ -188,6 +191,11 @@ public final class EventFeature implements Feature, StoredData {
         new ReadProcedure(started::join, node.messaging().values()).declaration(),
         new EraseProcedure(erasures, node.realms().secrets(), node.features(), started::join)
             .declaration());
+  }
+
+  @Override
+  public Explainer explainer() {
+    return recoverable;
   }
 
   @Override

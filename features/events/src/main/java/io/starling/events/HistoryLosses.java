@@ -176,7 +176,13 @@ final class HistoryLosses {
         new AbandonedBacklog(
             history -> readersOf(realm, history, readers, left), lost -> countRemoved(realm, lost));
     Runnable awaitStore = () -> realms.secrets().change(_ -> true);
-    storage.removed().countBacklog(removed, realm, backlog, awaitStore);
+    storage.removed().countBacklog(removed, realm, backlog, awaitStore, this::warnOfRemoval);
+  }
+
+  private void warnOfRemoval(Name history) {
+    if (!names(history.realm(), durableIn(history.realm())).contains(history)) {
+      RecoverableHistories.log(history);
+    }
   }
 
   /**

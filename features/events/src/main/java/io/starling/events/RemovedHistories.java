@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -64,7 +66,7 @@ final class RemovedHistories {
   private final Map<Path, CachedEnd> ends = new ConcurrentHashMap<>();
 
   /** Valid until the history is written to again. */
-  private record CachedEnd(Place position, OptionalLong lastWrite) {}
+  private record CachedEnd(Place position, boolean hasEvents, OptionalLong lastWrite) {}
 
   /** Shares the map of open histories with the storage, which adds to it. */
   RemovedHistories(
@@ -180,13 +182,25 @@ final class RemovedHistories {
    *
    * @param awaitStore returns when the store has reported all of its last commit. It reports the
    *     generation of a deleted history only after the history's removal from the realm
+   * @param recoverable is given each of the histories that still has events
    */
-  void countBacklog(List<Path> removed, Uri realm, AbandonedBacklog backlog, Runnable awaitStore) {
+  void countBacklog(
+      List<Path> removed,
+      Uri realm,
+      AbandonedBacklog backlog,
+      Runnable awaitStore,
+      Consumer<Name> recoverable) {
     if (!removed.isEmpty()) {
       Runnable count =
           () -> {
             awaitStore.run();
-            removed.forEach(folder -> countBacklog(nameOf(realm, folder), folder, backlog));
+            for (Path folder : removed) {
+              Name name = nameOf(realm, folder);
+              countBacklog(name, folder, backlog);
+              if (hasEvents(name, folder)) {
+                recoverable.accept(name);
+              }
+            }
           };
       work.readLater(() -> work.onRemoved(count));
     }
@@ -244,7 +258,7 @@ final class RemovedHistories {
         TopicPattern history = HistoryFolders.patternOf(folder);
         if (position.belongsTo(history)) {
           DurableHistory inUse = open.get(new Name(realm, history.match(), history.uri()));
-          return inUse == null ? endOfClosed(folder) : endOf(inUse.written().all());
+          return inUse == null ? endOfClosed(folder).position : endOf(inUse.written().all());
         }
       }
       return Place.START;
@@ -253,17 +267,46 @@ final class RemovedHistories {
     }
   }
 
-  private Place endOfClosed(Path folder) throws IOException {
+  private CachedEnd endOfClosed(Path folder) throws IOException {
     CachedEnd cached = ends.get(folder);
     if (cached != null && cached.lastWrite.equals(HistoryFolders.lastWrite(folder))) {
-      return cached.position;
+      return cached;
     }
     Place end;
+    boolean hasEvents;
     try (LocalLogs files = unused(folder)) {
       end = endOf(files.all());
+      hasEvents = hasEvents(files.all());
     }
-    ends.put(folder, new CachedEnd(end, HistoryFolders.lastWrite(folder)));
-    return end;
+    CachedEnd read = new CachedEnd(end, hasEvents, HistoryFolders.lastWrite(folder));
+    ends.put(folder, read);
+    return read;
+  }
+
+  /** Returns those of a realm's removed histories whose files on this node still have events. */
+  CompletableFuture<List<Name>> recoverable(Uri realm, List<Path> removed) {
+    return CompletableFuture.supplyAsync(
+        () ->
+            removed.stream()
+                .filter(folder -> hasEvents(nameOf(realm, folder), folder))
+                .map(folder -> nameOf(realm, folder))
+                .toList(),
+        work::onRemoved);
+  }
+
+  private boolean hasEvents(Name name, Path folder) {
+    try {
+      DurableHistory inUse = open.get(name);
+      return inUse == null
+          ? Files.isDirectory(folder) && endOfClosed(folder).hasEvents
+          : hasEvents(inUse.written().all());
+    } catch (IOException _) {
+      return Files.isDirectory(folder); // Unreadable files may still have events.
+    }
+  }
+
+  private static boolean hasEvents(List<LocalLog> logs) {
+    return logs.stream().anyMatch(log -> log.size() > 0);
   }
 
   private static Place endOf(List<LocalLog> logs) {

@@ -172,6 +172,7 @@ public final class AdminProcedures implements Services {
   }
 
   private List<String> findings(AdminCall call) {
+    explainer.risks().forEach(call::warn);
     directory.realms().stream()
         .filter(
             realm ->
@@ -190,6 +191,7 @@ public final class AdminProcedures implements Services {
 
   /** Adds the procedures of sessions, registrations, subscriptions and histories. */
   public AdminProcedures with(MetaApi meta) {
+    guard.countEventsWith(ofAllNodes(meta));
     return with(new MetaApiProcedures(
                 context, ofAllNodes(meta), masterRealm, () -> durableLosses.get(), () -> nodeName)
             .all())

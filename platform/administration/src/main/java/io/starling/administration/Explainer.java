@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A feature's contribution to {@code starling why} and {@code starling diff}. A realm's
+ * A feature's contribution to {@code starling why}, {@code diff} and {@code doctor}. A realm's
  * administrators see the checks, so they must not contain secrets or anything about other realms.
  *
  * <p>Threads: safe for all. The methods may block.
@@ -95,10 +95,22 @@ public interface Explainer {
     return List.of();
   }
 
+  /**
+   * Returns warnings about the whole cluster for {@code doctor}, which only the master realm has.
+   */
+  default List<String> risks() {
+    return List.of();
+  }
+
   /** Returns an explainer that asks this one, and then another. */
   default Explainer and(Explainer second) {
     Explainer first = this;
     return new Explainer() {
+      @Override
+      public List<String> risks() {
+        return Stream.concat(first.risks().stream(), second.risks().stream()).toList();
+      }
+
       @Override
       public List<String> waitingFor(Uri realm, Set<String> users) {
         return Stream.of(first, second)

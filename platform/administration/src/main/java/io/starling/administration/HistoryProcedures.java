@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class HistoryProcedures {
 
   private static final String FORCE = "force";
-  private static final Uri CONTENTS = Uri.of("starling.nodes.history_contents");
+  static final Uri CONTENTS = Uri.of("starling.nodes.history_contents");
   private static final Uri END = Uri.of("starling.nodes.history_end");
   private static final Uri CLEAR = Uri.of("starling.nodes.clear_history");
 
@@ -97,6 +97,9 @@ final class HistoryProcedures {
         call.realm().definition().histories().find(requested.match(), requested.uri());
     if (old != null && old.durable() && !requested.durable()) {
       dependents(call).checkEdit(() -> withHistory(call, requested));
+      new HistoryRemovalWarnings(meta)
+          .of(call.realm(), call.realm().definition().histories().with(requested))
+          .forEach(call::warn);
     }
     HistorySettings saved =
         context
@@ -226,8 +229,13 @@ final class HistoryProcedures {
 
   /** Returns what the histories of a realm have stored, by their names. */
   private Map<String, Map<?, ?>> contents(AdminCall call) {
+    return byName(ask(call, CONTENTS, "is not counted"));
+  }
+
+  /** Reads the result of {@link #CONTENTS}. */
+  static Map<String, Map<?, ?>> byName(@Nullable Object result) {
     Map<String, Map<?, ?>> contents = new HashMap<>();
-    if (ask(call, CONTENTS, "is not counted") instanceof List<?> all) {
+    if (result instanceof List<?> all) {
       for (Object each : all) {
         List<?> nameAndStored = (List<?>) each;
         contents.put((String) nameAndStored.getFirst(), (Map<?, ?>) nameAndStored.getLast());

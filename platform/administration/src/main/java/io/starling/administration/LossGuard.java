@@ -2,12 +2,14 @@ package io.starling.administration;
 
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.model.RealmDefinition;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what {@code apply} and {@code backup restore} may discard only if they are forced. */
 final class LossGuard {
@@ -48,6 +50,7 @@ final class LossGuard {
   private final SecurityDirectory directory;
   private final Function<Uri, List<HistoryReader>> readers;
   private final Supplier<Explainer> features;
+  private volatile @Nullable HistoryRemovalWarnings removals;
 
   LossGuard(
       SecurityDirectory directory,
@@ -58,10 +61,28 @@ final class LossGuard {
     this.features = features;
   }
 
-  /** Waits for disks and other nodes, so it must not run inside a change. */
-  Losses lossesOf(List<RealmDifference> differences) {
+  /** Enables the warnings about removed histories, whose events only a router can count. */
+  void countEventsWith(MetaApi meta) {
+    removals = new HistoryRemovalWarnings(meta);
+  }
+
+  /** Warns of the histories with events that a new definition lacks. They need no force. */
+  void warnOfRemovedHistories(AdminCall call, RealmDefinition wanted) {
+    Realm realm = directory.realm(wanted.uri());
+    HistoryRemovalWarnings warnings = removals;
+    if (realm != null && warnings != null) {
+      warnings.of(realm, wanted.histories()).forEach(call::warn);
+    }
+  }
+
+  /**
+   * Also warns of removed histories. It waits for disks and other nodes, so it must not run inside
+   * a change.
+   */
+  Losses lossesOf(AdminCall call, List<RealmDifference> differences) {
     List<String> all = new ArrayList<>();
     for (RealmDifference difference : differences) {
+      warnOfRemovedHistories(call, difference.definition());
       Realm realm = directory.realm(difference.definition().uri());
       if (realm != null) {
         lossesIn(realm, difference).forEach(loss -> all.add(loss + " in realm " + realm.uri()));

@@ -206,6 +206,7 @@ final class RealmProcedures {
     // Passwords take long to make, and nobody else can change anything meanwhile.
     RealmContent content = wanted.apply(context.directory());
     checkHistories(uri, draft -> draft.merge(content));
+    guard.warnOfRemovedHistories(call, content.definition());
     context.changes().run(draft -> draft.merge(wanted.apply(draft)));
     return view(uri);
   }
@@ -349,7 +350,7 @@ final class RealmProcedures {
     }
     Map<String, @Nullable Object> whole = uploaded(call);
     RealmDifference difference = compare(draft, call, whole, passwords);
-    guard.lossesOf(List.of(difference)).warnInPreview(call);
+    guard.lossesOf(call, List.of(difference)).warnInPreview(call);
     List<Map<String, String>> items = new ArrayList<>(apply(draft, call, difference));
     context.changes().check(existing(draft, difference.definition().uri()).definition());
     sections.compare(call, whole).forEach(section -> items.addAll(section.items()));
@@ -361,7 +362,7 @@ final class RealmProcedures {
     PasswordMaker passwords = new MadePasswords(known(context.maker()));
     // This first comparison also hashes the passwords, which would block other changes later.
     LossGuard.Losses losses =
-        guard.lossesOf(List.of(compare(context.directory(), call, whole, passwords)));
+        guard.lossesOf(call, List.of(compare(context.directory(), call, whole, passwords)));
     losses.requireForce(call);
     List<RealmSection.Difference> ofSections = sections.compare(call, whole);
     List<Map<String, String>> items =
