@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.starling.cli.testing.CommandRun;
 import io.starling.node.NodeInternals;
 import io.starling.node.testing.NodeCommands;
+import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @FullTier
 class DoctorCommandTest extends NodeCommands {
@@ -61,6 +64,29 @@ class DoctorCommandTest extends NodeCommands {
     assertThat(run("doctor").err()).isEmpty();
     assertThat(run("source", "add", "com.shop", "--user=all", "--auth=tls").err())
         .contains("sources for tls");
+  }
+
+  @Test
+  void aMemberThatMayStartASecondClusterIsNamed(@TempDir Path one, @TempDir Path two)
+      throws IOException {
+    try (TestNode a = TestNode.start(one, "", TestNode.clustered("a"))) {
+      assertThat(warningsAt(a)).isNull();
+
+      String join = "cluster.join=" + a.node().listeners().get("cluster").getFirst();
+      try (TestNode b =
+          TestNode.start(two, "", TestNode.clustered("b", join, "node.bootstrap=false"))) {
+        await()
+            .untilAsserted(
+                () ->
+                    assertThat(warningsAt(b))
+                        .asString()
+                        .contains("node.bootstrap is true on a, which"));
+      }
+    }
+  }
+
+  private static Object warningsAt(TestNode member) {
+    return member.administrator().call("starling.doctor").join().kwargs().get("warnings");
   }
 
   private String apply(String realms) throws IOException {

@@ -74,6 +74,7 @@ public record FeatureStage(
     DiskWatch disk = DiskWatch.of(storage::hasRoom, readiness, reports);
     if (cluster.node() != null) {
       all.add(disk);
+      all.add(new SecondClusterRisk(storage.configuration().node(), reports));
     }
 
     NodeDocuments documents = new NodeDocuments(all.documents());
