@@ -1,6 +1,7 @@
 """The Helm chart opens exactly the ports that a node with the chart's configuration listens on."""
 
 import os
+import pathlib
 import shutil
 import subprocess
 
@@ -107,14 +108,29 @@ def test_the_http_listener_trusts_the_ingress(tmp_path):
     assert 'https' in listeners
 
 
-def test_the_notes_ask_for_the_proxies_of_an_ingress(tmp_path):
-    chart = shutil.copytree(CHART, tmp_path / 'starling')  # `helm template` prints no notes
+def notes(tmp_path: pathlib.Path, values: str) -> str:
+    chart = shutil.copytree(CHART, tmp_path / 'starling', dirs_exist_ok=True)  # `helm template` prints no notes
     (chart / 'templates/notes.yaml').write_text('notes: {{ include "starling/templates/NOTES.txt" . | quote }}')
+    made = helm('template', chart, f'--set={values}')
+    assert made.returncode == 0, made.stderr
+    return made.stdout
 
+
+@pytest.mark.parametrize(('values', 'warns'), [
+    ('24h', True),
+    ('24h,config.store.backups=/data/nightly', True),
+    ('0s', False),
+    ('off', False),
+    ('24h,config.store.backups=/backups,extraVolumeMounts[0].name=b,extraVolumeMounts[0].mountPath=/backups', False),
+    ('24h,extraVolumeMounts[0].name=b,extraVolumeMounts[0].mountPath=/data/backups/', False),
+])
+def test_the_notes_warn_of_scheduled_backups_on_the_data_volume(tmp_path: pathlib.Path, values: str, warns: bool) -> None:
+    assert ('which a restore deletes' in notes(tmp_path, f'config.store.backup-schedule.every={values}')) == warns
+
+
+def test_the_notes_ask_for_the_proxies_of_an_ingress(tmp_path):
     def asks(values):
-        made = helm('template', chart, f'--set={values}')
-        assert made.returncode == 0, made.stderr
-        return 'Set ingress.trustedProxies' in made.stdout
+        return 'Set ingress.trustedProxies' in notes(tmp_path, values)
 
     assert asks('ingress.enabled=true')
     assert not asks('ingress.enabled=false')
