@@ -197,3 +197,19 @@ tests:
       - eval_time: 5m
         expr: count by (alertname, instance) (ALERTS)
         exp_samples: [{labels: '{alertname="StarlingFileDescriptorsShort", instance="a"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'starling_disk_operations_total{instance="slow"}', values: '0+60x15'}
+      - {series: 'starling_disk_operation_seconds_total{instance="slow"}', values: '0+30x15'}
+      - {series: 'starling_disk_operations_total{instance="busy"}', values: '0+60000x15'}
+      - {series: 'starling_disk_operation_seconds_total{instance="busy"}', values: '0+120x15'}
+      - {series: 'starling_disk_operations_total{instance="once"}', values: '0x9 1x5'}
+      - {series: 'starling_disk_operation_seconds_total{instance="once"}', values: '0x9 8x5'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: StarlingDiskSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: slow}
+            exp_annotations:
+              summary: The disk of slow is slow, which delays durable events and tasks
+              runbook_url: http://127.0.0.1:18081/manual/alarms.html#alerts-without-an-alarm

@@ -98,6 +98,13 @@ groups:
         annotations:
           summary: "The disk of the node {{ $labels.subject }} does not complete its writes"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#disk-and-memory
+      - alert: StarlingDiskSlow
+        expr: rate(starling_disk_operation_seconds_total[5m]) / rate(starling_disk_operations_total[5m]) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is slow, which delays durable events and tasks"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#alerts-without-an-alarm
       - alert: StarlingDiskNearlyFull
         expr: >-
           starling_alarm{name="disk_nearly_full"} == 1

@@ -27,6 +27,8 @@ node:
   bootstrap: true
   # How long a stopping node may take to copy its data to other nodes; 0s to copy nothing.
   hand-over-on-stop: 0s
+  # How long a cluster node's disk can stall before the node exits; 0s to keep it running.
+  exit-on-disk-stall: 30s
 
 # The realms that clients can join. Without one no client gets in.
 # realms:

@@ -53,6 +53,11 @@ enum Action {
   FILL_DISK(2, Action::runs, Site::fillDisk),
   STALL_DISK(1, Action::runs, DiskStall::onOne),
   STALL_ALL_DISKS(1, Action::runs, DiskStall::onAll),
+  CRAWL_DISK(1, Action::runs, DiskStall::crawlOnOne),
+  RECOVER_ONE_DISK_FIRST(
+      1,
+      (site, host) -> runs(site, host) && site.running().size() > 2,
+      DiskStall::withUnevenRecovery),
   CLOCK_AHEAD(1, Action::always, (_, host) -> host.skewClock(Duration.ofSeconds(90))),
   CLOCK_BACK(1, Action::always, (_, host) -> host.skewClock(Duration.ofMinutes(-10))),
   RELOAD(1, Action::runs, (site, host) -> site.tryCall(host, "config.reload")),

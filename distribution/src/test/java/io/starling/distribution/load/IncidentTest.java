@@ -57,6 +57,17 @@ class IncidentTest {
   }
 
   @Test
+  void sharedStorageThatRecoversUnevenlyEndsNoNode() {
+    run("3 task: write 0, recover_one_disk_first 1");
+  }
+
+  @Test
+  @LongTier
+  void aCrawlingDiskLosesNothing() {
+    run("3: write 0, crawl_disk 0, write 1, start 0");
+  }
+
+  @Test
   void aBackupOfAnOutdatedNodeIsNotWhole() {
     run(
         "3 task value: write 0, backup 0, stop 0, write 1, stop 1, stop 2, start 0, wait, backup 0,"

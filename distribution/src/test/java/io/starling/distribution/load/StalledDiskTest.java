@@ -97,15 +97,39 @@ class StalledDiskTest extends AlarmScenarios {
   }
 
   @Test
+  void aCrawlingDiskEndsItsNode() throws Exception {
+    Host host = start(3);
+    store();
+
+    DiskStall.crawl(host, items, Duration.ofSeconds(20));
+
+    assertThat(host.isUp()).isFalse();
+    items.writeAt(fleet.hosts.getFirst());
+  }
+
+  @Test
+  void aCrawlingDiskOnlyRaisesTheAlarmIfTheExitIsOff() throws Exception {
+    Host host = start(2, "node.exit-on-disk-stall=off");
+    store();
+
+    DiskStall.crawl(host, items, Duration.ofSeconds(5));
+
+    assertThat(stalledNodesAt(fleet.hosts.getFirst())).containsExactly("node-1");
+    assertThat(stateOf(host)).isEqualTo("disk_stalled");
+    DiskStall.end(host);
+    awaitHealthWithAllData();
+  }
+
+  @Test
   @LongTier
   void aSlowDiskEndsNoNode() throws Exception {
     Host host = start(2);
     store();
-    host.process().setSyncDelay(Duration.ofSeconds(20));
-    for (int round = 0; round < 15; round++) {
-      items.tryWriteAt(host, items.kinds());
-    }
+
+    DiskStall.crawl(host, items, Duration.ofSeconds(2));
+
     assertThat(host.isUp()).isTrue();
+    assertThat(stalledNodesAt(host)).isEmpty();
   }
 
   @Test

@@ -50,7 +50,16 @@ public record NodeSettings(
             doc =
                 "How long a stopping node may take to [copy its data to other"
                     + " nodes](cluster.md#compose-and-autoscalers), before it drains.")
-        Duration handOverOnStop) {
+        Duration handOverOnStop,
+    @Key(
+            fallback = "30s",
+            zero = "the node keeps running",
+            min = "30s",
+            max = "1h",
+            doc =
+                "How long a cluster node's [disk can stall](monitoring.md#stalled-disks) before the"
+                    + " node exits.")
+        Duration exitOnDiskStall) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,255}");
 
   /** Refuses other names with a {@link ConfigException}. */

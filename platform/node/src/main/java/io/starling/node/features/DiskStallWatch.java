@@ -11,6 +11,7 @@ import io.starling.node.storage.StorageStage;
 import io.starling.router.Router;
 import io.starling.store.disk.DiskTimer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises {@code disk_stalled} while a write or sync does not return, and ends the process if
- * another node's disk works. A stalled node still answers heartbeats, so it would keep the tasks
+ * Raises {@code disk_stalled} while writes or syncs hang or crawl, and ends the process if most
+ * other members' disks work. A stalled node still answers heartbeats, so it would keep the tasks
  * and consumers that it cannot run.
  *
  * <p>The stalled node asks the others to test their disks. They also raise the alarm for it, so
@@ -49,9 +50,8 @@ final class DiskStallWatch implements Feature {
   private static final String ASKER = "stalled";
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int ALARM_SECONDS = 10;
-  private static final int EXIT_SECONDS = 30;
 
-  /** Disks that have stalled together get this long to follow the first one that recovers. */
+  /** Disks that have stalled together get this long to follow those that recover first. */
   private static final int EVIDENCE_SECONDS = 15;
 
   /** A member that is up and has stopped asking for this long has recovered. */
@@ -62,6 +62,11 @@ final class DiskStallWatch implements Feature {
   private final DiskProbe probe;
   private final NodeReports reports;
   private final Readiness readiness;
+  private final StalledSeconds stalledSeconds;
+
+  /** Zero if the node never exits. */
+  private final int exitSeconds;
+
   private final ScheduledExecutorService threads =
       new ScheduledThreadPoolExecutor(
           2,
@@ -72,7 +77,9 @@ final class DiskStallWatch implements Feature {
   private final Map<String, Integer> stalledMembers = new ConcurrentHashMap<>();
 
   private volatile int waitSeconds;
+  private volatile boolean isStalled;
   private volatile boolean anotherDiskWorks;
+  private volatile boolean mostDisksWork;
   private int evidenceSeconds;
 
   DiskStallWatch(StorageStage storage, NodeReports reports, Readiness readiness) {
@@ -81,6 +88,8 @@ final class DiskStallWatch implements Feature {
     this.probe = new DiskProbe(storage.path());
     this.reports = reports;
     this.readiness = readiness;
+    this.exitSeconds = (int) storage.configuration().node().exitOnDiskStall().toSeconds();
+    this.stalledSeconds = new StalledSeconds(Math.max(ALARM_SECONDS, exitSeconds));
     reports.addQuery(REPORT, query -> answer(String.valueOf(query.get(ASKER))));
   }
 
@@ -92,31 +101,45 @@ final class DiskStallWatch implements Feature {
 
   /** Returns whether this node's disk has stalled, and a serving node's disk works. */
   boolean turnsClientsAway() {
-    return isStalled() && anotherDiskWorks;
-  }
-
-  private boolean isStalled() {
-    return waitSeconds >= ALARM_SECONDS;
+    return isStalled && anotherDiskWorks;
   }
 
   private void check() {
     waitSeconds = timer.tick();
-    if (!isStalled()) {
+    stalledSeconds.tick(waitSeconds);
+    isStalled = stalledSeconds.reach(ALARM_SECONDS);
+    if (!isStalled) {
       evidenceSeconds = 0;
-    } else if (anotherDiskWorks) {
+    } else if (mostDisksWork) {
       evidenceSeconds++;
-      if (waitSeconds >= EXIT_SECONDS && evidenceSeconds >= EVIDENCE_SECONDS) {
+      if (evidenceSeconds >= EVIDENCE_SECONDS && hasStalledTooLong()) {
         exit();
       }
     }
+  }
+
+  private boolean hasStalledTooLong() {
+    return exitSeconds > 0
+        && waitSeconds >= StalledSeconds.SLOW_SECONDS
+        && stalledSeconds.reach(exitSeconds);
   }
 
   /** The last answer stands if the stall has also blocked the event loop that would ask. */
   private void checkOthers() {
     stalledMembers.replaceAll((name, seconds) -> isDown(name) ? seconds : seconds - 1);
     stalledMembers.values().removeIf(seconds -> seconds <= 0);
-    anotherDiskWorks =
-        isStalled() && reports.ask(REPORT, Map.of(ASKER, node)).byNode().containsValue(true);
+    int working =
+        isStalled && !ownDiskWorks()
+            ? Collections.frequency(
+                reports.ask(REPORT, Map.of(ASKER, node)).byNode().values(), true)
+            : 0;
+    anotherDiskWorks = working > 0;
+    mostDisksWork = working > 0 && 2 * working > reports.memberNames().size() - 1;
+  }
+
+  /** A stall stays in the window after the disk has recovered, so only a write can tell. */
+  private boolean ownDiskWorks() {
+    return waitSeconds == 0 && probe.succeeds();
   }
 
   private boolean isDown(String name) {
@@ -129,7 +152,7 @@ final class DiskStallWatch implements Feature {
       return false;
     }
     stalledMembers.put(asker, RECOVERY_SECONDS);
-    return waitSeconds == 0 && readiness.state().isServing() && probe.succeeds();
+    return readiness.state().isServing() && ownDiskWorks();
   }
 
   /** Does not drain, because that needs the disk. The log can be on that disk too. */
@@ -153,15 +176,17 @@ final class DiskStallWatch implements Feature {
   private Map<String, String> stalledNodes() {
     Map<String, String> stalled = new TreeMap<>();
     stalledMembers.keySet().forEach(name -> stalled.put(name, alarmText(name)));
-    if (isStalled()) {
+    if (isStalled) {
       stalled.put(node, alarmText(node));
     }
     return stalled;
   }
 
   private static String alarmText(String name) {
-    return "a write has waited more than "
+    return "writes have waited "
         + ALARM_SECONDS
+        + " s out of "
+        + 2 * ALARM_SECONDS
         + " s for the disk of node "
         + name
         + ": repair or replace the disk, and start the node if it has exited";

@@ -108,7 +108,9 @@ class ClusterSettingsTest {
     Configuration node = effective.configuration();
     assertThat(effective.warnings()).isEmpty();
     assertThat(node.node())
-        .isEqualTo(new NodeSettings("b", Path.of("data/b"), null, null, true, Duration.ZERO));
+        .isEqualTo(
+            new NodeSettings(
+                "b", Path.of("data/b"), null, null, true, Duration.ZERO, Duration.ofSeconds(30)));
     assertThat(node.cluster().name()).isEqualTo("dev");
     assertThat(node.cluster().secrets()).containsExactly(SECRET.getBytes(UTF_8));
     assertThat(node.listeners().values())
@@ -130,7 +132,9 @@ class ClusterSettingsTest {
     assertThat(changed.cluster().name()).isEqualTo("other");
     assertThat(changed.cluster().secrets()).containsExactly((SECRET + "!").getBytes(UTF_8));
     assertThat(changed.node())
-        .isEqualTo(new NodeSettings("b", Path.of("/x"), null, null, true, Duration.ZERO));
+        .isEqualTo(
+            new NodeSettings(
+                "b", Path.of("/x"), null, null, true, Duration.ZERO, Duration.ofSeconds(30)));
     assertThat(changed.listeners().get("http").bind()).hasToString("[127.0.0.1:1]");
   }
 
