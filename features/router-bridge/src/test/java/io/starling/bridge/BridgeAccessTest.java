@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.starling.bridge.document.BridgeKind;
 import io.starling.client.WampClient;
+import io.starling.client.WampException;
 import io.starling.kit.testing.SmallNode;
 import io.starling.testing.FullTier;
 import java.time.Duration;
@@ -54,6 +55,47 @@ class BridgeAccessTest {
       assertThat(SmallNode.outcome(caller, "com.other")).isEqualTo("done[ok]");
       assertThat(SmallNode.outcome(caller, "com.denied")).contains("wamp.error.not_authorized");
       assertThat(sites.status().get("refused").toString()).contains("com.denied", "not_authorized");
+    }
+  }
+
+  @Test
+  void onlyAnEntryThatTheRemoteRouterKeepsRefusingIsBlocked() {
+    String centre =
+        """
+        realms:
+          - uri: shop
+            authmethods: [anonymous]
+            sources: [{usernames: [anonymous], authmethod: anonymous}]
+            grants:
+              - {permissions: [wamp.register, wamp.call], roles: [anonymous], uri: com.guarded}
+              - {permissions: [wamp.publish], roles: [anonymous], uri: com.news.public}
+        """;
+    try (TwoSites sites = new TwoSites(OPEN, centre)) {
+      join(sites.centre)
+          .register(
+              "com.guarded",
+              _ -> {
+                throw new WampException("wamp.error.not_authorized", "not your order");
+              })
+          .join();
+      sites.open(
+          """
+          'topics': [{'uri': 'com.news.', 'match': 'prefix'}],
+          'procedures': [{'uri': 'com.guarded', 'direction': 'in'},
+                         {'uri': 'com.forbidden', 'direction': 'in'}]
+          """);
+      WampClient client = join(sites.plant);
+      for (int call = 0; call < 5; call++) {
+        assertThat(SmallNode.outcome(client, "com.guarded")).contains("not_authorized");
+      }
+      TwoSites.publish(client, "com.news.secret", 1);
+      await().until(() -> sites.lost("refused") == 1);
+
+      // This refusal is the last, so it is also reported last.
+      assertThat(SmallNode.outcome(client, "com.forbidden")).contains("not_authorized");
+      await().until(() -> sites.status().get("refused").toString().contains("com.forbidden"));
+
+      assertThat((Map<?, ?>) sites.status().get("refused")).hasSize(1);
     }
   }
 

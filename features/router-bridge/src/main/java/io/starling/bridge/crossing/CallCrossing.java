@@ -9,7 +9,6 @@ import io.starling.client.PendingCall;
 import io.starling.client.RegisterRequest;
 import io.starling.client.Registration;
 import io.starling.client.WampException;
-import io.starling.kit.report.Contact;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryRefusal;
 import io.starling.router.port.Reservation;
@@ -36,12 +35,13 @@ public final class CallCrossing implements Crossing {
 
   private final Way way;
   private final MemoryAccount account;
-  private final Contact remote = Contact.onDemand(System::nanoTime);
+  private final EntryPermission remote;
 
   /** Makes one that has not begun. */
   public CallCrossing(Way way, MemoryAccount account) {
     this.account = account;
     this.way = way;
+    this.remote = new EntryPermission(way.names().match(), System::nanoTime);
   }
 
   /**
@@ -76,12 +76,13 @@ public final class CallCrossing implements Crossing {
             .withProgress(details.progress())
             .withPassthru(details.passthru())
             .withAttributes(attributes);
+    String procedure = way.names().rename(invocation.procedure());
     PendingCall call =
         way.to()
             .client()
             .start(
                 new CallRequest(
-                    way.names().rename(invocation.procedure()),
+                    procedure,
                     options,
                     invocation.args(),
                     invocation.kwargs(),
@@ -98,7 +99,7 @@ public final class CallCrossing implements Crossing {
             .whenComplete(
                 (result, failure) -> {
                   memory.close();
-                  recordAnswer(failure);
+                  recordAnswer(procedure, failure);
                   if (failure == null) {
                     outcome.complete(result);
                   } else {
@@ -112,14 +113,23 @@ public final class CallCrossing implements Crossing {
    * Only a missing permission at the remote side counts as a failure. Other errors concern one
    * call, and a local refusal protects this site from the remote callers.
    */
-  private void recordAnswer(@Nullable Throwable failure) {
+  private void recordAnswer(String procedure, @Nullable Throwable failure) {
     if (failure instanceof WampException error
-        && error.uri().equals(WampUris.NOT_AUTHORIZED.text())
+        && isRoutersRefusal(procedure, error)
         && way.to().local() == null) {
-      remote.requestFailed(error.uri()); // The error's text can quote the call's arguments.
+      remote.refused(error.uri()); // The error's text can quote the call's arguments.
     } else if (failure == null || failure instanceof WampException) {
-      remote.succeeded();
+      remote.accepted();
     }
+  }
+
+  /**
+   * A callee can answer with the router's error URI, and WAMP does not say who has sent an error.
+   * Starling's refusal is recognized by its message. Other routers' messages are unknown.
+   */
+  private boolean isRoutersRefusal(String procedure, WampException error) {
+    return error.uri().equals(WampUris.NOT_AUTHORIZED.text())
+        && (!way.to().isStarling() || error.args().equals(List.of("may not call " + procedure)));
   }
 
   @Override

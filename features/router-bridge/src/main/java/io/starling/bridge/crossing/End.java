@@ -80,6 +80,10 @@ public record End(
         : new End(client, id, Receivers.ALL, clock(session), size, isLoggedIn, local);
   }
 
+  boolean isStarling() {
+    return client.session().filter(session -> session.details().containsKey(REALM_ID)).isPresent();
+  }
+
   /** Has the local router read a subscription's history only as fast as its events cross. */
   void pace(Subscription subscription, EventSender sender) {
     if (local != null) {

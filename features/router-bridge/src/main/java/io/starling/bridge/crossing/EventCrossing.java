@@ -5,7 +5,6 @@ import io.starling.client.EventHandler;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.Subscription;
 import io.starling.kit.outbox.Outbox;
-import io.starling.kit.report.Contact;
 import io.starling.kit.report.LossCause;
 import io.starling.wamp.message.Passthru;
 import io.starling.wamp.message.PublishOptions;
@@ -40,7 +39,7 @@ public final class EventCrossing implements Crossing, EventHandler {
   private final @Nullable RetainedMirror mirror;
   private final @Nullable Durability durability;
   private final ChainedOptions plainOptions;
-  private final Contact receiver = Contact.onDemand(System::nanoTime);
+  private final EntryPermission receiver;
   private final Outbox<EventSender.Item, String> outbox =
       new Outbox<>(EventSender.PACING, System::nanoTime, new Random());
   private final EventSender sender = new EventSender(outbox);
@@ -60,6 +59,7 @@ public final class EventCrossing implements Crossing, EventHandler {
 
   private EventCrossing(Way way, @Nullable Retention retention, @Nullable Durability durability) {
     this.way = way;
+    this.receiver = new EntryPermission(way.names().match(), System::nanoTime);
     this.mirror =
         retention == null
             ? null

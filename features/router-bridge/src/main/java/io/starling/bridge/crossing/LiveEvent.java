@@ -1,16 +1,15 @@
 package io.starling.bridge.crossing;
 
 import io.starling.client.Event;
-import io.starling.kit.report.Contact;
 import io.starling.kit.report.LossCause;
 import io.starling.router.port.RefusalKind;
 
 /** An event that crosses at most once. It waits for a rate limit; any other failure loses it. */
 final class LiveEvent extends OutgoingEvent {
 
-  private final Contact receiver;
+  private final EntryPermission receiver;
 
-  LiveEvent(Way way, Event event, ChainedOptions options, Contact receiver) {
+  LiveEvent(Way way, Event event, ChainedOptions options, EntryPermission receiver) {
     super(way, event, options);
     this.receiver = receiver;
   }
@@ -22,7 +21,7 @@ final class LiveEvent extends OutgoingEvent {
 
   @Override
   public void accepted() {
-    receiver.succeeded();
+    receiver.accepted();
     way.traffic().event();
   }
 
@@ -34,7 +33,7 @@ final class LiveEvent extends OutgoingEvent {
   @Override
   public void lost(Refusal refusal) {
     if (refusal.kind() == RefusalKind.FORBIDDEN) {
-      receiver.requestFailed(refusal.text());
+      receiver.refused(refusal.text());
     }
     LossCause cause =
         switch (refusal.cause()) {
