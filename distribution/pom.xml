@@ -22,7 +22,7 @@
     <!--
       java.naming, java.xml: logback. jdk.net: socket options of NIO channels. jdk.unsupported: Unsafe in Netty.
       jdk.management, jdk.jfr: metrics, and diagnosis in the field. java.security.jgss, java.security.sasl: Kafka's logins.
-      java.net.http: traces. java.sql: PostgreSQL's driver.
+      java.net.http: traces. java.sql: PostgreSQL's driver. java.instrument: the Java agents of monitoring products.
     -->
     <signed.artifacts>AmazonCorrettoCryptoProvider,bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on</signed.artifacts>
     <graphql.artifacts>graphql-java,java-dataloader,reactive-streams</graphql.artifacts>
@@ -31,7 +31,7 @@
     <postgres.artifacts>postgresql</postgres.artifacts>
     <rabbitmq.artifacts>amqp-client</rabbitmq.artifacts>
     <telemetry.artifacts>opentelemetry-api,opentelemetry-common,opentelemetry-context,opentelemetry-exporter-common,opentelemetry-exporter-otlp,opentelemetry-exporter-otlp-common,opentelemetry-sdk,opentelemetry-sdk-common,opentelemetry-sdk-extension-autoconfigure,opentelemetry-sdk-extension-autoconfigure-spi,opentelemetry-sdk-logs,opentelemetry-sdk-metrics,opentelemetry-sdk-trace</telemetry.artifacts>
-    <runtime.modules>java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs</runtime.modules>
+    <runtime.modules>java.base,java.instrument,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs</runtime.modules>
   </properties>
 
   <dependencies>

@@ -22,11 +22,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the packaged daemon, and the packaged client against it. */
@@ -285,6 +289,57 @@ class StarlingIT {
 
     assertThat(version(tree, "-Xlog:aot").errors()).contains("client.aot", "starling cache");
     assertThat(version(tree, "").errors()).doesNotContain("client.aot");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STARLING_JAVA_OPTS, '', 100",
+    "STARLING_JAVA_OPTS, -XX:MaxRAMPercentage=75, 300",
+    "JDK_JAVA_OPTIONS, -XX:MaxRAMPercentage=20.0, 80",
+    "JAVA_TOOL_OPTIONS, -XX:MinRAMPercentage=30, 120"
+  })
+  void theUsersHeapShareWinsOnASmallMachine(String variable, String option, long mebibytes)
+      throws Exception {
+    PackagedCommand flags =
+        PackagedCommand.start(
+            Path.of("/usr/bin/env"),
+            directory,
+            variable + "=" + option + " -XX:MaxRAM=400m -XX:+PrintFlagsFinal",
+            PackagedCommand.launcher().toString(),
+            "start",
+            "--help");
+    started.add(flags);
+
+    assertThat(flags.exitCode()).as(flags.errors()).isZero();
+    assertThat(flags.output()).containsPattern(" MaxHeapSize += " + (mebibytes << 20) + " ");
+  }
+
+  /** A Java agent that only announces itself. */
+  public static final class GreetingAgent {
+    private GreetingAgent() {}
+
+    public static void premain(String file) throws IOException {
+      Files.createFile(Path.of(file));
+    }
+  }
+
+  @Test
+  void theRuntimeLoadsAJavaAgent() throws Exception {
+    Manifest manifest = new Manifest();
+    Attributes main = manifest.getMainAttributes();
+    main.putValue("Manifest-Version", "1.0");
+    main.putValue("Premain-Class", GreetingAgent.class.getName());
+    main.putValue(
+        "Class-Path",
+        GreetingAgent.class.getProtectionDomain().getCodeSource().getLocation().toString());
+    Path agent = directory.resolve("agent.jar");
+    new JarOutputStream(Files.newOutputStream(agent), manifest).close();
+    Path greeting = directory.resolve("greeting");
+
+    version(
+        PackagedCommand.launcher().getParent().getParent(), "-javaagent:" + agent + "=" + greeting);
+
+    assertThat(greeting).exists();
   }
 
   private String sourceOfMainClass(Path tree) throws Exception {

@@ -8,6 +8,7 @@ import io.starling.node.Node;
 import io.starling.node.ServiceNotifier;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.host.Banner;
+import io.starling.node.host.HeapShareCheck;
 import io.starling.node.host.Logging;
 import io.starling.node.host.NodeException;
 import io.starling.node.host.ReadyFile;
@@ -70,6 +71,7 @@ final class StartCommand implements Callable<Integer> {
     Signals signals = Signals.listen(() -> Runtime.getRuntime().halt(ExitCode.FAILED));
     ServiceNotifier serviceNotifier = ServiceNotifier.of(System.getenv());
     Node started = start(serviceNotifier); // Which leaves nothing of the configuration behind.
+    HeapShareCheck.run();
     started.reloadFrom(node::reload);
     ReloadSocket socket =
         reloadSocket == null
