@@ -29,6 +29,7 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.document.Edit;
 import io.starling.kit.document.Reading;
 import io.starling.kit.document.RealmBindings;
+import io.starling.kit.job.StopSteps;
 import io.starling.kit.report.Evidence;
 import io.starling.kit.report.JobStatus;
 import io.starling.kit.report.Status;
@@ -39,6 +40,7 @@ import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -59,6 +61,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: safe for all.
  */
 final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
+
+  /** The part of a stop that is for a running change of rules, and again for the writers. */
+  private static final Duration STEP_WAIT = Duration.ofSeconds(1);
 
   private final Surroundings surroundings;
   private final Map<String, Connection> connections = new TreeMap<>();
@@ -449,16 +454,21 @@ final class KafkaBridge implements BrokerBridge, DocumentHandler<RuleDocument> {
   @Override
   public void close() {
     router = null;
+    long deadline = System.nanoTime() + StopSteps.PARTNER_WAIT.toNanos();
+    endChanges();
+    StopSteps.start(List.<Runnable>of(calls::close, () -> closeReaders(_ -> true)), Runnable::run)
+        .await(Duration.ofNanos(deadline - System.nanoTime()).minus(STEP_WAIT));
+    writers.closeBy(deadline);
+  }
+
+  private void endChanges() {
     changes.shutdown();
     try {
-      if (!changes.awaitTermination(5, TimeUnit.SECONDS)) {
+      if (!changes.awaitTermination(STEP_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
         changes.shutdownNow();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    calls.close();
-    closeReaders(_ -> true);
-    writers.close();
   }
 }

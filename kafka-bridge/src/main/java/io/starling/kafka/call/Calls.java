@@ -3,6 +3,7 @@ package io.starling.kafka.call;
 import io.starling.kafka.link.Connection;
 import io.starling.kafka.link.Traffic;
 import io.starling.kafka.rule.CallRule;
+import io.starling.kit.job.StopSteps;
 import io.starling.kit.report.Evidence;
 import io.starling.router.port.Services;
 import io.starling.router.routing.PatternTable;
@@ -104,6 +105,6 @@ public final class Calls implements Services, AutoCloseable {
   @Override
   public void close() {
     byRealm = Map.of();
-    exchanges.values().parallelStream().forEach(Exchange::close);
+    StopSteps.start(exchanges.values(), Exchange::close).await();
   }
 }

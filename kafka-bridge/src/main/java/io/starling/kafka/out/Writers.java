@@ -9,10 +9,12 @@ import io.starling.kafka.rule.OutgoingRule;
 import io.starling.kafka.rule.OutgoingRule.WhenFull;
 import io.starling.kafka.spool.RecordForm;
 import io.starling.kafka.spool.Spool;
+import io.starling.kit.job.StopSteps;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.JournalKeys;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all.
  */
-public final class Writers implements BrokerBridge.Unsent, AutoCloseable {
+public final class Writers implements BrokerBridge.Unsent {
 
   private static final String DROPPED = "drop-oldest";
 
@@ -203,11 +205,14 @@ public final class Writers implements BrokerBridge.Unsent, AutoCloseable {
         .map(Map.Entry::getValue);
   }
 
-  /** Ends with the connections. What Kafka does not have by then waits for the next start. */
-  @Override
-  public void close() {
-    writers.values().parallelStream().forEach(Writer::end);
-    connections.values().parallelStream().forEach(Connection::close);
+  /**
+   * Ends with the connections. What Kafka does not have by the deadline waits for the next start. A
+   * producer ignores its own time limit while it waits for a broker's first answer.
+   */
+  public void closeBy(long deadlineNanos) {
+    StopSteps.start(writers.values(), Writer::end).await();
+    StopSteps.start(connections.values(), Connection::close)
+        .await(Duration.ofNanos(deadlineNanos - System.nanoTime()));
     writers.values().forEach(Writer::keepMissing);
   }
 }

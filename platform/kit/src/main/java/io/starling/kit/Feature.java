@@ -162,7 +162,10 @@ public interface Feature extends AutoCloseable {
   /** Forgets what belongs to a realm that is gone. */
   default void realmRemoved(Uri realm) {}
 
-  /** Takes up no more work, since the node stops; what has begun goes on. */
+  /**
+   * Takes up no more work, since the node stops; what has begun goes on. All features stop at the
+   * same time, each on its own thread.
+   */
   default void stop() {}
 
   /**

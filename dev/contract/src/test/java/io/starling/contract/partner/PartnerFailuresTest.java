@@ -1,6 +1,7 @@
 package io.starling.contract.partner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.starling.client.ClientConfig;
@@ -21,9 +22,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -146,7 +149,29 @@ class PartnerFailuresTest {
         tests.add(DynamicTest.dynamicTest(each.title, () -> ended.get().assertHealthy()));
       }
     }
+    tests.add(
+        DynamicTest.dynamicTest(
+            "silent partners do not prolong a stop", () -> stopInSilence(cells, node, client)));
     return tests;
+  }
+
+  private void stopInSilence(List<Prepared> cells, Member node, WampClient client)
+      throws Exception {
+    List<Callable<Prepared>> sends = new ArrayList<>();
+    for (Prepared each : cells) {
+      each.job.set(Failure.SILENT);
+      sends.add(
+          () -> {
+            each.job.send(node, client);
+            return each;
+          });
+    }
+    resources.remove(node);
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var _ = threads.invokeAll(sends, 2, TimeUnit.SECONDS); // Some wait for their partner.
+      client.close();
+      assertTimeout(SilentPartnerStopTest.STOP_MAX, node::close);
+    }
   }
 
   private List<Prepared> prepare(List<Row> rows, Certificates certificates) throws IOException {

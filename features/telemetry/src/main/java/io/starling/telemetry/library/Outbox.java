@@ -35,7 +35,7 @@ final class Outbox implements SpanProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
 
   private static final int REQUESTS_MAX = 16;
-  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
   /** How long an overflow is reported as a problem. */
   private static final Duration OVERFLOW_MEMORY = Duration.ofMinutes(10);

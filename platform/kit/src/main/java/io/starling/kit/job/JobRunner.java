@@ -360,10 +360,12 @@ public final class JobRunner<T, J extends Job> {
   private boolean adjust() {
     Map<DocumentId, Stored<T>> wanted = new HashMap<>();
     Set<DocumentId> reassigned;
+    boolean isLastRound;
     synchronized (this) {
       assignments.setFenced(cluster.isFenced());
       reassigned = assignments.reconcile(System.nanoTime());
       wanted.putAll(documents);
+      isLastRound = isStopping;
     }
     List<Run<T, J>> outdated =
         running.values().stream()
@@ -371,7 +373,7 @@ public final class JobRunner<T, J extends Job> {
             .toList();
     if (!outdated.isEmpty()) {
       outdated.forEach(run -> run.job().stop());
-      outdated.forEach(run -> run.job().awaitEnd());
+      awaitEnd(outdated, isLastRound);
       outdated.forEach(run -> stopped.put(run.key(), run));
       outdated.forEach(run -> running.remove(run.key()));
     }
@@ -382,6 +384,15 @@ public final class JobRunner<T, J extends Job> {
     int before = running.size();
     wanted.forEach(this::startIfOwned);
     return running.size() > before;
+  }
+
+  private void awaitEnd(List<Run<T, J>> runs, boolean isLastRound) {
+    StopSteps ends = StopSteps.start(runs, run -> run.job().awaitEnd());
+    if (isLastRound) {
+      ends.await(StopSteps.PARTNER_WAIT);
+    } else {
+      ends.await();
+    }
   }
 
   private boolean isCurrent(Run<T, J> run, Map<DocumentId, Stored<T>> wanted) {

@@ -9,6 +9,7 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.http.ClientTls;
+import io.starling.kit.job.StopSteps;
 import io.starling.kit.report.Status;
 import io.starling.node.host.CloseStack;
 import io.starling.router.Router;
@@ -172,7 +173,7 @@ public final class Features implements Feature {
 
   @Override
   public void stop() {
-    all.reversed().forEach(Feature::stop);
+    StopSteps.start(all, Feature::stop).await();
   }
 
   @Override
