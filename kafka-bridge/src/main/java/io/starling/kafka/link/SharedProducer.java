@@ -45,6 +45,9 @@ final class SharedProducer implements AutoCloseable {
   private boolean isEnding;
   private boolean isClosed;
 
+  /** Until when callers wait for a retired producer to close. */
+  private long retiredBy = System.nanoTime();
+
   SharedProducer(Supplier<Producer<byte[], byte[]>> making) {
     this(
         making,
@@ -69,6 +72,7 @@ final class SharedProducer implements AutoCloseable {
    * @throws KafkaException when there is none now
    */
   synchronized Producer<byte[], byte[]> get() {
+    awaitRetirement();
     if (isClosed) {
       throw new KafkaException("the Kafka bridge is stopping");
     }
@@ -127,13 +131,25 @@ final class SharedProducer implements AutoCloseable {
 
   /**
    * Closes a working producer after Kafka has confirmed its records. Callers wait for the next one
-   * during that time, which keeps the records in order.
+   * for a few seconds, which keeps the records in order.
    */
   synchronized void retire() {
     Producer<byte[], byte[]> old = present;
     if (old != null && !isEnding && !isClosed) {
       present = null;
-      old.close(FLUSH_MAX);
+      isEnding = true;
+      retiredBy = System.nanoTime() + FLUSH_MAX.toNanos();
+      Thread.ofVirtual().name("kafka-retire").start(() -> end(old, FLUSH_MAX));
+    }
+  }
+
+  private synchronized void awaitRetirement() {
+    try {
+      while (isEnding && !isClosed && retiredBy - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, retiredBy - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      throw new InterruptException(e);
     }
   }
 
@@ -167,14 +183,19 @@ final class SharedProducer implements AutoCloseable {
       }
       isEnding = true;
     }
+    end(failed, Duration.ZERO);
+  }
+
+  private void end(Producer<byte[], byte[]> old, Duration patience) {
     try {
-      failed.close(Duration.ZERO);
+      old.close(patience);
     } catch (KafkaException unclean) {
       LOG.atWarn().setCause(unclean).log("a Kafka producer did not close cleanly");
     } finally {
       synchronized (this) {
         present = null;
         isEnding = false;
+        notifyAll();
       }
     }
   }

@@ -3,11 +3,14 @@ package io.starling.kafka.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
@@ -150,5 +153,30 @@ class SharedProducerTest {
 
     assertThat(later).isEmpty();
     assertThatThrownBy(shared::get).isInstanceOf(KafkaException.class);
+  }
+
+  @Test
+  void aRetiredProducerWithASilentBrokerDoesNotBlockTheStop() {
+    CompletableFuture<Duration> patience = new CompletableFuture<>();
+    Semaphore answer = new Semaphore(0);
+    SharedProducer stuck =
+        new SharedProducer(
+            () ->
+                new MockProducer<>() {
+                  @Override
+                  public void close(Duration timeout) {
+                    patience.complete(timeout);
+                    answer.acquireUninterruptibly();
+                  }
+                },
+            later::add);
+    assertThat(stuck.get()).isNotNull();
+
+    stuck.retire();
+    stuck.close();
+
+    assertThat(patience.join()).isPositive();
+    assertThatThrownBy(stuck::get).hasMessageContaining("stopping");
+    answer.release();
   }
 }
