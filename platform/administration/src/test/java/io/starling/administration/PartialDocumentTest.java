@@ -275,7 +275,15 @@ class PartialDocumentTest {
       assertThat(call.answer())
           .isEqualTo(
               List.of(
-                  Map.of("action", "add", "kind", "user", "name", "ann"),
+                  Map.of(
+                      "action",
+                      "add",
+                      "kind",
+                      "user",
+                      "name",
+                      "ann",
+                      "changes",
+                      "groups: [staff]; inherits: [all-staff]"),
                   Map.of("action", "remove", "kind", "group", "name", "temps")));
       assertThat(call.remarks())
           .containsEntry(
@@ -411,7 +419,8 @@ class PartialDocumentTest {
         .isEqualTo(
             List.of(
                 Map.of("action", "add", "kind", "realm", "name", "com.shop"),
-                Map.of("action", "add", "kind", "user", "name", "ann")));
+                Map.of(
+                    "action", "add", "kind", "user", "name", "ann", "changes", "groups: [staff]")));
     assertThat(directory.realm(Uri.of("com.base"))).isNull();
   }
 
