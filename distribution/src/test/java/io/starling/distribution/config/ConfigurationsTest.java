@@ -474,6 +474,7 @@ class ConfigurationsTest {
               data-dir: data
               bootstrap: true
               hand-over-on-stop: off
+              exit-on-disk-stall: 30s
             listeners:
               http:
                 type: http
