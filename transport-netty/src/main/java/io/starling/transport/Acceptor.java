@@ -32,6 +32,8 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
   /** How long accepting rests after a failure, such as too many open files. */
   private static final long FAILURE_PAUSE_MILLIS = 200;
 
+  private static final long HANDSHAKE_PAUSE_MILLIS = 10;
+
   private final List<NettyLoop> loops;
   private final ConnectionGate gate;
   private final TransportCounters counters;
@@ -112,6 +114,20 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     if (handshakes != null && handshakes.isCongested()) {
       pause(context.channel());
       handshakes.afterWaitingSteps(() -> resume(context.channel()), context.executor());
+    }
+    pauseForHandshakes(context.channel());
+  }
+
+  private void pauseForHandshakes(Channel server) {
+    if (entrance.awaitsHandshakes()) {
+      pause(server);
+      Runnable checkAgain =
+          () -> {
+            pauseForHandshakes(server);
+            resume(server);
+          };
+      Future<?> _ =
+          server.eventLoop().schedule(checkAgain, HANDSHAKE_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

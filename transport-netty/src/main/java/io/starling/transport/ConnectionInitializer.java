@@ -78,6 +78,7 @@ final class ConnectionInitializer implements ListenerContext {
       WriteBufferWaterMark waterMark,
       Duration handshakeTimeout,
       HandshakeThreads handshakes,
+      UnfinishedHandshakes unfinished,
       ConnectionGate gate,
       ConnectionMemory memory,
       AddressLimit httpTransports) {}
@@ -124,6 +125,13 @@ final class ConnectionInitializer implements ListenerContext {
     return tls == null ? null : surroundings.handshakes;
   }
 
+  /** Returns whether new clients should wait for earlier handshakes; on the accepting thread. */
+  boolean awaitsHandshakes() {
+    return tls != null
+        && purpose == ListenerPurpose.CLIENTS
+        && surroundings.unfinished.mustPause(System.nanoTime());
+  }
+
   /** Says whether the listener takes no new clients. */
   void suspend(boolean suspended) {
     isSuspended = suspended;
@@ -141,6 +149,9 @@ final class ConnectionInitializer implements ListenerContext {
 
   /** Sets the options of a connection that has just been accepted; on the accepting thread. */
   void prepare(Channel channel) {
+    if (tls != null) {
+      surroundings.unfinished.add(channel);
+    }
     channel.config().setOption(ChannelOption.ALLOCATOR, surroundings.allocator);
     channel.config().setOption(ChannelOption.WRITE_BUFFER_WATER_MARK, surroundings.waterMark);
     if (surroundings.receive != null) {
@@ -241,6 +252,7 @@ final class ConnectionInitializer implements ListenerContext {
           .addListener(
               done -> {
                 if (done.isSuccess()) {
+                  surroundings.unfinished.remove(channel);
                   records.established(subject(handler) != null);
                   encryption.watch(channel, handler);
                 } else {

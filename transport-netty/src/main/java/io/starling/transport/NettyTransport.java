@@ -90,6 +90,7 @@ public final class NettyTransport implements AutoCloseable {
   private final List<RouterLoop> cores = new ArrayList<>();
   private final ConnectionGate gate;
   private final ConnectionMemory memory;
+  private final UnfinishedHandshakes unfinished;
   private final ReceiveBudget receiving;
   private final SendBudget sending;
   private final AddressLimit httpTransports;
@@ -134,6 +135,7 @@ public final class NettyTransport implements AutoCloseable {
                 1, new DefaultThreadFactory("starling-accept"), backend.handlers());
     this.handshakes = new HandshakeThreads(router.loops());
     this.memory = new ConnectionMemory(router.nodeMemory());
+    this.unfinished = new UnfinishedHandshakes(memory::handshakesMax);
     this.receiving = new ReceiveBudget(settings.receiving());
     this.sending = new SendBudget(settings.sending());
     LinkSettings links =
@@ -203,6 +205,7 @@ public final class NettyTransport implements AutoCloseable {
                 waterMark,
                 settings.silence().handshakeTimeout(),
                 handshakes,
+                unfinished,
                 gate,
                 memory,
                 httpTransports));

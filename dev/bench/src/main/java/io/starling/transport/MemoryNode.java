@@ -88,6 +88,7 @@ public final class MemoryNode implements AutoCloseable {
                 new WriteBufferWaterMark(WATER_HIGH / 2, WATER_HIGH),
                 SilenceLimits.DEFAULT.handshakeTimeout(),
                 new HandshakeThreads(1),
+                new UnfinishedHandshakes(() -> 1),
                 gate,
                 new ConnectionMemory(router.nodeMemory()),
                 new AddressLimit(1, false)));

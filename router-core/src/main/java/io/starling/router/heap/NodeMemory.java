@@ -57,7 +57,8 @@ public final class NodeMemory {
 
     /** Returns the {@link #limit} if so many more bytes of the total are not available. */
     public long limitWithout(long bytes) {
-      return Math.clamp(capacity - bytes - (total.get() - used.get()), size / 4, size);
+      long ofOthers = total.get() - (isInTotal ? used.get() : 0);
+      return Math.clamp(capacity - bytes - ofOthers, size / 4, size);
     }
 
     /** Returns the charged bytes. */
@@ -132,7 +133,7 @@ public final class NodeMemory {
     return pool;
   }
 
-  /** Adds a pool whose use does not shrink the others. Its limit is its size. */
+  /** Adds a pool whose use does not shrink the others. */
   public Pool addPoolOutsideTotal(String name, long size) {
     Pool pool = new Pool(name, size, false);
     pools.add(pool);

@@ -13,10 +13,10 @@ public final class ConnectionCosts {
   public static final int CONNECTION = 3 << 10;
 
   /** A TLS engine with its keys. */
-  public static final int TLS = 10 << 10;
+  public static final int TLS = 7 << 10;
 
   /** The further state of a TLS engine until its handshake is complete. */
-  public static final int TLS_HANDSHAKE = 12 << 10;
+  public static final int TLS_HANDSHAKE = 6 << 10;
 
   /** A parsed certificate. */
   public static final int CLIENT_CERTIFICATE = 4 << 10;

@@ -141,8 +141,8 @@ final class ConnectionLedger {
           .addKeyValue("peer", account.peer())
           .addKeyValue("bytes", account.reclaimable())
           .log(
-              "the memory for connections is full, so the node closes some; lower"
-                  + " limits.connections-per-address, or enlarge the heap");
+              "the memory for connections is full, so the node closes some; enlarge the heap, or,"
+                  + " if one address causes this, lower limits.connections-per-address");
     }
     account.evict();
   }

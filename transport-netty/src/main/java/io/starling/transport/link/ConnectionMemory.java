@@ -16,6 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *   <li>{@code inflaters} has the decompressors. At its limit, clients get no compression.
  * </ul>
  *
+ * <p>None of them shrinks the other pools, so clients without a login take no room from a realm.
+ *
  * <p>Threads: safe for all.
  */
 public final class ConnectionMemory {
@@ -31,7 +33,7 @@ public final class ConnectionMemory {
 
   /** Adds the pools to a node's accounts. */
   public ConnectionMemory(NodeMemory node) {
-    this.connections = node.addPoolWithinTotal("connections", node.heap() / 3);
+    this.connections = node.addPoolOutsideTotal("connections", node.heap() / 5 * 2);
     this.sessions = node.addPoolOutsideTotal("sessions", Long.MAX_VALUE);
     this.inflaters = node.addPoolOutsideTotal("inflaters", node.heap() / 4);
   }
@@ -56,6 +58,13 @@ public final class ConnectionMemory {
     boolean freesMuch = isFull && connections.used() > 2 * limit();
     enforceLimit();
     return freesMuch;
+  }
+
+  /** Returns how many TLS handshakes fit, and leave as much room for the logins that follow. */
+  public long handshakesMax() {
+    return limit()
+        / 2
+        / (ConnectionCosts.CONNECTION + ConnectionCosts.TLS + ConnectionCosts.TLS_HANDSHAKE);
   }
 
   private long limit() {

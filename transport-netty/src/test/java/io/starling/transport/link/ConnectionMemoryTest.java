@@ -20,7 +20,7 @@ class ConnectionMemoryTest {
   private static final int KIB = 1024;
 
   @AutoClose private final EmbeddedNode node = new EmbeddedNode();
-  private final NodeMemory pools = new NodeMemory(3000 * KIB);
+  private final NodeMemory pools = new NodeMemory(2500 * KIB);
   private final ConnectionMemory memory = new ConnectionMemory(pools);
 
   private Channel connect(int sessions, int kibibytes) {
@@ -116,8 +116,21 @@ class ConnectionMemoryTest {
   }
 
   @Test
+  void aFloodTakesNoRoomFromOtherPoolsAndYieldsToThem() {
+    NodeMemory.Pool routing = pools.addPool("routing", 1200 * KIB);
+    List<Channel> flood = crowd(9, 97);
+    assertThat(routing.limit()).isEqualTo(routing.size());
+
+    routing.add(routing.size());
+    connect(1, 0);
+    node.channel.runPendingTasks();
+
+    assertThat(flood).filteredOn(Channel::isOpen).hasSize(4);
+  }
+
+  @Test
   void anInflaterIsRefusedUntilAnotherIsReleased() {
-    List<Channel> clients = crowd(18, 0);
+    List<Channel> clients = crowd(15, 0);
     assertThat(clients).allMatch(it -> ConnectionAccount.of(it).reserveInflater());
     ConnectionAccount late = ConnectionAccount.of(connect(0, 0));
 
