@@ -56,7 +56,7 @@ TOOLS: list[Tool] = [
             -Dheap=128m, -Dnodes=3 and -Drepetitions=N change the size. -Dstarling.home=TREE tests another packaged node."""),
     JavaTests(
         'connection-memory', 'Resident memory compared with the charges, in every state of a connection',
-        Smallest('java-trials', '"http jdk .*(TLS|HTTP/2).*"', minutes=3),
+        Smallest('protocol-trials', '"http jdk .*(TLS|HTTP/2).*"', minutes=3),
         module='dev/contract', tests='ConnectionMemoryIT',
         arguments=[Parameter('REGEX', 'loads', '.*')],
         details="""
