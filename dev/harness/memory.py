@@ -16,4 +16,12 @@ def live_heap(pid: int) -> int:
 
 
 def resident_mebibytes(pid: int) -> float:
-    return int(pathlib.Path(f'/proc/{pid}/status').read_text(encoding='utf-8').split('VmRSS:')[1].split()[0]) / 1024
+    return _status_mebibytes(pid, 'VmRSS:')
+
+
+def peak_resident_mebibytes(pid: int) -> float:
+    return _status_mebibytes(pid, 'VmHWM:')
+
+
+def _status_mebibytes(pid: int, field: str) -> float:
+    return int(pathlib.Path(f'/proc/{pid}/status').read_text(encoding='utf-8').split(field)[1].split()[0]) / 1024

@@ -29,6 +29,12 @@ TOOLS: list[Tool] = [
         'scripts/jcstress', 'Concurrency tests of the code that event loops share',
         Smallest('java-trials', 'quick -t MailboxStress.PostAndDrain', minutes=3)),
     Script(
+        'bench/browser_calls.py', "CPU time of a page's call compared with NATS, with and without compression",
+        Smallest('routing-benchmarks', '--calls 3000 --rounds 1', minutes=1, needs=[NODE, NATS])),
+    Script(
+        'bench/browser_tabs.py', 'Memory of a node with many browser tabs',
+        Smallest('routing-benchmarks', '--tabs 200', minutes=1, needs=[NODE]), needs_jdk=True),
+    Script(
         'bench/headline.py', "The README's figures: CPU time compared with NATS, and memory per idle client",
         Smallest('routing-benchmarks', '', minutes=3, variables='REPETITIONS=1 DURATION=1 WARMUP=1 SESSIONS=500', needs=[NODE, GENERATOR, NATS]),
         needs_jdk=True),
