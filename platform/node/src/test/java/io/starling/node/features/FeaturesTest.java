@@ -6,22 +6,24 @@ import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.Metrics;
 import io.starling.router.port.Services;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class FeaturesTest {
-  private final List<String> seen = new ArrayList<>();
+  private final List<String> seen = new CopyOnWriteArrayList<>();
 
   @Test
-  void featuresStopAndCloseInReverse() {
+  void featuresStopTogetherAndThenCloseInReverse() {
     Features features = new Features(List.of(new Recorder("a"), new Recorder("b")));
 
     features.stop();
     features.close();
 
-    assertThat(seen).containsExactly("stop b", "stop a", "close b", "close a");
+    assertThat(seen)
+        .containsExactlyInAnyOrder("stop b", "stop a", "close b", "close a")
+        .endsWith("close b", "close a");
   }
 
   @Test
