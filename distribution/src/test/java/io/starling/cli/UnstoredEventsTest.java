@@ -109,6 +109,19 @@ class UnstoredEventsTest extends NodeCommands {
     assertThat(done("alarm", "list")).doesNotContain("durable_data_lost");
   }
 
+  /** A webhook pauses itself if it runs as any other user. */
+  @Test
+  void theRemedyForAWebhooksSkipsAsksForAnAdministrator() {
+    CommandRun added =
+        run("webhook", "add", "realm1", "orders", TOPIC, url().replace("ws:", "http:"));
+    assertThat(added.code()).isEqualTo(ExitCode.DONE);
+
+    publish(new Receivers(null, null, null, null, Set.of("ann"), null));
+
+    await().until(() -> done("why", "dropped").contains("webhook orders"));
+    assertThat(done("why", "dropped")).contains("run_as", "administrator of the realm");
+  }
+
   private void publish(Receivers receivers) {
     try (WampClient client =
         WampClient.connect(ClientConfig.builder(url(), "realm1").build()).join()) {

@@ -51,7 +51,8 @@ public final class Missed {
   public static final LossCause NOT_LISTED =
       LossCause.receiverLists(
           "if the consumer needs these events, set its run_as to a user whom the lists admit, or"
-              + " publish without lists; 'starling consumer seek' returns to the skipped events");
+              + " publish without lists; 'starling consumer seek' returns to the skipped events."
+              + " A webhook's consumer can run only as an administrator of the realm");
 
   private Missed() {}
 }
