@@ -29,6 +29,9 @@ public final class Findings {
   private final Map<String, List<String>> warnings;
   private final Map<String, List<String>> ineffective;
 
+  /** The texts of the warnings that a strict check accepts. */
+  private final Set<String> advice;
+
   /** Where a document comes from: earlier versions may have taken what is a fault now. */
   private enum Source {
     CALLER,
@@ -53,6 +56,7 @@ public final class Findings {
     this.faults = new LinkedHashMap<>();
     this.warnings = new LinkedHashMap<>();
     this.ineffective = new LinkedHashMap<>();
+    this.advice = new HashSet<>();
   }
 
   private Findings(Findings whole, String root) {
@@ -62,6 +66,7 @@ public final class Findings {
     this.faults = whole.faults;
     this.warnings = whole.warnings;
     this.ineffective = whole.ineffective;
+    this.advice = whole.advice;
   }
 
   /** Returns a view of these findings whose pointers are relative to {@code pointer}. */
@@ -108,6 +113,12 @@ public final class Findings {
   /** Tells what is odd at a JSON pointer, and does no harm. */
   public void warn(String pointer, String text) {
     add(warnings, pointer, text);
+  }
+
+  /** Warns of a risk that can be intended, so that even a strict check accepts the document. */
+  public void advise(String pointer, String text) {
+    advice.add(text);
+    warn(pointer, text);
   }
 
   void report(Severity severity, String pointer, String text) {
@@ -161,12 +172,12 @@ public final class Findings {
     return located(warnings, source);
   }
 
-  private static List<String> told(Map<String, List<String>> found, String source) {
+  private List<String> told(Map<String, List<String>> found, String source) {
     return located(found, source).stream().map(Problem::toString).toList();
   }
 
   /** A key that the text lacks gets the line of the nearest object around it. */
-  private static List<Problem> located(Map<String, List<String>> found, String source) {
+  private List<Problem> located(Map<String, List<String>> found, String source) {
     if (found.isEmpty()) {
       return List.of();
     }
@@ -178,7 +189,8 @@ public final class Findings {
         (pointer, texts) -> {
           int line =
               withParents(pointer).map(lines::get).filter(Objects::nonNull).findFirst().orElse(0);
-          texts.forEach(text -> problems.add(new Problem(line, pointer, text)));
+          texts.forEach(
+              text -> problems.add(new Problem(line, pointer, text, advice.contains(text))));
         });
     problems.sort(Comparator.comparingInt(Problem::line));
     return problems;

@@ -55,9 +55,9 @@ public final class DocumentCheck {
         terminal,
         (file, warnings) -> {
           try {
-            List<Problem> found =
-                ParsedDocuments.offline(kind, source.apply(file)).warningProblems();
-            if (strict && !found.isEmpty()) {
+            ParsedDocuments<?> parsed = ParsedDocuments.offline(kind, source.apply(file));
+            List<Problem> found = parsed.warningProblems();
+            if (strict && parsed.failsStrictCheck()) {
               throw new InvalidDocumentException(found);
             }
             found.forEach(warning -> warnings.add(locate(file, warning)));

@@ -1,6 +1,6 @@
 package io.starling.openid.provider;
 
-import io.starling.settings.Severity;
+import io.starling.documents.Findings;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Set;
@@ -44,7 +44,7 @@ final class OpenSignUp {
 
   private OpenSignUp() {}
 
-  static void check(ProviderKeys keys, Tenants tenants) {
+  static void check(ProviderKeys keys, Tenants tenants, Findings findings) {
     URI issuer = WebUrls.parse(tenants.authority());
     if (issuer == null
         || keys.defaultGroups().isEmpty()
@@ -55,20 +55,18 @@ final class OpenSignUp {
     if (PUBLIC_HOSTS.contains(host)
         || tenants.allows(PERSONAL_TENANT)
         || keys.issuer().contains(PERSONAL_TENANT)) {
-      warn(keys, "anyone can sign up at " + host);
+      warn(findings, "anyone can sign up at " + host);
     } else if (CUSTOMER_HOSTS.matcher(host).matches()) {
-      warn(keys, "unless you have turned it off, anyone can sign up at " + host);
+      warn(findings, "unless you have turned it off, anyone can sign up at " + host);
     }
   }
 
-  private static void warn(ProviderKeys keys, String signUp) {
-    keys.at()
-        .report(
-            Severity.WARNING,
-            "default_groups",
-            signUp
-                + ", and gets these groups; limit the accounts with required_claims, or use"
-                + " role_mapping instead. To admit all accounts on purpose, set required_claims:"
-                + " {aud: CLIENT_ID}");
+  private static void warn(Findings findings, String signUp) {
+    findings.advise(
+        "/default_groups",
+        signUp
+            + ", and gets these groups; limit the accounts with required_claims, or use"
+            + " role_mapping instead. To admit all accounts on purpose, set required_claims:"
+            + " {aud: CLIENT_ID}");
   }
 }

@@ -42,7 +42,7 @@ final class ProviderBuilder {
           "role_mapping",
           "every login would be refused; set groups_claim and role_mapping, or default_groups");
     }
-    OpenSignUp.check(keys, tenants);
+    OpenSignUp.check(keys, tenants, reading.findings());
     return new ProviderSettings(
         keys.name(),
         issuer,

@@ -352,7 +352,7 @@ public final class DocumentEditor<T> {
 
   private Plan<T> plan(@Nullable Object input, Request request, Findings findings) {
     ParsedDocuments<T> parsed = parse(input, request, findings);
-    if (request.isStrict() && !parsed.warnings().isEmpty()) {
+    if (request.isStrict() && parsed.failsStrictCheck()) {
       throw new IllegalArgumentException(String.join("\n", parsed.warnings()));
     }
     List<Edit<T>> edits = parsed.items().stream().map(item -> edit(item, request)).toList();

@@ -184,7 +184,8 @@ public record Reading(
 
   List<Problem> redact(List<Problem> problems) {
     return problems.stream()
-        .map(it -> new Problem(it.line(), redact(it.pointer()), redact(it.message())))
+        .map(
+            it -> new Problem(it.line(), redact(it.pointer()), redact(it.message()), it.isAdvice()))
         .toList();
   }
 
