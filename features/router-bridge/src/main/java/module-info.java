@@ -10,6 +10,7 @@ module io.starling.bridge {
   requires transitive io.starling.router;
   requires transitive io.starling.settings;
   requires info.picocli;
+  requires io.netty.handler;
   requires io.netty.transport;
   requires io.starling.cli;
   requires io.starling.client;

@@ -142,17 +142,40 @@ public final class WampClient implements AutoCloseable {
     return connect(config, connectors(config, OptionalInt.of(sendBytesMax)));
   }
 
+  /**
+   * Like {@link #relay(ClientConfig, int)}, for modules of a router, which loads TLS files itself.
+   *
+   * @param tls replaces the configuration's trust and certificate. It is called once, and only if a
+   *     URL uses TLS
+   */
+  @SuppressWarnings("exports") // Only those modules need to read Netty.
+  public static CompletableFuture<WampClient> relay(
+      ClientConfig config, int sendBytesMax, Supplier<SslContext> tls) {
+    SslContext context = usesTls(config) ? tls.get() : null;
+    Supplier<@Nullable SslContext> fixed = () -> context;
+    return connect(config, connectors(config, OptionalInt.of(sendBytesMax), fixed));
+  }
+
+  private static boolean usesTls(ClientConfig config) {
+    return config.urls().stream().map(Endpoint::of).anyMatch(Endpoint::isTls);
+  }
+
   private static void leave(ClientCore core) {
     CompletableFuture<?> ignored = core.close(WampUris.CLOSE_REALM.text());
   }
 
   private static Function<EventLoop, List<Connector>> connectors(
       ClientConfig config, OptionalInt relayBytesMax) {
-    List<Endpoint> endpoints = config.urls().stream().map(Endpoint::of).toList();
     Supplier<@Nullable SslContext> tls =
-        endpoints.stream().anyMatch(Endpoint::isTls)
+        usesTls(config)
             ? new TlsContexts(config.trust(), config.certificate())::current
             : () -> null;
+    return connectors(config, relayBytesMax, tls);
+  }
+
+  private static Function<EventLoop, List<Connector>> connectors(
+      ClientConfig config, OptionalInt relayBytesMax, Supplier<@Nullable SslContext> tls) {
+    List<Endpoint> endpoints = config.urls().stream().map(Endpoint::of).toList();
     List<ConnectorSettings> routers = routers(config, endpoints, tls.get(), relayBytesMax);
     return loop ->
         routers.stream().<Connector>map(router -> new NettyConnector(router, loop, tls)).toList();

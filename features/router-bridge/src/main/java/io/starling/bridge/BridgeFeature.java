@@ -8,12 +8,10 @@ import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
-import io.starling.bridge.document.BridgeDocument;
 import io.starling.bridge.document.Direction;
 import io.starling.bridge.document.DurableEntry;
 import io.starling.bridge.document.SpanDocument;
 import io.starling.bridge.document.StoredBridge;
-import io.starling.client.TlsTrust;
 import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
@@ -24,7 +22,6 @@ import io.starling.kit.http.ClientTls;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.wamp.uri.Uri;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -157,16 +154,7 @@ public final class BridgeFeature implements Feature {
   public Map<String, ClientTls> tlsFiles() {
     return bridges.runner().owned().stream()
         .filter(it -> !it.isPaused())
-        .collect(
-            Collectors.toMap(it -> "bridge " + it.id(), it -> tlsFilesOf(it.content().bridge())));
-  }
-
-  private static ClientTls tlsFilesOf(BridgeDocument bridge) {
-    Path ca = bridge.trust() instanceof TlsTrust.AuthoritiesOf file ? file.pemFile() : null;
-    return bridge
-        .certificate()
-        .map(own -> new ClientTls(ca, own.pemFile(), own.keyFile()))
-        .orElseGet(() -> ClientTls.trusting(ca));
+        .collect(Collectors.toMap(it -> "bridge " + it.id(), it -> it.content().bridge().tls()));
   }
 
   @Override

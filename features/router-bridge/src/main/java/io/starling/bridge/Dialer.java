@@ -1,5 +1,6 @@
 package io.starling.bridge;
 
+import io.netty.handler.ssl.SslContext;
 import io.starling.bridge.document.BridgeDocument;
 import io.starling.bridge.document.SpanDocument;
 import io.starling.client.ClientConfig;
@@ -10,6 +11,8 @@ import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.kit.http.OutboundPolicy;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -47,18 +50,24 @@ final class Dialer implements AutoCloseable {
         ClientConfig.builder(bridge.urls(), shared.remoteRealm())
             .authentication(shared.logins().toArray(Authentication[]::new))
             .agent("starling-bridge")
-            .trust(bridge.trust())
             .pingInterval(settings.pingInterval(), settings.pingTimeout())
             .reconnect(ReconnectPolicy.never())
             .limits(limits)
             .loops(loops())
             .listener(sessions);
-    bridge.certificate().ifPresent(config::certificate);
     bridge.proxy().ifPresent(config::proxy);
     if (bridge.isCompressed()) {
       config.compression();
     }
-    return WampClient.relay(config.build(), bridge.messageSize());
+    return WampClient.relay(config.build(), bridge.messageSize(), () -> tlsContext(bridge));
+  }
+
+  private SslContext tlsContext(BridgeDocument bridge) {
+    try {
+      return outbound.certificates(bridge.tls()).nettyContext();
+    } catch (IOException unusable) {
+      throw new UncheckedIOException(unusable.getMessage(), unusable);
+    }
   }
 
   private synchronized ClientLoops loops() {

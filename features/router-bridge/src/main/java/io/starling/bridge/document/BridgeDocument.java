@@ -1,8 +1,7 @@
 package io.starling.bridge.document;
 
-import io.starling.client.ClientCertificate;
 import io.starling.client.HttpProxy;
-import io.starling.client.TlsTrust;
+import io.starling.kit.http.ClientTls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +23,7 @@ public record BridgeDocument(
     boolean isEnabled,
     List<String> urls,
     Optional<HttpProxy> proxy,
-    TlsTrust trust,
-    Optional<ClientCertificate> certificate,
+    ClientTls tls,
     int messageSize,
     boolean isCompressed,
     List<SpanDocument> realms) {
@@ -38,6 +36,6 @@ public record BridgeDocument(
     Map<String, @Nullable Object> changed = new LinkedHashMap<>(document);
     changed.put("enabled", true);
     return new BridgeDocument(
-        name, changed, true, urls, proxy, trust, certificate, messageSize, isCompressed, realms);
+        name, changed, true, urls, proxy, tls, messageSize, isCompressed, realms);
   }
 }

@@ -2,14 +2,13 @@ package io.starling.bridge.document;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.starling.client.ClientCertificate;
 import io.starling.client.HttpProxy;
-import io.starling.client.TlsTrust;
 import io.starling.client.auth.Authentication;
 import io.starling.documents.DocumentBinder;
 import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.MemoryLimit;
 import io.starling.kit.document.Reading;
+import io.starling.kit.http.ClientTls;
 import io.starling.kit.secret.Harmless;
 import io.starling.settings.Secret;
 import io.starling.settings.Severity;
@@ -78,10 +77,7 @@ final class BridgeReader {
         keys.enabled(),
         keys.urls(),
         proxy,
-        tls.ca().isEmpty() ? TlsTrust.system() : TlsTrust.authorities(Path.of(tls.ca())),
-        hasCertificate
-            ? Optional.of(new ClientCertificate(Path.of(tls.certificate()), Path.of(tls.key())))
-            : Optional.empty(),
+        tlsFiles(tls),
         Math.clamp(requireNonNullElse(keys.messageSize(), Long.MAX_VALUE), 0, Integer.MAX_VALUE),
         keys.compression(),
         realms);
@@ -130,6 +126,13 @@ final class BridgeReader {
   /** The value of a named secret is known only on a node. */
   private boolean isKnown(Location secret) {
     return secret.value() instanceof String || reading.hasSecrets();
+  }
+
+  private static ClientTls tlsFiles(BridgeKeys.Tls tls) {
+    Path ca = tls.ca().isEmpty() ? null : Path.of(tls.ca());
+    return tls.certificate().isEmpty() || tls.key().isEmpty()
+        ? ClientTls.trusting(ca)
+        : new ClientTls(ca, Path.of(tls.certificate()), Path.of(tls.key()));
   }
 
   private SpanDocument realm(BridgeKeys.Realm keys, boolean hasCertificate) {

@@ -1,6 +1,7 @@
 package io.starling.kit.http;
 
 import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -60,6 +61,11 @@ public record TlsMaterial(List<X509Certificate> authorities, @Nullable Credentia
   /** Like {@link #context()}, but accepts any server. Use it only if the operator asks for that. */
   public SSLContext unverifiedContext() throws SSLException {
     return new TlsMaterial(List.of(), identity).context(InsecureTrustManagerFactory.INSTANCE, null);
+  }
+
+  /** Returns a context for Netty's connections, which checks the server's name. */
+  public SslContext nettyContext() throws SSLException {
+    return builder().sslProvider(SslProvider.JDK).endpointIdentificationAlgorithm("HTTPS").build();
   }
 
   SslContextBuilder builder() {
