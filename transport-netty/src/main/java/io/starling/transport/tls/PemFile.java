@@ -246,6 +246,9 @@ final class PemFile {
     if (CERTIFICATE.matcher(text).find()) {
       return "it has certificates only";
     }
+    if (text.lastIndexOf("-----BEGIN") > text.lastIndexOf("-----END")) {
+      return "it is incomplete: its last PEM block has no END line";
+    }
     return binary(wanted);
   }
 
