@@ -30,13 +30,13 @@ final class QueuedStreamInput extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    if (message instanceof Http2DataFrame data
-        && queues.get(data.stream()) instanceof StreamQueue queue
-        && !queue.stream.config().isAutoRead()) {
-      context.fireChannelRead(queue.add(data));
-    } else {
-      context.fireChannelRead(message);
-    }
+    context.fireChannelRead(
+        message instanceof Http2DataFrame data ? chargeIfPaused(data) : message);
+  }
+
+  private Http2DataFrame chargeIfPaused(Http2DataFrame data) {
+    StreamQueue queue = queues.get(data.stream());
+    return queue == null || queue.stream.config().isAutoRead() ? data : queue.add(data);
   }
 
   private static final class StreamQueue extends ChannelInboundHandlerAdapter {
