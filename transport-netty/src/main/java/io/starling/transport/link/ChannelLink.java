@@ -105,7 +105,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     Connection client = openConnection();
     if (client != null && !client.isJoining() && !client.isClosed()) {
       hasLoggedIn = true;
-      ConnectionAccount.of(channel).addSessions(1);
+      ConnectionAccount.of(channel).loggedIn();
     }
   }
 

@@ -113,6 +113,11 @@ public final class ConnectionAccount {
     return new Charge();
   }
 
+  /** Records the connection's own session; once. */
+  void loggedIn() {
+    change(ConnectionCosts.SESSION, 0, 1, 0);
+  }
+
   /** Changes the number of sessions that the connection carries. */
   public void addSessions(int difference) {
     change(0, 0, difference, 0);

@@ -9,8 +9,11 @@ import java.util.Map;
  */
 public final class ConnectionCosts {
 
-  /** A channel with its pipeline, link and session; or a long-poll or event stream transport. */
-  public static final int CONNECTION = 3 << 10;
+  /** A channel with its pipeline and link; or a long-poll or event stream transport. */
+  public static final int CONNECTION = 2 << 10;
+
+  /** What a login adds to its connection. */
+  public static final int SESSION = 1 << 10;
 
   /** A TLS engine with its keys. */
   public static final int TLS = 7 << 10;

@@ -330,9 +330,9 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     aboveSoft = aboveSoft || queuedBytes() > loop.settings().outboundSoft();
     loop.counters().add(TransportCounter.FRAMES_OUT);
     aborted = message instanceof Abort;
-    if (message instanceof Welcome) {
+    if (message instanceof Welcome && !hasLoggedIn) {
       hasLoggedIn = true;
-      account.addSessions(1);
+      account.loggedIn();
     }
     fetchAtRoundEnd();
     return SendResult.SENT;

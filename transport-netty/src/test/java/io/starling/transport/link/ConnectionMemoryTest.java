@@ -38,7 +38,7 @@ class ConnectionMemoryTest {
   @Test
   void connectionsWithoutALoginGoBeforeALargerSession() {
     Channel session = connect(1, 500);
-    List<Channel> strangers = crowd(6, 97);
+    List<Channel> strangers = crowd(6, 98);
 
     node.channel.runPendingTasks();
 
@@ -60,7 +60,7 @@ class ConnectionMemoryTest {
 
   @Test
   void oldSilentConnectionsGoBeforeANewHandshake() {
-    List<Channel> silent = crowd(330, 0);
+    List<Channel> silent = crowd(495, 0);
     node.skipped = Duration.ofSeconds(9);
     Channel handshake = connect(0, 23);
 
@@ -74,7 +74,7 @@ class ConnectionMemoryTest {
   void aFloodWithinOnePollIsStoppedAtOnce() {
     Channel session = connect(1, 0);
 
-    assertThat(crowd(50, 97)).filteredOn(Channel::isOpen).hasSize(12);
+    assertThat(crowd(50, 98)).filteredOn(Channel::isOpen).hasSize(12);
 
     Channel healthCheck = new EmbeddedChannel();
     memory.open(node.loop, healthCheck, true);
@@ -87,7 +87,7 @@ class ConnectionMemoryTest {
   @Test
   void aFullHeapSparesSessionsOnlyWhileConnectionsHoldMuch() {
     Channel idle = connect(1, 0);
-    List<Channel> strangers = crowd(5, 97);
+    List<Channel> strangers = crowd(5, 98);
 
     assertThat(memory.setHeapFull(true)).isTrue();
     node.channel.runPendingTasks();
@@ -105,8 +105,8 @@ class ConnectionMemoryTest {
     ConnectionAccount.of(socket).openStream(stream);
     ConnectionAccount account = ConnectionAccount.of(stream);
     account.reserveInflater();
-    account.addSessions(1);
-    assertThat(pools.usage()).containsEntry("connections", 0L).containsEntry("sessions", 6L * KIB);
+    account.loggedIn();
+    assertThat(pools.usage()).containsEntry("connections", 0L).containsEntry("sessions", 5L * KIB);
 
     account.add(KIB);
     (isSocketFirst ? List.of(socket, stream) : List.of(stream, socket)).forEach(Disconnects::cut);
@@ -118,7 +118,7 @@ class ConnectionMemoryTest {
   @Test
   void aFloodTakesNoRoomFromOtherPoolsAndYieldsToThem() {
     NodeMemory.Pool routing = pools.addPool("routing", 1200 * KIB);
-    List<Channel> flood = crowd(9, 97);
+    List<Channel> flood = crowd(9, 98);
     assertThat(routing.limit()).isEqualTo(routing.size());
 
     routing.add(routing.size());
