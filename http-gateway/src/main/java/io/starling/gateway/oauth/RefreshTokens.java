@@ -4,7 +4,6 @@ import io.starling.documents.json.Json;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
-import io.starling.security.model.User;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.token.SecretStore;
 import io.starling.store.Insistence;
@@ -153,28 +152,6 @@ final class RefreshTokens {
     users.follow(() -> endIfRevoked(families.values()));
     secrets.follow(KIND, this::take);
     secrets.alongWith(this::follow);
-    directory.onChange(this::endSessionsOfClient);
-  }
-
-  /** A displaced login has no family any more, but its access token can still be in use. */
-  private void endSessionsOfClient(Change change) {
-    if (change instanceof Change.UserChanged user) {
-      String name = user.username();
-      if (isClient(user.before()) && (user.locksOut() || !isClient(user.after()))) {
-        revoked.clientEnded(user.realm(), name);
-      }
-      if (user.locksOut()) {
-        for (Realm other : directory.relyingOn(user.realm(), name)) {
-          if (isClient(other.user(name))) {
-            revoked.clientEnded(other.uri(), name);
-          }
-        }
-      }
-    }
-  }
-
-  private static boolean isClient(@Nullable User user) {
-    return user != null && user.groups().contains(TokenIssuer.CLIENTS);
   }
 
   private void take(List<SecretStore.Kept> together) {

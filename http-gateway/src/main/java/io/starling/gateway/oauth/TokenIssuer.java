@@ -5,7 +5,7 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.User;
 import io.starling.security.oauth.AccessTokens;
-import io.starling.security.oauth.OwnToken;
+import io.starling.security.oauth.ClientRevocations;
 import io.starling.security.oauth.RevokedTokens;
 import io.starling.security.token.CredentialResets;
 import io.starling.security.token.RealmKeys;
@@ -44,6 +44,7 @@ public final class TokenIssuer {
   private final TokenVerifier verifier;
   private final RevokedTokens revoked;
   private final CredentialResets resets;
+  private final ClientRevocations clients;
   private final RefreshTokens refreshTokens;
   private final OAuthTokenSettings settings;
   private final Clock clock;
@@ -62,6 +63,8 @@ public final class TokenIssuer {
     this.verifier = verifier;
     this.revoked = revoked;
     this.resets = new CredentialResets(secrets);
+    this.clients = new ClientRevocations(secrets);
+    clients.follow(directory, revoked, clock);
     this.settings = settings;
     this.clock = clock;
     this.refreshTokens =
@@ -126,7 +129,7 @@ public final class TokenIssuer {
         family.id()
             + "."
             + UUID.randomUUID()
-            + OwnToken.clientMark(family.client())
+            + clients.mark(realm, family.client())
             + resets.mark(realm, family.username()));
     claims.put("client_id", family.client());
     claims.put("scope", scope);

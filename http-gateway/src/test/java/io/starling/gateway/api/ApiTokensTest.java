@@ -278,5 +278,10 @@ class ApiTokensTest {
     assertThat(node.login("com.market", bearer(displaced))).isNotEqualTo("welcome");
     await().untilAsserted(() -> assertThat(market(displaced)).startsWith("401 "));
     assertThat(market(ofOther.get("access_token"))).startsWith("200 ");
+
+    keeper.call("starling.user.enable", "app").join();
+
+    assertThat(market(displaced)).startsWith("401 ");
+    assertThat(market(granted(login).get("access_token"))).startsWith("200 ");
   }
 }

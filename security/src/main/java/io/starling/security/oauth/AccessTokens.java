@@ -37,6 +37,7 @@ public final class AccessTokens {
   private final Issuers issuers;
   private final RevokedTokens revoked;
   private final CredentialResets resets;
+  private final ClientRevocations clients;
 
   /**
    * Makes one.
@@ -51,6 +52,7 @@ public final class AccessTokens {
       RevokedTokens revoked,
       CredentialResets resets) {
     this.resets = resets;
+    this.clients = new ClientRevocations(resets.secrets());
     this.revoked = revoked;
     this.verifier = verifier;
     this.keys = keys;
@@ -127,7 +129,9 @@ public final class AccessTokens {
     }
     if (issuer == null) {
       String client = token.text("client_id");
-      if (client != null && !isIn(source.realm, client, CLIENTS)) {
+      if (client != null
+          && (!isIn(source.realm, client, CLIENTS)
+              || clients.covers(source.realm.uri(), client, id))) {
         throw TokenException.outdated("its client may no longer use tokens");
       }
       OwnToken own = new OwnToken(token.keyId(), id);

@@ -2,7 +2,6 @@ package io.starling.security.oauth;
 
 import io.starling.router.port.Principal;
 import io.starling.security.model.AuthMethod;
-import io.starling.wamp.auth.Hashes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +28,6 @@ public record OwnToken(String keyId, String id) {
   /** Returns the id of the login that the token belongs to. */
   public String login() {
     return RevokedTokens.login(id);
-  }
-
-  /** Returns the part of a token's id that stands for the client it was issued to. */
-  public static String clientMark(String client) {
-    return "~c" + Hashes.sha256Hex(client).substring(0, 16);
   }
 
   /** Returns what a session remembers of it. */

@@ -84,12 +84,6 @@ public final class RevokedTokens {
     keys.onRevoked((realm, keyId) -> tell(realm, token -> token.keyId().equals(keyId)));
   }
 
-  /** Ends the sessions of a client's tokens on this node, even if their logins are not stored. */
-  public void clientEnded(Uri realm, String client) {
-    String mark = OwnToken.clientMark(client);
-    tell(realm, token -> token.id().contains(mark));
-  }
-
   /** Tells what ends from now on. */
   public void onEnded(Listener listener) {
     listeners.add(listener);
@@ -100,7 +94,7 @@ public final class RevokedTokens {
     consequences.add(consequence);
   }
 
-  private void tell(Uri realm, Predicate<OwnToken> which) {
+  void tell(Uri realm, Predicate<OwnToken> which) {
     lock.writeLock().lock(); // Whoever was let in just before has a session then.
     try {
       listeners.forEach(listener -> listener.ended(realm, which));

@@ -6,7 +6,6 @@ import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.uri.Uri;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,29 +35,23 @@ public record CredentialResets(SecretStore secrets) {
                     Stream.of(user.realm()),
                     directory.relyingOn(user.realm(), user.username()).stream().map(Realm::uri))
                 .forEach(
-                    realm -> writing.putUnmetered(next(realm, user.username(), clock.instant())));
+                    realm -> numbers().increase(writing, realm, user.username(), clock.instant()));
           }
         });
   }
 
   /** Returns the suffix for the name of a credential that is valid now. */
   public String mark(Uri realm, String username) {
-    return SEPARATOR + last(realm, username);
+    return SEPARATOR + numbers().last(realm, username);
   }
 
   /** Returns whether a reset has ended a credential. An older node's credentials have no mark. */
   public boolean hasEnded(Uri realm, String username, String credential) {
     Matcher mark = MARK.matcher(credential);
-    return mark.find() && Long.parseLong(mark.group(1)) < last(realm, username);
+    return mark.find() && Long.parseLong(mark.group(1)) < numbers().last(realm, username);
   }
 
-  private SecretStore.Entry next(Uri realm, String username, Instant now) {
-    long next = Math.max(now.toEpochMilli(), last(realm, username) + 1);
-    return new SecretStore.Entry(realm, KIND, username, Long.toString(next), now.plus(KEPT));
-  }
-
-  private long last(Uri realm, String username) {
-    SecretStore.Entry entry = secrets.find(realm, KIND, username);
-    return entry == null ? 0 : Long.parseLong(entry.value());
+  private ResetNumbers numbers() {
+    return new ResetNumbers(secrets, KIND);
   }
 }
