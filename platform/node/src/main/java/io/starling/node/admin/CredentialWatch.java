@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,8 +82,18 @@ final class CredentialWatch {
     LoadedCredentials next = read(running());
     use(next);
     List<String> changed = next.changedSince(before);
-    if (!changed.isEmpty()) {
+    if (changed.isEmpty()) {
+      return;
+    }
+    // Operators revoke the old credentials after the first message, so it must be true for all.
+    Set<String> rejected = rejectedOutgoing().keySet();
+    if (rejected.isEmpty()) {
       LOG.atInfo().addKeyValue("keys", changed).log("rotated credentials are in use");
+    } else {
+      LOG.atWarn()
+          .addKeyValue("keys", changed)
+          .addKeyValue("rejected", rejected)
+          .log("credentials were rotated, but some earlier values stay in use");
     }
   }
 
@@ -137,8 +148,7 @@ final class CredentialWatch {
 
   /** Returns why the present content of files is not in use, by key or document. */
   Map<String, String> rejected() {
-    Map<String, String> all = new TreeMap<>(inUse.loaded.rejected());
-    all.putAll(node.features().documents().rejectedSecrets());
+    Map<String, String> all = rejectedOutgoing();
     served()
         .forEach(
             (key, tls) -> {
@@ -147,6 +157,12 @@ final class CredentialWatch {
                 all.put(key, problem);
               }
             });
+    return all;
+  }
+
+  private Map<String, String> rejectedOutgoing() {
+    Map<String, String> all = new TreeMap<>(inUse.loaded.rejected());
+    all.putAll(node.features().documents().rejectedSecrets());
     return all;
   }
 
