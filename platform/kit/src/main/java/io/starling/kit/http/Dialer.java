@@ -3,6 +3,8 @@ package io.starling.kit.http;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
@@ -206,8 +208,21 @@ final class Dialer {
         return;
       }
       SslHandler handler = tls.newHandler(channel.alloc(), upstream.host(), upstream.port());
-      then(handler.handshakeFuture(), ready, () -> ready.trySuccess(channel));
-      channel.pipeline().addLast(handler);
+      ChannelHandler untilReady =
+          new ChannelInboundHandlerAdapter() {
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+              ready.tryFailure(cause); // Netty would log it with a stack trace.
+            }
+          };
+      then(
+          handler.handshakeFuture(),
+          ready,
+          () -> {
+            channel.pipeline().remove(untilReady);
+            ready.trySuccess(channel);
+          });
+      channel.pipeline().addLast(handler, untilReady);
     }
 
     private static void then(Future<?> step, Promise<Channel> ready, Runnable next) {
