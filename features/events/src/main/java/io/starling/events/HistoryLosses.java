@@ -93,7 +93,7 @@ final class HistoryLosses {
       List<HistoryReader> readers = features.historyReaders(realm.uri());
       findStranded(realm.uri(), readers);
       List<Path> removed = storage.removed().storedExcept(realm.uri(), names(realm.uri(), present));
-      countBacklog(realm.uri(), removed, readers, present);
+      countBacklog(realm.uri(), removed, readers, present, List.of());
       saves.add(() -> abandoned.save(realm.uri(), readers, present));
     }
     return saves;
@@ -142,7 +142,8 @@ final class HistoryLosses {
     List<HistoryReader> readers = features.historyReaders(realm);
     findStranded(realm, readers);
     if (hasRemoved) {
-      countBacklog(realm, storage.removed().stored(names(realm, ended)), readers, after.durable());
+      List<Path> removed = storage.removed().stored(names(realm, ended));
+      countBacklog(realm, removed, readers, after.durable(), ended);
     }
     if (hasRemoved || abandoned.hasAny(realm)) {
       savePositions(realm, readers, after.durable());
@@ -170,18 +171,26 @@ final class HistoryLosses {
     return histories.getOrDefault(realm, HistoryList.EMPTY).durable();
   }
 
+  /** {@code ended} has the settings of the removed histories, which are unknown after a start. */
   private void countBacklog(
-      Uri realm, List<Path> removed, List<HistoryReader> readers, List<HistorySettings> left) {
+      Uri realm,
+      List<Path> removed,
+      List<HistoryReader> readers,
+      List<HistorySettings> left,
+      List<HistorySettings> ended) {
     AbandonedBacklog backlog =
         new AbandonedBacklog(
             history -> readersOf(realm, history, readers, left), lost -> countRemoved(realm, lost));
     Runnable awaitStore = () -> realms.secrets().change(_ -> true);
-    storage.removed().countBacklog(removed, realm, backlog, awaitStore, this::warnOfRemoval);
+    storage
+        .removed()
+        .countBacklog(removed, realm, backlog, awaitStore, name -> warnOfRemoval(name, ended));
   }
 
-  private void warnOfRemoval(Name history) {
+  private void warnOfRemoval(Name history, List<HistorySettings> ended) {
     if (!names(history.realm(), durableIn(history.realm())).contains(history)) {
-      RecoverableHistories.log(history);
+      int index = names(history.realm(), ended).indexOf(history);
+      RecoverableHistories.log(history, index < 0 ? null : ended.get(index));
     }
   }
 

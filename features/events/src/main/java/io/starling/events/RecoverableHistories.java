@@ -1,17 +1,21 @@
 package io.starling.events;
 
 import io.starling.administration.Explainer;
+import io.starling.administration.HistorySetCommand;
 import io.starling.events.EventStorage.Name;
 import io.starling.kit.ClusterReports;
 import io.starling.kit.report.ClusterReport;
+import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.Histories;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Tells operators of the removed histories whose events are still on some node's disk.
@@ -36,12 +40,17 @@ final class RecoverableHistories implements Explainer {
     this.report = reports.add("history.recoverable", _ -> onThisNode());
   }
 
-  /** An edit of the configuration file has no caller to warn. */
-  static void log(Name history) {
-    LOG.atWarn()
-        .addKeyValue("realm", history.realm())
-        .addKeyValue("history", Histories.name(history.match(), history.uri()))
-        .log("a durable history with events was removed; add it again within a week to keep them");
+  /** An edit of the configuration file has no caller to warn, and the settings are not kept. */
+  static void log(Name history, @Nullable HistorySettings settings) {
+    LoggingEventBuilder warning =
+        LOG.atWarn()
+            .addKeyValue("realm", history.realm())
+            .addKeyValue("history", Histories.name(history.match(), history.uri()));
+    if (settings != null) {
+      warning = warning.addKeyValue("command", HistorySetCommand.of(history.realm(), settings));
+    }
+    warning.log(
+        "a durable history with events was removed; add it again within a week to keep them");
   }
 
   @Override
@@ -84,6 +93,7 @@ final class RecoverableHistories implements Explainer {
         + (history.uri().length() == 0 ? "\"\"" : history.uri())
         + " --match="
         + history.match().wireName()
-        + " --durable' with its earlier --time and --size";
+        + " --durable' with its earlier settings, because the default limits could evict them. If"
+        + " the node was running at the removal, its log has the whole command";
   }
 }

@@ -4,7 +4,6 @@ import io.starling.router.port.CallOutcome;
 import io.starling.router.port.HistoryList;
 import io.starling.router.port.HistorySettings;
 import io.starling.security.directory.Realm;
-import io.starling.security.document.ObjectForms;
 import io.starling.security.model.Histories;
 import io.starling.wamp.message.WampUris;
 import java.util.ArrayList;
@@ -61,24 +60,8 @@ record HistoryRemovalWarnings(MetaApi meta) {
         : !(contents.kwargs().get("unreachable") instanceof List<?> nodes) || nodes.isEmpty();
   }
 
-  /** The command repeats all settings, because the default limits could evict the events. */
   private static String remedy(Realm realm, HistorySettings history) {
-    StringBuilder command =
-        new StringBuilder(
-            "starling history set "
-                + realm.uri()
-                + " "
-                + (history.uri().length() == 0 ? "\"\"" : history.uri()));
-    ObjectForms.history(history)
-        .forEach(
-            (key, value) -> {
-              if (!key.equals("uri")) {
-                command
-                    .append(" --")
-                    .append(key.replace('_', '-'))
-                    .append(Boolean.TRUE.equals(value) ? "" : "=" + value);
-              }
-            });
+    String command = HistorySetCommand.of(realm.uri(), history);
     return (history.durable()
             ? ". Later events are not stored on disk. To get it back with its events, run '"
                 + command
