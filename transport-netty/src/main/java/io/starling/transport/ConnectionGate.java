@@ -6,6 +6,8 @@ import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Counts connections, in all and per address, and says when there are too many or when they come
@@ -14,6 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>Threads: {@link #delayNanos} belongs to the accepting thread, all else is safe for all.
  */
 final class ConnectionGate {
+
+  private static final Logger log = LoggerFactory.getLogger(ConnectionGate.class);
 
   /** Listeners for administration can exceed the limits by so many connections. */
   static final int RESERVED = 8;
@@ -35,6 +39,8 @@ final class ConnectionGate {
 
   private final AtomicInteger total = new AtomicInteger();
   private final AddressLimit perAddress;
+  private final OncePerMinute totalWarning = new OncePerMinute();
+  private final OncePerMinute addressWarning = new OncePerMinute();
   private volatile int totalMax;
   private volatile long nanosForEach;
 
@@ -60,9 +66,19 @@ final class ConnectionGate {
     int reserve = purpose == ListenerPurpose.ADMINISTRATION ? RESERVED : 0;
     if (total.incrementAndGet() - reserve > totalMax) {
       leave();
+      if (totalWarning.tryAcquire()) {
+        log.atWarn()
+            .addKeyValue("limit", totalMax)
+            .log("new connections are refused; add a node, or raise limits.connections");
+      }
       return false;
     }
     return true;
+  }
+
+  /** Returns whether connections for administration use their reserve now. */
+  boolean usesReserve() {
+    return total.get() > totalMax;
   }
 
   /** Counts one connection less. */
@@ -94,6 +110,13 @@ final class ConnectionGate {
     }
     if (excess == 0) {
       return Admission.ADMIT;
+    }
+    if (addressWarning.tryAcquire()) {
+      log.atWarn()
+          .addKeyValue("peer", address.getHostAddress())
+          .log(
+              "new connections from an address are refused; if its clients share a proxy or NAT,"
+                  + " raise limits.connections-per-address");
     }
     return excess <= WAITING_REFUSALS_MAX ? Admission.REFUSE : Admission.CLOSE;
   }

@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -53,9 +52,6 @@ import org.slf4j.LoggerFactory;
 final class ConnectionInitializer implements ListenerContext {
 
   private static final Logger log = LoggerFactory.getLogger(ConnectionInitializer.class);
-
-  /** How long nothing is said of requests that contradict themselves, after it was. */
-  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** How long a client beyond the limit of its address has to ask, and to read the refusal. */
   private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(2);
@@ -89,7 +85,7 @@ final class ConnectionInitializer implements ListenerContext {
   private final @Nullable TlsContext tls;
   private final Surroundings surroundings;
   private final HttpService http;
-  private final AtomicLong lastContradiction = new AtomicLong(System.nanoTime() - QUIET_NANOS - 1);
+  private final OncePerMinute contradictionWarning = new OncePerMinute();
   private volatile boolean isSuspended;
 
   ConnectionInitializer(
@@ -140,6 +136,11 @@ final class ConnectionInitializer implements ListenerContext {
   @Override
   public boolean isSuspended() {
     return isSuspended;
+  }
+
+  @Override
+  public boolean keepsIdleConnections() {
+    return purpose == ListenerPurpose.CLIENTS || !surroundings.gate.usesReserve();
   }
 
   /** Ends what outlives connections. */
@@ -384,9 +385,7 @@ final class ConnectionInitializer implements ListenerContext {
 
   /** Tells of what may be a client that makes its address up, or a proxy that is set up wrongly. */
   private void contradicted(Channel channel) {
-    long now = System.nanoTime();
-    long last = lastContradiction.get();
-    if (now - last > QUIET_NANOS && lastContradiction.compareAndSet(last, now)) {
+    if (contradictionWarning.tryAcquire()) {
       log.atWarn()
           .addKeyValue("listener", listener.name())
           .addKeyValue("proxy", channel.remoteAddress())

@@ -85,6 +85,24 @@ class ConnectionCountsTest extends ListenerFixture {
     await("the reserve is small").until(() -> refused() > 48 + 30);
   }
 
+  @Test
+  void scrapersThatKeepTheirConnectionsCannotUseUpTheReserve() throws IOException {
+    limit(ConnectionLimits.DEFAULT.withTotal(1));
+    SocketAddress admin =
+        node.transport
+            .open(Listener.adminHttp("admin", routes, ANY), ListenerPurpose.ADMINISTRATION)
+            .getFirst();
+    TestClient withinLimit = connect(admin);
+    assertThat(status(withinLimit.http(LIVE))).isEqualTo("200");
+    assertThat(status(withinLimit.http(LIVE))).isEqualTo("200");
+
+    for (int i = 0; i < 2 * ConnectionGate.RESERVED; i++) {
+      TestClient scraper = connect(admin);
+      assertThat(scraper.http(LIVE)).containsIgnoringCase("connection: close");
+      assertThat(scraper.isAtEnd()).isTrue();
+    }
+  }
+
   private long refused() {
     return node.count(TransportCounter.CONNECTIONS_REFUSED_TOTAL)
         + node.count(TransportCounter.CONNECTIONS_REFUSED_ADDRESS);

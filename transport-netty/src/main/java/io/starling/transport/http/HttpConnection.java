@@ -46,6 +46,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private final NettyLoop loop;
   private final Channel channel;
+  private final ListenerContext listenerContext;
   private final HttpSettings settings;
   private final Pages pages;
   private final List<HttpTransports<?>> transports;
@@ -74,6 +75,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       NettyLoop loop, Channel channel, ListenerContext listenerContext, HttpService service) {
     this.loop = loop;
     this.channel = channel;
+    this.listenerContext = listenerContext;
     this.settings = service.settings();
     this.pages = service.pages();
     this.transports = service.transports();
@@ -192,7 +194,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   /** Returns whether another request can follow the current one. */
   boolean takesMore() {
-    return !loop.isLeaving() && !isLast;
+    return !loop.isLeaving() && !isLast && listenerContext.keepsIdleConnections();
   }
 
   /** Checks from time to time that the receiver of a long response is still there. */

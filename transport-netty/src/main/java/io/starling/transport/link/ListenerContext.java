@@ -33,6 +33,11 @@ public interface ListenerContext {
   /** Returns whether the listener takes no new clients, though their connections may be old. */
   boolean isSuspended();
 
+  /** Returns whether an HTTP connection can wait for another request, or must make room. */
+  default boolean keepsIdleConnections() {
+    return true;
+  }
+
   /** Returns whether the client's address has too many connections already. */
   boolean isTooMany(Channel channel);
 }
