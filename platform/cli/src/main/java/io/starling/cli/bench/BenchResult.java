@@ -70,7 +70,7 @@ public record BenchResult(
   }
 
   /**
-   * Returns the result with the names that {@code docs/internals/benchmarks.md} explains; nulls for
+   * Returns the result with the names that {@code docs/load-generator.md} explains; nulls for
    * what is not known.
    */
   public Map<String, @Nullable Object> json() {
