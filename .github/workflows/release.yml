@@ -1,4 +1,4 @@
-# Publishes a release when a tag such as v1.2.3 is pushed. CONTRIBUTING.md lists the accounts and secrets.
+# Publishes a release when a tag such as v1.2.3 is pushed. docs/internals/releasing.md lists the accounts and secrets.
 # Each registry has its own job, so that a failed upload can be repeated alone.
 name: Release
 
