@@ -70,8 +70,8 @@ public record BenchResult(
   }
 
   /**
-   * Returns the result with the names that {@code docs/load-generator.md} explains; nulls for
-   * what is not known.
+   * Returns the result with the names that {@code docs/load-generator.md} explains; nulls for what
+   * is not known.
    */
   public Map<String, @Nullable Object> json() {
     Map<String, @Nullable Object> all = new LinkedHashMap<>();
