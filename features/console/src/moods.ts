@@ -24,7 +24,7 @@ const STATES = {
     'success',
   ],
   /** Amber: it is held up or at risk, and may need attention. */
-  warning: ['at risk', 'deleted', 'disabled', 'partly served', 'paused', 'retrying', 'waits', 'warning'],
+  warning: ['at risk', 'deleted', 'disabled', 'partly served', 'paused', 'retrying', 'warning'],
   /** Red: it has failed, or was refused or lost. */
   bad: ['blocked', 'critical', 'dead letters', 'down', 'error', 'failed', 'lost', 'refused'],
 }

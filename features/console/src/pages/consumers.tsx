@@ -62,7 +62,7 @@ export function ConsumerState({
   of: ConsumerView
 }) {
   if (paused || waits) {
-    return <Tag state={paused ? 'paused' : 'waits'} />
+    return <Tag state={paused ? 'paused' : 'blocked'} />
   }
   if (dead_letters || retrying) {
     return <Tag state={dead_letters ? 'dead letters' : 'retrying'} />
@@ -201,7 +201,7 @@ export function ConsumerPage({ realm, name }: { realm: string; name: string }) {
         {(value) => (
           <>
             <ConsumerProblem realm={realm} of={value} onDone={consumer.reload} />
-            <Remarks of={value.waits ? [`it waits ${value.waits}`] : []} />
+            <Remarks of={value.waits ? [value.waits.replace(/^until /, 'it waits until ')] : []} />
             <Facts
               of={[
                 ['State', <ConsumerState of={value} />],
