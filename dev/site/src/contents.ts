@@ -6,6 +6,7 @@ import { mapLinks } from './markdown.ts'
 type Item = DefaultTheme.SidebarItem
 
 const HEADING = /^(#{2,3}) (.+)$/
+const ON_HOME = /^(Example|Features)\n/
 const ENTRY = /^( *)(?:- |(\d+\. ))\[([^\]]+)\]\(\.\/([^)]+)\)/
 
 /** Returns a group for each heading, with the first link of each list item below it. */
@@ -36,9 +37,11 @@ export function sidebarOf(contents: string): Item[] {
   return sections
 }
 
-/** Returns the introduction of the project's README, which is in `source/`, followed by the table of contents. */
+/** Returns the introduction, example and features of the README, which is in `source/`, and the table of contents. */
 export function homeOf(readme: string, contents: string): string {
-  const introduction = mapLinks(readme.slice(0, readme.indexOf('\n## ')), (link) =>
+  const [opening, ...parts] = readme.split('\n## ')
+  const shown = parts.filter((part) => ON_HOME.test(part)).map((part) => part.replace(ON_HOME, ''))
+  const introduction = mapLinks([opening, ...shown].join(''), (link) =>
     link.startsWith('.') ? `./${path.join('source', link)}` : link,
   )
   const sections = contents.slice(contents.indexOf('\n## '))
