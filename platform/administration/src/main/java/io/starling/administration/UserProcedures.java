@@ -12,6 +12,7 @@ import io.starling.security.model.PasswordRecord;
 import io.starling.security.model.Role;
 import io.starling.security.model.User;
 import io.starling.settings.OddCharacter;
+import io.starling.wamp.auth.DeviceSecret;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
@@ -188,6 +189,8 @@ final class UserProcedures extends MemberProcedures<User> {
     }
     OddCharacter.in(call.text(1))
         .ifPresent(odd -> call.remark(new DocumentProblem("password", odd)));
+    DeviceSecret.warningAbout(call.text(1))
+        .ifPresent(warning -> call.remark(new DocumentProblem("password", warning)));
     var records = context.maker().make(call.text(1), methods(keeping, user.username()));
     context.changes().run(draft -> setPasswords(draft, keeping.uri(), user.username(), records));
     return null;

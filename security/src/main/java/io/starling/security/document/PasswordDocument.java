@@ -12,6 +12,7 @@ import io.starling.settings.Severity;
 import io.starling.settings.binding.Binder;
 import io.starling.settings.binding.Location;
 import io.starling.wamp.auth.Cra;
+import io.starling.wamp.auth.DeviceSecret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -170,6 +171,8 @@ public final class PasswordDocument {
   private static List<PasswordRecord> made(
       Location user, String key, String text, List<AuthMethod> methods, PasswordMaker maker) {
     OddCharacter.in(text).ifPresent(odd -> user.report(Severity.REMARK, key, odd));
+    DeviceSecret.warningAbout(text)
+        .ifPresent(warning -> user.report(Severity.REMARK, key, warning));
     Placeholder.in(text).ifPresent(message -> user.error(key, message));
     try {
       return maker.make(text, methods);

@@ -60,6 +60,16 @@ class DeviceSecretTest {
   }
 
   @Test
+  void onlyLookalikesGetAWarning() {
+    assertThat(DeviceSecret.warningAbout(DeviceSecret.generate())).isEmpty();
+    assertThat(DeviceSecret.warningAbout("open sesame")).isEmpty();
+    assertThat(DeviceSecret.warningAbout("sds_" + "x".repeat(28)).orElseThrow())
+        .contains("lacks the checksum")
+        .doesNotContain("xxx");
+    assertThat(DeviceSecret.warningAbout(secret + " ").orElseThrow()).contains("lacks the format");
+  }
+
+  @Test
   void secretIsCheckedWithoutTheHashingThreadsAndIsNeverUpgraded() {
     List<Step> steps = new ArrayList<>();
     Thread caller = Thread.currentThread();

@@ -3,6 +3,7 @@ package io.starling.wamp.auth;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
@@ -27,6 +28,11 @@ public final class DeviceSecret {
   private DeviceSecret() {}
 
   /** Returns a new secret. */
+  public static String generate() {
+    return generate(new SecureRandom());
+  }
+
+  /** Returns a new secret from the given source of randomness. */
   public static String generate(SecureRandom random) {
     StringBuilder body = new StringBuilder(PREFIX);
     for (int i = 0; i < RANDOM_CHARS; i++) {
@@ -39,6 +45,20 @@ public final class DeviceSecret {
   public static boolean isOne(String password) {
     return FORMAT.matcher(password).matches()
         && password.endsWith(checksum(password.substring(0, password.length() - CHECKSUM_CHARS)));
+  }
+
+  /** Returns a warning if a password only looks like a device secret. It omits the password. */
+  public static Optional<String> warningAbout(String password) {
+    if (!password.startsWith(PREFIX) || isOne(password)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "starts with "
+            + PREFIX
+            + " but lacks the "
+            + (FORMAT.matcher(password).matches() ? "checksum" : "format")
+            + " of a device secret, so it is an ordinary password, with slow logins and lock-outs;"
+            + " generate a secret with `starling user secret` or a client library");
   }
 
   /** Returns the CRC-32 in base 62, with the least significant digit first. */
