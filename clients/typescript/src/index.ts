@@ -3,6 +3,7 @@ import { createEnvironment } from './platform/environment.js'
 import { webSockets } from './platform/web-socket.js'
 import type { ClientOptions, Duration } from './types.js'
 
+export { generateDeviceSecret } from './device-secret.js'
 export { type Dispatched, RequestError, reject, retryAfter, WampError } from './errors.js'
 export { type HistoryOptions, type HistoryPage, readHistory } from './history.js'
 export { cookie, cryptosign, password, ticket, wampcra } from './logins.js'

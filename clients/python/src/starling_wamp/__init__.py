@@ -9,6 +9,7 @@ Start at `connect` and `Client`. `starling_wamp.blocking` has the same calls wit
 from . import blocking, logins
 from ._calls import ResultStream
 from ._client import Client, RegisterOptions, connect
+from ._device_secrets import generate_device_secret
 from ._durations import Duration
 from ._errors import ClientClosed, ConnectionLost, LoginRefused, Reject, RetryAfter, WampError
 from ._events import EventStream, Subscription
@@ -71,6 +72,7 @@ __all__ = [
     'WithCheckpoint',
     'blocking',
     'connect',
+    'generate_device_secret',
     'logins',
     'uri',
 ]
