@@ -3,6 +3,7 @@ package io.starling.mqtt;
 import io.starling.administration.Check;
 import io.starling.administration.Explainer;
 import io.starling.mqtt.node.StoreThread;
+import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.session.MqttRealm;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.topic.Topic;
@@ -15,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 record TopicExplainer(MqttService service, StoreThread sessions) implements Explainer {
 
   private static final String RULE = "mqtt";
-  private static final String PROCEDURE = "$rpc/";
 
   /** A name without a slash or a space is read as a URI, because its dots could mean either. */
   @Override
   public @Nullable Uri resolve(String name) {
     boolean looksLikeTopic = name.contains("/") || name.contains(" ");
-    String topic = name.startsWith(PROCEDURE) ? name.substring(PROCEDURE.length()) : name;
+    String prefix = Subscription.PROCEDURE;
+    String topic = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
     return looksLikeTopic && sessions.isRunning() && Topic.isName(topic)
         ? Topic.of(topic).uri()
         : null;

@@ -119,6 +119,11 @@ public final class SessionHandle {
     return rules().isRefusedByGrants(session, Action.SUBSCRIBE, pattern, match);
   }
 
+  /** Returns whether the grants rule out a registration. It records no refusal. */
+  public boolean refusesRegistration(Uri pattern, MatchPolicy match) {
+    return rules().isRefusedByGrants(session, Action.REGISTER, pattern, match);
+  }
+
   /**
    * Adds a subscription that the router has just allowed, and that the adapter keeps itself. It
    * counts against the quotas. If a dynamic authorizer refuses it later, the adapter gets a

@@ -117,9 +117,10 @@ final class Arrival {
         });
   }
 
+  /** A refused filter loses its queued messages, so the client retries if that can help. */
   private void refused(Subscription subscription, Outcome refusal) {
-    if (refusal.isPermanent()) {
-      session.stored().refuse(subscription.filter());
+    if (refusal.isPermanent() || subscription.isProcedure()) {
+      session.stored().refuse(subscription, refusal);
     } else {
       session.close(refusal.reason(), refusal.text());
     }

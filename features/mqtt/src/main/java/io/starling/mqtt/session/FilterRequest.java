@@ -37,7 +37,7 @@ final class FilterRequest {
   private String firstProblem = "";
   private boolean isHolding;
   private boolean isWaiting;
-  private boolean areRoutesActive;
+  private boolean needsRoutes;
   private boolean isSaved;
 
   private FilterRequest(MqttSession session, PacketType ack, int packetId, int count, Step step) {
@@ -51,19 +51,27 @@ final class FilterRequest {
 
   static void subscribe(MqttSession session, Packet.Subscribe packet) {
     List<Packet.Subscription> wanted = packet.subscriptions();
-    Step step =
-        (index, then) -> {
-          if (wanted.get(index).filter().startsWith(ServedProcedures.REQUESTS)) {
-            session.procedures().register(wanted.get(index), then);
-          } else {
-            session.subscriptions().subscribe(wanted.get(index), then);
-          }
-        };
+    Step step = (index, then) -> subscribe(session, wanted.get(index), then);
     session.outbound().pause();
-    new FilterRequest(session, PacketType.SUBACK, packet.packetId(), wanted.size(), step).proceed();
+    FilterRequest request =
+        new FilterRequest(session, PacketType.SUBACK, packet.packetId(), wanted.size(), step);
+    request.needsRoutes = true;
+    request.proceed();
   }
 
-  /** Subscribes to the filters of a stored session, and then runs {@code accept}. */
+  private static void subscribe(
+      MqttSession session, Packet.Subscription wanted, Consumer<Outcome> then) {
+    if (wanted.filter().startsWith(Subscription.PROCEDURE)) {
+      session.procedures().register(wanted, then);
+    } else {
+      session.subscriptions().subscribe(wanted, then);
+    }
+  }
+
+  /**
+   * Subscribes to the filters of a stored session, and then runs {@code accept}. No queue covers
+   * calls, so that waits until all linked nodes know the procedures among them.
+   */
   static void restore(
       MqttSession session,
       List<Subscription> stored,
@@ -79,13 +87,12 @@ final class FilterRequest {
                 }
                 then.accept(outcome);
               };
-          session
-              .subscriptions()
-              .subscribe(new Packet.Subscription(next.filter(), next.options()), checked);
+          subscribe(session, new Packet.Subscription(next.filter(), next.options()), checked);
         };
     session.outbound().pause();
     FilterRequest request = new FilterRequest(session, PacketType.CONNACK, 0, stored.size(), step);
     request.finish = accept;
+    request.needsRoutes = stored.stream().anyMatch(Subscription::isProcedure);
     request.proceed();
   }
 
@@ -93,7 +100,7 @@ final class FilterRequest {
     List<String> filters = packet.filters();
     Step step =
         (index, then) -> {
-          if (filters.get(index).startsWith(ServedProcedures.REQUESTS)) {
+          if (filters.get(index).startsWith(Subscription.PROCEDURE)) {
             session.procedures().unregister(filters.get(index), then);
           } else {
             session.subscriptions().unsubscribe(filters.get(index), then);
@@ -124,9 +131,9 @@ final class FilterRequest {
         return;
       }
     }
-    if (ack == PacketType.SUBACK && !areRoutesActive && session.isConnected()) {
+    if (needsRoutes && session.isConnected()) {
       session.router().whenRoutesActive(this::routesActive);
-      if (!areRoutesActive) {
+      if (needsRoutes) {
         isWaiting = true;
         hold();
         return;
@@ -191,7 +198,7 @@ final class FilterRequest {
   }
 
   private void routesActive() {
-    areRoutesActive = true;
+    needsRoutes = false;
     continueIfWaiting();
   }
 

@@ -364,6 +364,9 @@ final class MqttSession extends PacketConnection {
     }
     login = null;
     subscriptions.clear();
+    if (stored != null) {
+      stored.stop();
+    }
     if (inbound != null) {
       inbound.discardAliases();
     }
@@ -420,7 +423,16 @@ final class MqttSession extends PacketConnection {
       persistent.end();
     }
     if (claim != null) {
-      claim.release(hasWill);
+      releaseClientId(claim);
+    }
+  }
+
+  /** A successor on another node would be refused a procedure whose route it still has. */
+  private void releaseClientId(ClientClaim held) {
+    if (procedures != null && procedures.hasRegistrations()) {
+      router().whenRoutesActive(() -> link().execute(() -> held.release(hasWill)));
+    } else {
+      held.release(hasWill);
     }
   }
 

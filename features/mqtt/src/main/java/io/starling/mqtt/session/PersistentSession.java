@@ -158,7 +158,7 @@ final class PersistentSession {
     Uri topic = content.message().topic().uri();
     return session.handle().mayReceive(topic)
         && content.provenance().admits(session.handle().principal())
-        && (!session.stored().hasRefused() || session.subscriptions().matches(topic));
+        && (!session.stored().hasRefusedTopics() || session.subscriptions().matches(topic));
   }
 
   private void skip(int packetId, Loss cause) {

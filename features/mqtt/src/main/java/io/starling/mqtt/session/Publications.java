@@ -24,7 +24,7 @@ final class Publications {
       List.of(
           SystemTopics.PREFIX,
           Subscription.SHARED,
-          ServedProcedures.REQUESTS,
+          Subscription.PROCEDURE,
           ServedProcedures.RESPONSES,
           Subscriptions.QUEUE,
           DELAYED);

@@ -10,6 +10,7 @@ import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.packet.Version;
 import io.starling.mqtt.payload.Attributes;
 import io.starling.mqtt.payload.MqttPayload;
+import io.starling.mqtt.persistent.state.Subscription;
 import io.starling.mqtt.topic.Topic;
 import io.starling.mqtt.topic.TopicFilter;
 import io.starling.router.loop.LongMap;
@@ -38,20 +39,29 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The procedures that one client serves. Subscribing to {@code $rpc/TOPIC} registers a procedure.
  * Each invocation is a request on that topic, with the response topic {@code $reply/SESSION/ID}.
  * The session id keeps a response that the client repeats after a reconnect from answering another
  * caller.
+ *
+ * <p>A persistent session stores these filters among its subscriptions, and each of its connections
+ * registers them again.
  */
 final class ServedProcedures {
 
-  static final String REQUESTS = "$rpc/";
   static final String RESPONSES = "$reply/";
 
   private static final Pattern RESPONSE_TOPIC =
       Pattern.compile("\\$reply/([0-9]{1,16})/([1-9][0-9]{0,15})");
+
+  private static final String NEEDS_MQTT_5 =
+      "serving $rpc/ needs MQTT 5, because earlier versions have no response topics";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServedProcedures.class);
 
   private record Served(Uri uri, Packet.SubscriptionOptions options) {}
 
@@ -65,22 +75,25 @@ final class ServedProcedures {
   }
 
   void register(Packet.Subscription wanted, Consumer<Outcome> then) {
-    TopicFilter pattern =
-        TopicFilter.of(wanted.filter().substring(REQUESTS.length())).asWampPattern();
+    TopicFilter pattern = patternOf(wanted.filter());
     Long present = registrations.get(wanted.filter());
-    if (session.encoder().version() != Version.V5) {
-      then.accept(new Outcome(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, "requests need MQTT 5"));
-    } else if (pattern == null) {
+    Outcome unstorable =
+        session.persistent() == null ? null : session.stored().refusalOf(wanted.filter());
+    if (pattern == null) {
       then.accept(
           Outcome.invalid(
               ReasonCode.TOPIC_FILTER_INVALID, "a request filter cannot contain both + and #"));
+    } else if (!hasResponseTopics()) {
+      then.accept(refuseVersion(pattern));
+    } else if (unstorable != null) {
+      then.accept(unstorable);
     } else if (present != null) {
       then.accept(add(wanted, pattern, present));
     } else {
       long request = session.nextRequest();
       session.submit(
           request,
-          new Register(request, RegisterOptions.DEFAULT.withMatch(pattern.match()), pattern.uri()),
+          registerOf(request, pattern),
           answer ->
               then.accept(
                   answer instanceof Registered done
@@ -89,16 +102,57 @@ final class ServedProcedures {
     }
   }
 
+  private static @Nullable TopicFilter patternOf(String filter) {
+    return TopicFilter.of(filter.substring(Subscription.PROCEDURE.length())).asWampPattern();
+  }
+
+  private static Register registerOf(long request, TopicFilter pattern) {
+    return new Register(request, RegisterOptions.DEFAULT.withMatch(pattern.match()), pattern.uri());
+  }
+
+  private boolean hasResponseTopics() {
+    return session.encoder().version() == Version.V5;
+  }
+
+  /** The client gets no reason string, so operators need to be told. */
+  private Outcome refuseVersion(TopicFilter pattern) {
+    Register refused = registerOf(Ids.MAX, pattern);
+    session.handle().refused(pattern.uri(), refused, Fate.FEATURE_NOT_SUPPORTED, NEEDS_MQTT_5);
+    // Without the client id, the log merges the warnings about a whole fleet.
+    LOG.atWarn()
+        .addKeyValue("realm", session.realm().uri())
+        .addKeyValue("error", NEEDS_MQTT_5)
+        .log("refused a subscription of an MQTT 3 client; `starling why dropped` names the client");
+    return Outcome.invalid(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, NEEDS_MQTT_5);
+  }
+
+  /** Returns false if the client's version or its grants are certain to refuse a stored filter. */
+  boolean mayBeAllowed(String filter) {
+    TopicFilter pattern = patternOf(filter);
+    return pattern != null
+        && hasResponseTopics()
+        && !session.handle().refusesRegistration(pattern.uri(), pattern.match());
+  }
+
+  boolean hasRegistrations() {
+    return !served.isEmpty();
+  }
+
   private Outcome add(Packet.Subscription wanted, TopicFilter pattern, long registration) {
     registrations.put(wanted.filter(), registration);
     served.put(registration, new Served(pattern.uri(), wanted.options()));
+    if (session.persistent() != null) {
+      session.stored().put(new Subscription(wanted.filter(), false, wanted.options()));
+    }
     return new Outcome(ReasonCode.granted(wanted.options().qos()), "");
   }
 
   void unregister(String filter, Consumer<Outcome> then) {
+    boolean wasStored = session.hasStored() && session.stored().remove(filter);
     Long registration = registrations.remove(filter);
     if (registration == null) {
-      then.accept(new Outcome(ReasonCode.NO_SUBSCRIPTION_EXISTED, ""));
+      then.accept(
+          new Outcome(wasStored ? ReasonCode.SUCCESS : ReasonCode.NO_SUBSCRIPTION_EXISTED, ""));
       return;
     }
     long request = session.nextRequest();
@@ -116,10 +170,10 @@ final class ServedProcedures {
     Served procedure = Objects.requireNonNull(served.get(invocation.registration()));
     InvocationDetails details = invocation.details();
     Topic called = Topic.of(Objects.requireNonNullElse(details.procedure(), procedure.uri()));
-    if (called == null || !Topic.isName(REQUESTS + called)) {
+    if (called == null || !Topic.isName(Subscription.PROCEDURE + called)) {
       return SendResult.UNREPRESENTABLE;
     }
-    Topic topic = Topic.of(REQUESTS + called);
+    Topic topic = Topic.of(Subscription.PROCEDURE + called);
     MqttMessage sent =
         Attributes.toMessage(topic, details.attributes(), invocation.payload(), false);
     if (sent == null) {

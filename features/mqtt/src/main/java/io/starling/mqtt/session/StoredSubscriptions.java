@@ -41,7 +41,7 @@ final class StoredSubscriptions {
   private final Map<String, Subscription> byFilter = new LinkedHashMap<>(2);
   private Map<Long, Subscription> byGroup = Map.of();
 
-  /** The stored filters that the client was not allowed when it connected. */
+  /** The stored filters that were refused when the client connected. */
   private Set<String> refused = Set.of();
 
   /** The shared filters that this connection has joined. They count against its quotas. */
@@ -49,6 +49,8 @@ final class StoredSubscriptions {
 
   /** The entry with the client's {@link ReadRights}, once a subscription has been filtered. */
   private @Nullable Subscription rights;
+
+  private @Nullable RegistrationRetry registrationRetry;
 
   private long memory;
   private boolean isRetryDue;
@@ -82,7 +84,10 @@ final class StoredSubscriptions {
 
   /** Adds the client's rights if a subscription is the first that needs them, and returns that. */
   private boolean addRightsFor(Subscription subscription) {
-    boolean isFirst = rights == null && session.subscriptions().isFiltered(subscription.pattern());
+    boolean isFirst =
+        rights == null
+            && !subscription.isProcedure()
+            && session.subscriptions().isFiltered(subscription.pattern());
     if (isFirst) {
       rights = currentRights();
       isChanged = true;
@@ -119,25 +124,48 @@ final class StoredSubscriptions {
 
   private boolean isWide(String filter) {
     TopicFilter whole = TopicFilter.of(Subscription.withoutGroup(filter));
-    return session.subscriptions().isFiltered(session.subscriptions().firstChoice(whole));
+    return !filter.startsWith(Subscription.PROCEDURE)
+        && session.subscriptions().isFiltered(session.subscriptions().firstChoice(whole));
   }
 
-  /** A forbidden subscription stays stored, so that it works again if the permission returns. */
-  void refuse(String filter) {
+  /** A refused subscription stays stored, so that it works again once the obstacle is gone. */
+  void refuse(Subscription subscription, Outcome refusal) {
     refused = refused.isEmpty() ? new HashSet<>() : refused;
-    refused.add(filter);
+    refused.add(subscription.filter());
+    if (subscription.isProcedure() && !refusal.isPermanent()) {
+      if (registrationRetry == null) {
+        registrationRetry = new RegistrationRetry(session);
+      }
+      registrationRetry.schedule();
+    }
   }
 
-  boolean hasRefused() {
+  private boolean hasRefused() {
     return !refused.isEmpty();
+  }
+
+  /** Returns whether the queue may contain messages of a subscription that was refused. */
+  boolean hasRefusedTopics() {
+    return hasRefused() && !refused.stream().allMatch(it -> it.startsWith(Subscription.PROCEDURE));
+  }
+
+  /** The connection is gone. */
+  void stop() {
+    if (registrationRetry != null) {
+      registrationRetry.cancel();
+    }
   }
 
   /** The filters that were refused may be allowed now, and others may have become filtered. */
   void rightsChanged() {
-    isRetryDue |= byFilter.values().stream().anyMatch(this::addRightsFor) || hasRefused();
-    if (isRetryDue) {
-      session.link().execute(this::retryRefused);
+    if (byFilter.values().stream().anyMatch(this::addRightsFor) || hasRefused()) {
+      retrySoon();
     }
+  }
+
+  void retrySoon() {
+    isRetryDue = true;
+    session.link().execute(this::retryRefused);
   }
 
   /** Retries the refused filters and saves, if that is due and no filters are being changed. */
@@ -149,10 +177,15 @@ final class StoredSubscriptions {
     List<Subscription> allowed =
         byFilter.values().stream()
             .filter(each -> refused.contains(each.filter()))
-            .filter(
-                each -> session.subscriptions().mayBeAllowed(TopicFilter.of(each.topicFilter())))
+            .filter(this::mayBeAllowed)
             .toList();
-    FilterRequest.restore(session, allowed, (_, _) -> {}, () -> {});
+    FilterRequest.restore(session, allowed, this::refuse, () -> {});
+  }
+
+  private boolean mayBeAllowed(Subscription stored) {
+    return stored.isProcedure()
+        ? session.procedures().mayBeAllowed(stored.filter())
+        : session.subscriptions().mayBeAllowed(TopicFilter.of(stored.topicFilter()));
   }
 
   void put(Subscription subscription) {

@@ -308,11 +308,9 @@ public final class SessionTable {
     return true;
   }
 
-  /** A subscription at QoS 0 queues nothing, unless it is shared. */
   private static Stream<Subscription> missingFrom(List<Subscription> some, List<Subscription> all) {
     Set<Subscription> present = new HashSet<>(some);
-    return all.stream()
-        .filter(each -> !present.contains(each) && (each.isShared() || each.options().qos() > 0));
+    return all.stream().filter(each -> each.hasQueue() && !present.contains(each));
   }
 
   private void link(Mailbox mailbox, Owner owner, Subscription subscription) {

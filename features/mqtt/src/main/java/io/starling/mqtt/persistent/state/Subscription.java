@@ -16,6 +16,9 @@ public record Subscription(
   /** The prefix of a shared subscription's filter. */
   public static final String SHARED = "$share/";
 
+  /** The prefix of a filter that registers a procedure. */
+  public static final String PROCEDURE = "$rpc/";
+
   private static final int OVERHEAD_BYTES = 340;
 
   /** Drops Retain Handling, because a restored subscription gets no retained messages. */
@@ -37,6 +40,16 @@ public record Subscription(
   /** Returns whether the subscriber is a member of a group. */
   public boolean isShared() {
     return filter.startsWith(SHARED);
+  }
+
+  /** Returns whether the client serves a procedure. Calls are not queued. */
+  public boolean isProcedure() {
+    return filter.startsWith(PROCEDURE);
+  }
+
+  /** Returns whether matching messages are queued. QoS 0 queues nothing, except for a group. */
+  boolean hasQueue() {
+    return isShared() || (options.qos() > 0 && !isProcedure());
   }
 
   /** Returns the group's name, or an empty string if there is none. */
