@@ -2,6 +2,7 @@
 
 import base64
 import json
+import re
 import time
 
 import nacl.signing
@@ -9,6 +10,7 @@ import pytest
 
 from harness import wire
 from harness.node import run_command
+from harness.polling import until
 from test_clients import Paho, mosquitto
 
 ISSUER_KEY = nacl.signing.SigningKey(bytes(range(32)))
@@ -92,3 +94,23 @@ def test_why_knows_topics_and_client_ids(node, secret, stack):
     assert '(pump1, client sensor-9)' in administer(node, 'why', 'dropped', 'logins').stdout
     assert why('devices/pump1/v1.0/Hall A').startswith('an event of devices.pump1.v1%2E0.Hall%20A by pump1 reaches panel-3\n')
     assert 'name one topic that the filter matches' in why('devices/pump1/#')
+
+
+def test_log_and_why_say_that_a_procedure_needs_mqtt_5(node, secret):
+    refused = mosquitto('sub', node, '-V', 311, '-i', 'old', '-u', 'pump1', '-P', secret, '-t', '$rpc/devices/pump1/+', '-E', listener='logins')
+
+    assert 'denied' in refused.stderr
+    until(lambda: 'needs MQTT 5' in node.log(), node.log)
+    assert 'needs MQTT 5' in administer(node, 'why', 'dropped', 'logins').stdout
+    explained = administer(node, 'why', 'call', '--realm', 'logins', '--as', 'pump1', 'devices/pump1/stop').stdout
+    assert re.search(r'\(pump1, client old\) tried to register it .* needs MQTT 5', explained), explained
+
+
+@pytest.mark.usefixtures('secret')
+def test_password_without_the_checksum_of_a_secret_gets_a_warning(node):
+    file = node.directory / 'lookalike'
+    file.write_text('sds_' + 'x' * 28, encoding='utf-8')
+    for command in ('add', 'password'):
+        done = administer(node, 'user', command, 'logins', 'pump3', '--password-file', file)
+        assert done.returncode == 0
+        assert 'lacks the checksum of a device secret' in done.stderr

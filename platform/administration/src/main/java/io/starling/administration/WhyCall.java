@@ -98,7 +98,21 @@ record WhyCall(Uri realm, Uri procedure, WhyEvidence evidence, WhyReport report)
         .ended(MessageType.REGISTER, procedure)
         .findFirst()
         .map(ending -> Check.fails("registration", missing + "; " + text(ending), ending.cause()))
+        .or(() -> evidence.unsupportedRegistration(procedure).map(it -> unsupported(missing, it)))
         .orElse(Check.fails("registration", missing, Fate.NO_SUCH_PROCEDURE));
+  }
+
+  private static Check unsupported(String missing, Map<?, ?> refusal) {
+    String text =
+        missing
+            + "; session "
+            + refusal.get("from")
+            + " tried to register it at "
+            + WhyEvidence.timeOf(refusal)
+            + ", but "
+            + refusal.get("text");
+    return Check.fails("registration", text, "upgrade that client, or send it events instead")
+        .causedBy(Fate.NO_SUCH_PROCEDURE);
   }
 
   private static String text(Ending ending) {

@@ -85,11 +85,19 @@ final class WhyEvidence {
 
   /** Returns the ended subscriptions or registrations that matched a URI, the latest first. */
   Stream<Ending> ended(MessageType request, Uri uri) {
-    return endings(
-        remembered(TraceProcedures.LOSSES)
-            .filter(loss -> request.name().equals(loss.get("type")) && matches(loss, uri)),
-        Fate.REVOKED,
-        Fate.BRIDGE_DISCONNECTED);
+    return endings(lossesOf(request, uri), Fate.REVOKED, Fate.BRIDGE_DISCONNECTED);
+  }
+
+  /** Returns the latest matching registration that was refused because its client cannot serve. */
+  Optional<Map<?, ?>> unsupportedRegistration(Uri procedure) {
+    return lossesOf(MessageType.REGISTER, procedure)
+        .filter(loss -> Fate.FEATURE_NOT_SUPPORTED.label().equals(loss.get("cause")))
+        .findFirst();
+  }
+
+  private Stream<Map<?, ?>> lossesOf(MessageType request, Uri uri) {
+    return remembered(TraceProcedures.LOSSES)
+        .filter(loss -> request.name().equals(loss.get("type")) && matches(loss, uri));
   }
 
   private static boolean matches(Map<?, ?> loss, Uri uri) {
