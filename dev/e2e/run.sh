@@ -331,7 +331,7 @@ run_tutorial() {
 run_with_example() { # SUITE
   [[ -x $here/target/python-client/bin/python ]] || { missing "$1" "no environment for the Python client"; return; }
   command -v "${CHROMIUM:-chromium}" >/dev/null || { missing "$1" "no chromium"; return; }
-  [[ -d $root/examples/delivery/node_modules/@starling-wamp/client && -d $root/examples/workspace/node_modules && -d $here/js/node_modules/playwright-core ]] || { missing "$1" "no npm packages"; return; }
+  [[ -d $root/examples/delivery/node_modules/@starling-wamp/client && -d $root/examples/devices/node_modules && -d $root/examples/workspace/node_modules && -d $here/js/node_modules/playwright-core ]] || { missing "$1" "no npm packages"; return; }
   run_node node
 }
 

@@ -130,7 +130,7 @@ npm_packages ../../clients/typescript
 
 # The examples get the packed client, as their users do.
 ../../clients/typescript/pack target/client
-for example in ../../examples/{delivery,workspace}; do
+for example in ../../examples/{delivery,devices,workspace}; do
   npm_packages "$example"
   if client=$(compgen -G "$PWD/target/client/*.tgz"); then
     (cd "$example" && npm install --no-save --prefer-offline --no-audit --no-fund "$client")

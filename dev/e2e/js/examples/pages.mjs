@@ -17,10 +17,11 @@
 // Two comments stand alone: `browser ACTION ARGUMENTS` uses the page, and `kill NAME` kills a terminal's command.
 //
 // The recipes use only `include`, with the files of examples/workspace. clients/python/tests/test_manual.py runs
-// the recipes that are written in Python. The accounts recipe has its own files, and ../accounts runs it.
+// the recipes that are written in Python. The accounts recipe has its own files, and ../accounts runs it. The
+// devices recipe shows examples/devices, and devices.test.mjs runs it.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { DELIVERY, ROOT, WORKSPACE } from './workspace.mjs'
+import { basename, join } from 'node:path'
+import { DELIVERY, DEVICES, ROOT, WORKSPACE } from './workspace.mjs'
 
 const TUTORIAL = join(ROOT, 'docs/tutorial')
 const RECIPES = join(ROOT, 'docs/recipes')
@@ -59,7 +60,8 @@ export function included(argument, example = DELIVERY) {
 
 /** Returns the text of a page with the example's current code. */
 export function updated(page) {
-  const example = page.startsWith(RECIPES) ? WORKSPACE : DELIVERY
+  const ofRecipe = basename(page) === 'devices.md' ? DEVICES : WORKSPACE
+  const example = page.startsWith(RECIPES) ? ofRecipe : DELIVERY
   return readFileSync(page, 'utf8').replace(STEP, (step, action, argument, language) =>
     action === 'include' ? `<!-- include ${argument} -->\n\`\`\`${language}\n${included(argument, example).shown}\`\`\`` : step,
   )

@@ -6,6 +6,7 @@ import { Terminal } from './terminal.mjs'
 
 export const ROOT = resolve(import.meta.dirname, '../../../..')
 export const DELIVERY = join(ROOT, 'examples/delivery')
+export const DEVICES = join(ROOT, 'examples/devices')
 export const WORKSPACE = join(ROOT, 'examples/workspace')
 export const STARLING = process.env.STARLING_HOME ?? join(ROOT, 'distribution/target/starling')
 
