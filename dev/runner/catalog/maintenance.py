@@ -31,6 +31,9 @@ TOOLS: list[Tool] = [
         'scripts/rolling_upgrade.py', 'A rolling upgrade and downgrade of five nodes under load, with on-demand links',
         Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=8, needs=[NODE, LIBRARIES, RELEASE])),
     Script(
+        'scripts/mqtt_extensions.py', 'Each MQTT extension through an upgrade, a reconnect, a takeover and the loss of a node',
+        Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=3, needs=[NODE, LIBRARIES, RELEASE])),
+    Script(
         'scripts/store_sample.py', 'Writes a sample of the data that a version stores',
         Smallest('node-trials', f'{TREE} {{work}}/sample', minutes=5, needs=[NODE, LIBRARIES])),
     Script(
