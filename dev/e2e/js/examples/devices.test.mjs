@@ -162,7 +162,8 @@ test('the recipe', async t => {
       await fail()
       const start = performance.now()
       await ada.expect(['garage online', 'yard online'], 2)
-      await Promise.all([ada.command('garage', 'Stop'), ada.command('yard', 'Queue a stop')])
+      await ada.command('garage', 'Stop')
+      await ada.command('yard', 'Queue a stop')
       await ada.expect(['garage online 0 W stopped', 'yard online 0 W stopped'])
       await bob.expect(['shed offline'])
       const elapsed = (performance.now() - start) / 1000
