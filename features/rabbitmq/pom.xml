@@ -42,18 +42,6 @@
     </dependency>
     <dependency>
       <groupId>io.starling</groupId>
-      <artifactId>starling-security</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-transport-netty</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
-      <artifactId>starling-administration</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.starling</groupId>
       <artifactId>starling-client</artifactId>
     </dependency>
     <dependency>
@@ -71,14 +59,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

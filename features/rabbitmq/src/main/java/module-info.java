@@ -10,13 +10,9 @@ module io.starling.rabbitmq {
   requires transitive io.starling.settings;
   requires com.rabbitmq.client;
   requires info.picocli;
-  requires io.starling.administration;
   requires io.starling.cli;
-  requires io.starling.client;
   requires io.starling.documents;
   requires io.starling.router;
-  requires io.starling.security;
-  requires io.starling.transport;
   requires io.starling.wamp;
   requires org.slf4j;
 

@@ -34,6 +34,7 @@ module io.starling.kit {
   exports io.starling.kit.files;
   exports io.starling.kit.outbox;
   exports io.starling.kit.report;
+  exports io.starling.kit.rule;
   exports io.starling.kit.session;
   exports io.starling.kit.document;
   exports io.starling.kit.description;

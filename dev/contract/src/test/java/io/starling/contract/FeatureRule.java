@@ -171,7 +171,8 @@ enum FeatureRule {
           "^io/starling/kit/http/(OutboundPolicy|Upstreams|Dialer|BlockingClient)\\.(?!requireOpen)");
   private static final Pattern CHECKS_DRILL = Pattern.compile("/OutboundPolicy\\.requireOpen$");
   private static final Pattern COUNTS =
-      Pattern.compile("/kit/report/Losses\\.count$|/DurableLoss\\.<init>");
+      Pattern.compile(
+          "/kit/report/Losses\\.count$|/kit/rule/RuleContext\\.lost$|/DurableLoss\\.<init>");
   private static final Pattern RETRIES =
       Pattern.compile(
           "/wamp/retry/(Backoff|CircuitBreaker)|/kit/http/(Breakers|Upstreams|BlockingClient)\\.");

@@ -2,6 +2,7 @@ package io.starling.rabbitmq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.starling.kit.rule.RealmMark;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -63,5 +64,16 @@ public record AmqpMessage(
     return routingKey.equals(returned.routingKey)
         && Objects.equals(properties.get(MESSAGE_ID), returned.properties.get(MESSAGE_ID))
         && Arrays.equals(body, returned.body);
+  }
+
+  /**
+   * Returns whether this message carries one of the realm's own events back, unchanged. A dead
+   * letter is news, and so is a reply that has copied the headers. Older releases send no checksum.
+   */
+  boolean isEcho(RealmMark mark) {
+    Object sum = headers.get(CHECKSUM);
+    return mark.isIn(headers.get(VIA))
+        && !headers.containsKey(DEATH)
+        && (sum == null || sum.equals(checksum(exchange, routingKey, body)));
   }
 }

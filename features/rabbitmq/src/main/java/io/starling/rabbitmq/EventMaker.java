@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.starling.documents.expression.Context;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.ExpressionException;
+import io.starling.kit.rule.RealmMark;
+import io.starling.kit.rule.RuleContext;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.Span;
 import io.starling.wamp.message.Payload;

@@ -2,6 +2,8 @@ package io.starling.rabbitmq;
 
 import io.starling.kit.report.Contact;
 import io.starling.kit.report.Evidence;
+import io.starling.kit.rule.RuleContext;
+import io.starling.kit.rule.RuleCounts;
 import io.starling.router.loop.GuardedWork;
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;

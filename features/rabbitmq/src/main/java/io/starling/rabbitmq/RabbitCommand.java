@@ -2,6 +2,7 @@ package io.starling.rabbitmq;
 
 import io.starling.cli.DocumentCommand;
 import io.starling.cli.Terminal;
+import io.starling.kit.rule.BrokerRuleKind;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -15,17 +16,6 @@ final class RabbitCommand extends DocumentCommand {
 
   @Override
   protected List<String> statusColumns() {
-    return List.of(
-        "name",
-        "realm",
-        "node",
-        "state",
-        "sent",
-        "received",
-        "pending",
-        "lost",
-        "skipped",
-        "problem",
-        "last_error");
+    return BrokerRuleKind.statusColumns();
   }
 }

@@ -1,26 +1,26 @@
 package io.starling.rabbitmq;
 
 import io.starling.kit.report.LossCause;
+import io.starling.kit.rule.RuleLosses;
 
 /** Why a message did not cross between a realm and RabbitMQ. */
 final class RabbitLosses {
 
-  private static final String USE_DURABLE =
-      "set durable: true for topics that must not lose events";
-  private static final String FAILED = "an event could not be converted, or no queue accepted it";
   private static final String SEE_STATUS = "see last_error in starling rabbitmq status";
 
-  static final LossCause BUFFER_FULL =
-      LossCause.live(
-          "buffer_full",
-          "the waiting events exceeded rabbitmq.buffer or the realm's memory budget",
-          USE_DURABLE);
-  static final LossCause STOPPED =
-      LossCause.live("stopped", "the rule was stopping, restarting or moving", USE_DURABLE);
-  static final LossCause PAUSED = LossCause.live("paused", "the rule was paused", USE_DURABLE);
-  static final LossCause UNDELIVERABLE = LossCause.live("undeliverable", FAILED, SEE_STATUS);
-  static final LossCause DROPPED =
-      LossCause.durable("dropped", FAILED, SEE_STATUS + ", and set dead_letter");
+  static final LossCause DUPLICATE =
+      LossCause.skip(
+          "duplicate",
+          "skipped, because a message with the same id was published recently",
+          "if different messages share an id, set the entry's id to null");
+  static final RuleLosses OF_RULES =
+      RuleLosses.of(
+          "rabbitmq",
+          "an event could not be converted, or no queue accepted it",
+          LossCause.receiverLists(
+              "if RabbitMQ needs these events, publish them with lists that admit the role"
+                  + " rabbitmq"),
+          DUPLICATE);
   static final LossCause TRUNCATED =
       LossCause.durable(
           "truncated",

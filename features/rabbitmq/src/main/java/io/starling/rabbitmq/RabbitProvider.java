@@ -7,14 +7,20 @@ import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metrics;
 import io.starling.kit.document.DocumentKind;
 import io.starling.kit.http.ClientTls;
+import io.starling.kit.rule.BrokerRuleFeature;
+import io.starling.kit.rule.RuleMetrics;
 import io.starling.settings.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Declares the RabbitMQ bridge. */
 @Key(name = "rabbitmq", doc = "The RabbitMQ bridge.")
 public final class RabbitProvider implements FeatureProvider<RabbitSettings> {
+
+  private static final RuleMetrics METRICS =
+      new RuleMetrics(new Metrics("starling.rabbitmq"), "RabbitMQ", "confirmed and routed");
 
   /** Called by {@link java.util.ServiceLoader}. */
   public RabbitProvider() {}
@@ -26,10 +32,16 @@ public final class RabbitProvider implements FeatureProvider<RabbitSettings> {
 
   @Override
   public Feature open(RabbitSettings settings, FeatureContext node) {
-    return new RabbitFeature(
+    return open(
         settings,
         node,
         () -> FeatureLibrary.load("rabbitmq", AmqpClient.class, "rabbitmq.connections"));
+  }
+
+  static Feature open(RabbitSettings settings, FeatureContext node, Supplier<AmqpClient> library) {
+    Supplier<RabbitSettings> current = node.credentials().current().follow(settings);
+    return new BrokerRuleFeature<>(
+        new RabbitBridge(current, node.messaging(), library), METRICS, node);
   }
 
   @Override
@@ -49,7 +61,7 @@ public final class RabbitProvider implements FeatureProvider<RabbitSettings> {
 
   @Override
   public Metrics metrics() {
-    return RabbitFeature.METRICS;
+    return METRICS.declared();
   }
 
   @Override

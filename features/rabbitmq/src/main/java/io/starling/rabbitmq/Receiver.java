@@ -1,6 +1,9 @@
 package io.starling.rabbitmq;
 
 import io.starling.kit.report.Evidence;
+import io.starling.kit.rule.RuleContext;
+import io.starling.kit.rule.RuleCounts;
+import io.starling.kit.rule.RuleLosses;
 import io.starling.rabbitmq.AmqpEvent.Delivered;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.RefusalKind;
@@ -57,6 +60,7 @@ final class Receiver extends Link {
   private final Rule.In entry;
   private final EventMaker maker;
   private final QueueProgress progress;
+  private final ReadAhead readAhead;
   private final DeadLetterQueue deadLetters;
 
   /** Null unless the current connection reads a stream. */
@@ -70,9 +74,11 @@ final class Receiver extends Link {
   private volatile int inFlight;
   private volatile long batchStart;
 
-  Receiver(RuleContext rule, Broker broker, Rule.In entry, QueueProgress progress) {
+  Receiver(
+      RuleContext rule, Broker broker, Rule.In entry, QueueProgress progress, ReadAhead readAhead) {
     super(rule, broker, "queue " + entry.queue());
     this.progress = progress;
+    this.readAhead = readAhead;
     this.entry = entry;
     this.maker = new EventMaker(rule, entry);
     this.deadLetters = new DeadLetterQueue(broker, connectionName(), entry.queue());
@@ -115,7 +121,7 @@ final class Receiver extends Link {
   }
 
   private void connectAndConsume() throws AmqpException, InterruptedException {
-    Inbox inbox = new Inbox(rule.readAhead(), rule.memory(), maker.keepsValues(), this::wake);
+    Inbox inbox = new Inbox(readAhead, rule.memory(), maker.keepsValues(), this::wake);
     latestInbox = inbox;
     try (AmqpChannel channel = broker.open(connectionName(), bodyMax(), inbox::add)) {
       try {
@@ -257,7 +263,7 @@ final class Receiver extends Link {
       return new Pending.Unfit(
           delivery, "its body has " + delivery.size() + " bytes, and the limit is " + bodyMax());
     }
-    if (rule.mark().isEcho(message)) {
+    if (message.isEcho(rule.mark())) {
       return new Pending.Echo(delivery);
     }
     try {
@@ -377,9 +383,10 @@ final class Receiver extends Link {
       case Pending.Processed _ -> {
         return true;
       }
-      case Pending.Echo _ -> rule.counts().skip(Skip.ECHO);
-      case Pending.Converted it when it.isDuplicate().get() -> rule.counts().skip(Skip.DUPLICATE);
-      case Pending.Converted _ -> rule.counts().received.increment();
+      case Pending.Echo _ -> rule.counts().skip(RuleLosses.ECHO, 1);
+      case Pending.Converted it when it.isDuplicate().get() ->
+          rule.counts().skip(RabbitLosses.DUPLICATE, 1);
+      case Pending.Converted _ -> rule.counts().countReceived();
       case Pending.Unfit(var _, String reason) ->
           rule.lost(
               RabbitLosses.REJECTED,

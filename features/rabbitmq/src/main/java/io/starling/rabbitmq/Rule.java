@@ -1,6 +1,9 @@
 package io.starling.rabbitmq;
 
 import io.starling.documents.expression.Expression;
+import io.starling.kit.rule.BrokerRule;
+import io.starling.kit.rule.OutgoingEntry;
+import io.starling.kit.rule.RealmMark;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -20,21 +23,14 @@ record Rule(
     List<Out> out,
     List<In> in,
     Map<String, @Nullable Object> document,
-    Map<String, String> starts) {
+    Map<String, String> starts)
+    implements BrokerRule {
 
   /** How a body is encoded. */
   enum Encoding {
     JSON,
     TEXT,
     BINARY
-  }
-
-  /**
-   * What happens to an event that cannot be converted, or that RabbitMQ refuses or cannot route.
-   */
-  enum OnFailure {
-    RETRY,
-    DROP
   }
 
   /** What happens to a message that RabbitMQ does not accept, usually because a queue is full. */
@@ -69,14 +65,9 @@ record Rule(
       @Nullable String exchangeType,
       Template template,
       OnNack onNack,
-      OnFailure onFailure,
-      @Nullable Uri deadLetter) {
-
-    /** Identifies a durable entry across edits. */
-    String key() {
-      return match.wireName() + " " + topic;
-    }
-  }
+      OutgoingEntry.OnFailure onFailure,
+      @Nullable Uri deadLetter)
+      implements OutgoingEntry {}
 
   /** A binding of a queue that the rule declares. */
   record Binding(String exchange, String routingKey) {}
@@ -95,21 +86,12 @@ record Rule(
   /** A queue whose messages are published. */
   record In(String queue, int prefetch, @Nullable Declaration declaration, Mapping mapping) {}
 
-  List<Out> durableEntries() {
-    return out.stream().filter(Out::isDurable).toList();
-  }
-
   Rule withStarts(Map<String, String> positions) {
     return new Rule(name, realm, connection, out, in, document, Map.copyOf(positions));
   }
 
-  /** Includes the start, so that an entry which is removed and added again starts afresh. */
-  String checkpointKey(Out entry) {
-    return entry.key() + " " + starts.get(entry.key());
-  }
-
-  /** Returns where a durable entry continues. */
-  String position(Out entry, Map<String, String> checkpoint) {
-    return checkpoint.getOrDefault(checkpointKey(entry), starts.getOrDefault(entry.key(), "now"));
+  @Override
+  public RealmMark.Scope echoScope() {
+    return new RealmMark.Scope("amqp", "rabbitmq " + realm);
   }
 }

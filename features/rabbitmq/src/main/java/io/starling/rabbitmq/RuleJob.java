@@ -1,15 +1,13 @@
 package io.starling.rabbitmq;
 
-import io.starling.kit.history.Backlog;
-import io.starling.kit.job.Job;
 import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
-import io.starling.router.history.api.Place;
+import io.starling.kit.rule.BrokerRuleJob;
+import io.starling.kit.rule.OutgoingEvents;
+import io.starling.kit.rule.RuleContext;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all.
  */
-final class RuleJob implements Job {
+final class RuleJob implements BrokerRuleJob {
 
   private final Rule rule;
   private final RuleContext context;
@@ -32,7 +30,12 @@ final class RuleJob implements Job {
    *
    * @param broker null if this node lacks the rule's connection
    */
-  RuleJob(Rule rule, RuleContext context, @Nullable Broker broker, Map<String, String> checkpoint) {
+  RuleJob(
+      Rule rule,
+      RuleContext context,
+      @Nullable Broker broker,
+      ReadAhead readAhead,
+      Map<String, String> checkpoint) {
     this.rule = rule;
     this.context = context;
     this.initial = checkpoint;
@@ -40,22 +43,12 @@ final class RuleJob implements Job {
       queues.put(entry, new QueueProgress(rule.connection(), entry.queue(), checkpoint));
     }
     if (broker != null) {
-      rule.out().forEach(entry -> links.add(new Sender(context, broker, entry, backlog(entry))));
+      rule.out().forEach(entry -> links.add(new Sender(context, broker, entry, checkpoint)));
       queues.forEach(
-          (entry, progress) -> links.add(new Receiver(context, broker, entry, progress)));
+          (entry, progress) ->
+              links.add(new Receiver(context, broker, entry, progress, readAhead)));
     }
     links.forEach(Link::start);
-  }
-
-  private @Nullable Backlog backlog(Rule.Out entry) {
-    return entry.isDurable()
-        ? Backlog.of(
-            context::router,
-            rule.realm(),
-            entry.match(),
-            entry.topic(),
-            rule.position(entry, initial))
-        : null;
   }
 
   @Override
@@ -73,7 +66,7 @@ final class RuleJob implements Job {
   public void tick() {
     context.counts().sampleRate();
     for (Link link : links) {
-      if (link instanceof Sender sender && sender.mustYield()) {
+      if (link instanceof Sender sender && sender.events().mustYield()) {
         sender.stop();
         Thread.ofVirtual().name("starling-rabbitmq").start(() -> restart(sender));
       }
@@ -93,63 +86,25 @@ final class RuleJob implements Job {
 
   @Override
   public Map<String, String> checkpoint() {
-    Map<String, String> positions = new TreeMap<>();
-    rule.durableEntries()
-        .forEach(it -> positions.put(rule.checkpointKey(it), rule.position(it, initial)));
-    for (Link link : links) {
-      if (link instanceof Sender sender) {
-        Place position = sender.position();
-        if (position != null) {
-          positions.put(rule.checkpointKey(sender.entry()), position.text());
-        }
-      }
-    }
+    List<OutgoingEvents> running =
+        links.stream()
+            .filter(Sender.class::isInstance)
+            .map(link -> ((Sender) link).events())
+            .toList();
+    Map<String, String> positions = rule.positions(initial, running);
     queues.values().forEach(progress -> progress.addTo(positions));
     return positions;
   }
 
-  int inFlight() {
+  @Override
+  public int inFlight() {
     return links.stream().mapToInt(Link::inFlight).sum();
   }
 
   @Override
-  public List<Status> statuses() {
-    return List.of(status());
-  }
-
-  Status status() {
-    Evidence evidence = new Evidence().rate(context.counts().rate());
-    if (links.isEmpty()) {
-      evidence.obstacle(
-          String.format(
-              Locale.ROOT,
-              "node %s has no rabbitmq.connections.%s in its configuration",
-              context.cluster().nodeName(),
-              rule.connection()));
-    }
+  public Status status() {
+    Evidence evidence = context.evidence();
     links.forEach(link -> link.addTo(evidence));
     return evidence.statusOf(context.subject());
-  }
-
-  /** Returns the columns of the status that only this node knows. */
-  Map<String, @Nullable Object> report() {
-    Status status = status();
-    RuleCounts counts = context.counts();
-    Map<String, @Nullable Object> row = new LinkedHashMap<>();
-    row.put("node", context.cluster().nodeName());
-    row.put("state", status.state().label());
-    row.put("problem", status.detail().isEmpty() ? null : status.detail());
-    row.put("sent", counts.sent.sum());
-    row.put("received", counts.received.sum());
-    row.put("in_flight", inFlight());
-    row.put("dead_letters", counts.deadLetters.sum());
-    row.put("resent", counts.resent.sum());
-    Map<String, Long> skipped = counts.skipped();
-    row.put("skipped", skipped.values().stream().mapToLong(Long::longValue).sum());
-    row.put("skipped_by_cause", skipped);
-    row.put("rate", counts.rate());
-    row.put("last_error", counts.lastError());
-    row.put(RuleStatus.CHECKPOINT, checkpoint());
-    return row;
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.rabbitmq;
 
 import io.starling.documents.expression.Expression;
+import io.starling.kit.rule.OutgoingEntry.OnFailure;
 import io.starling.settings.DocumentKeys;
 import io.starling.settings.DocumentKeys.Unknown;
 import io.starling.settings.Key;
@@ -57,7 +58,7 @@ record RuleKeys(
               doc = "A topic with a durable history, for [events that fail](#events-that-fail).")
           @Nullable String deadLetter,
       @Key(unset = "`retry` if durable, else `drop`", doc = "For an event that fails.")
-          Rule.@Nullable OnFailure onFailure,
+          @Nullable OnFailure onFailure,
       @Key(fallback = "retry", doc = "For a message that [a full queue](#full-queues) refuses.")
           Rule.OnNack onNack,
       @Key(unset = "none", needsValue = true, doc = "Declares a durable exchange.")

@@ -9,6 +9,8 @@ import io.starling.documents.expression.Compiler;
 import io.starling.documents.expression.Expression;
 import io.starling.documents.expression.MemoryLimit;
 import io.starling.kit.document.Reading;
+import io.starling.kit.rule.OutgoingEntry;
+import io.starling.kit.rule.OutgoingEntry.OnFailure;
 import io.starling.rabbitmq.RuleKeys.In;
 import io.starling.rabbitmq.RuleKeys.Out;
 import io.starling.router.port.UriPatterns;
@@ -75,8 +77,8 @@ final class RuleReader {
         findings.fault("/in/" + i + "/queue", "another entry already consumes this queue");
       }
     }
-    List<Rule.Out> durable = rule.durableEntries();
-    if (durable.stream().map(Rule.Out::key).distinct().count() < durable.size()) {
+    List<? extends OutgoingEntry> durable = rule.durableEntries();
+    if (durable.stream().map(OutgoingEntry::key).distinct().count() < durable.size()) {
       findings.fault("/out", "has two durable entries for one topic; put one into a second rule");
     }
   }
@@ -92,13 +94,12 @@ final class RuleReader {
       at.child("declare")
           .report(MISTAKE, "type", "expected direct, fanout, headers, topic or x-...");
     }
-    Rule.OnFailure usual = keys.durable() ? Rule.OnFailure.RETRY : Rule.OnFailure.DROP;
-    Rule.OnFailure onFailure = Objects.requireNonNullElse(keys.onFailure(), usual);
+    OnFailure onFailure = OnFailure.of(keys.onFailure(), keys.durable());
     Uri deadLetter = null;
     if (keys.deadLetter() != null) {
       deadLetter = topic(at, "dead_letter", keys.deadLetter(), MatchPolicy.EXACT);
       at.refuse("has no effect with dead_letter", "on_failure");
-    } else if (keys.onNack() == Rule.OnNack.FAIL && onFailure == Rule.OnFailure.RETRY) {
+    } else if (keys.onNack() == Rule.OnNack.FAIL && onFailure == OnFailure.RETRY) {
       at.error("on_nack", "has no effect without dead_letter or on_failure: drop");
     }
     return new Rule.Out(

@@ -1,35 +1,25 @@
 package io.starling.rabbitmq;
 
-import io.starling.kit.delivery.BacklogWindow;
-import io.starling.kit.history.Backlog;
-import io.starling.kit.history.DurableHistories;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.outbox.Outbox.Entry;
 import io.starling.kit.outbox.Pacing;
 import io.starling.kit.report.Contact;
 import io.starling.kit.report.Evidence;
-import io.starling.kit.report.LossCause;
-import io.starling.rabbitmq.SendBuffer.Item;
+import io.starling.kit.rule.OutgoingEvents;
+import io.starling.kit.rule.OutgoingEvents.Item;
+import io.starling.kit.rule.RuleContext;
+import io.starling.kit.rule.RuleCounts;
 import io.starling.router.history.api.Place;
-import io.starling.router.history.api.Start;
-import io.starling.router.memory.KeptEvent;
-import io.starling.router.port.EventReceivers;
-import io.starling.router.port.IngressEvent;
-import io.starling.wamp.message.PublishOptions;
-import io.starling.wamp.message.Receivers;
 import io.starling.wamp.retry.Backoff;
-import io.starling.wamp.uri.MatchPolicy;
-import io.starling.wamp.uri.Uri;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Queue;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,10 +48,8 @@ final class Sender extends Link {
 
   private final Rule.Out entry;
   private final MessageMaker maker;
-  private final @Nullable Backlog backlog;
-  private final Outbox<Item, Place> outbox = new Outbox<>(PACING, System::nanoTime, new Random());
-  private final SendBuffer buffer;
-  private final EventSource source;
+  private final OutgoingEvents events;
+  private final Outbox<Item, Place> outbox;
 
   /** RabbitMQ accepts the connection even if it then refuses or returns every message. */
   private final Contact deliveries = Contact.onDemand(System::nanoTime);
@@ -70,91 +58,38 @@ final class Sender extends Link {
   private long lastTag;
   private volatile @Nullable String blockedByBroker;
 
-  /**
-   * Creates a sender, which begins to read events at once.
-   *
-   * @param backlog the events to send; null for a live entry
-   */
-  Sender(RuleContext rule, Broker broker, Rule.Out entry, @Nullable Backlog backlog) {
-    this(
-        rule,
-        broker,
-        entry,
-        backlog,
-        new BacklogWindow(rule.messaging().budget(), rule.realm(), System::nanoTime));
+  /** Creates a sender, which begins to read events at once. */
+  Sender(RuleContext rule, Broker broker, Rule.Out entry, Map<String, String> checkpoint) {
+    this(rule, broker, entry, wake -> OutgoingEvents.open(rule, entry, checkpoint, PACING, wake));
   }
 
   private Sender(
-      RuleContext rule,
-      Broker broker,
-      Rule.Out entry,
-      @Nullable Backlog backlog,
-      BacklogWindow memory) {
+      RuleContext rule, Broker broker, Rule.Out entry, Function<Runnable, OutgoingEvents> opener) {
     super(rule, broker, "topic " + entry.topic());
     this.entry = entry;
     this.maker = new MessageMaker(rule, entry);
-    this.backlog = backlog;
-    this.buffer = new SendBuffer(outbox, rule.buffer(), rule.memory().open(), memory);
-    this.source =
-        backlog == null
-            ? rule.liveEvents()
-                .read(
-                    new LiveSubscription.RuleTopic(rule.subject(), entry.match(), entry.topic()),
-                    this::addLive)
-            : HistorySource.open(rule, backlog, buffer, this::wake);
+    this.events = opener.apply(this::wake);
+    this.outbox = events.outbox();
   }
 
-  private void addLive(KeptEvent event) {
-    if (buffer.offer(event, System.currentTimeMillis())) {
-      wake();
-    } else if (isStopping()) {
-      rule.lost(RabbitLosses.STOPPED, 1, event.topic() + ": the rule was stopping");
-    } else {
-      rule.lost(RabbitLosses.BUFFER_FULL, 1, event.topic() + ": the buffer is full");
-    }
-  }
-
-  Rule.Out entry() {
-    return entry;
-  }
-
-  /** Returns the position of a durable entry; null if it has not moved. */
-  @Nullable Place position() {
-    Place moved = outbox.position();
-    return moved == null && backlog != null && backlog.start() instanceof Start.After(Place start)
-        ? start
-        : moved;
-  }
-
-  /** Returns whether a stalled durable entry must stop, to give its memory to those that wait. */
-  boolean mustYield() {
-    return !isStopping() && buffer.window().mustYield();
+  OutgoingEvents events() {
+    return events;
   }
 
   /** Returns a sender that continues from the position of a durable entry that has ended. */
   Sender successor() {
-    Backlog all = Objects.requireNonNull(backlog);
-    Place position = position();
-    Start start = position == null ? all.start() : new Start.After(position);
-    Backlog rest = new Backlog(all.history(), all.match(), all.topic(), start);
-    return new Sender(rule, broker, entry, rest, buffer.window().successor());
+    return new Sender(rule, broker, entry, events::successor);
   }
 
   @Override
   void stop() {
-    source.close();
+    events.stop();
     super.stop();
   }
 
   @Override
   void finish() {
-    long left = buffer.close();
-    if (!entry.isDurable() && left > 0) {
-      rule.lost(
-          RabbitLosses.STOPPED,
-          left,
-          entry.topic() + ": events were still waiting when the rule stopped");
-    }
+    events.close();
   }
 
   @Override
@@ -164,7 +99,7 @@ final class Sender extends Link {
 
   @Override
   Evidence evidence() {
-    Evidence evidence = new Evidence().connecting(!source.isReading());
+    Evidence evidence = new Evidence().connecting(!events.isReading());
     String blockage = blockage();
     return blockage == null
         ? evidence.partner(deliveries)
@@ -180,7 +115,9 @@ final class Sender extends Link {
     if (first != null) {
       return first.problem();
     }
-    return outbox.isSilent() ? "RabbitMQ has confirmed nothing for 30 seconds" : source.problem();
+    return outbox.isSilent()
+        ? "RabbitMQ has confirmed nothing for 30 seconds"
+        : events.readProblem();
   }
 
   @Override
@@ -305,8 +242,7 @@ final class Sender extends Link {
         failed(sent.item(), reason);
       } else {
         deliveries.succeeded();
-        rule.counts().sent.increment();
-        buffer.done(sent.item());
+        events.confirmed(sent.item());
       }
     }
   }
@@ -319,71 +255,24 @@ final class Sender extends Link {
       failed(item, reason);
       return;
     }
-    rule.counts().resent.increment();
+    rule.counts().countResent();
     outbox.delayGrowth(CONFIRMS_AFTER_NACK);
     if (entry.exchange().isEmpty()) { // It routes to one queue, so a retry duplicates nothing.
-      retry(item, reason, BACKOFF);
+      events.retry(item, reason, BACKOFF);
     } else {
       String duplicates =
           ". Each retry sends a duplicate to the exchange's other queues; see the rule's on_nack"
               + " setting";
-      retry(item, reason + duplicates, NACK_BACKOFF);
+      events.retry(item, reason + duplicates, NACK_BACKOFF);
     }
   }
 
   /** Handles an event that cannot be converted, or that RabbitMQ refuses or cannot route. */
   private void failed(Entry<Item> item, String reason) throws InterruptedException {
-    Uri topic = entry.deadLetter();
-    if (topic != null) {
-      KeptEvent event = item.message().event().publishedAt(item.message().unixMillis());
-      String obstacle = deadLetter(event, topic, reason);
-      if (obstacle != null) {
-        retry(item, reason + ", and the dead-letter topic " + topic + " " + obstacle, BACKOFF);
-        return;
-      }
-      rule.counts().deadLetters.increment();
-      rule.counts().failed(describe(item, reason));
-      buffer.done(item);
-    } else if (entry.onFailure() == Rule.OnFailure.RETRY) {
-      retry(item, reason + ". Fix the cause, or set dead_letter in the rule", BACKOFF);
-    } else {
-      LossCause cause = entry.isDurable() ? RabbitLosses.DROPPED : RabbitLosses.UNDELIVERABLE;
-      String detail = describe(item, reason);
-      buffer.drop(item, () -> rule.lost(cause, 1, detail));
+    try {
+      events.fail(item, reason, BACKOFF, Runnable::run).get();
+    } catch (ExecutionException bug) {
+      throw new IllegalStateException(bug);
     }
-  }
-
-  /** Publishes a dead letter, and returns why that is not possible, or null. */
-  private @Nullable String deadLetter(KeptEvent event, Uri topic, String reason)
-      throws InterruptedException {
-    if (!DurableHistories.isDurable(
-        rule.realms().directory().realm(rule.realm()), MatchPolicy.EXACT, topic.text())) {
-      return "has no durable history";
-    }
-    Map<String, Object> why =
-        Map.of(
-            "x_topic",
-            event.topic().text(),
-            "x_error",
-            RuleCounts.shorten(reason),
-            RealmMark.OPTION,
-            rule.mark().after(null));
-    Receivers lists =
-        EventReceivers.ofDeadLetter(
-            event.receivers(),
-            user -> !event.predates(rule.realms().directory().createdMillis(rule.realm(), user)));
-    PublishOptions options = PublishOptions.DEFAULT.withReceivers(lists).withAttributes(why);
-    Uri refusal =
-        rule.publish(0, List.of(new IngressEvent(topic, event.payload(), options))).getFirst();
-    return refusal == null ? null : "refuses the event with " + refusal;
-  }
-
-  private void retry(Entry<Item> item, String reason, Backoff pauses) {
-    outbox.retry(item, pauses, describe(item, reason));
-  }
-
-  private static String describe(Entry<Item> item, String reason) {
-    KeptEvent event = item.message().event();
-    return "event " + event.id() + " of " + event.topic() + ": " + reason;
   }
 }

@@ -47,7 +47,7 @@ final class ScriptedBroker implements AmqpClient {
     return SmallNode.start(
         "realms: [{uri: shop, security_enabled: false, event_history: [{uri: com.dead, durable:"
             + " true}]}]",
-        (_, context) -> new RabbitFeature(settings, context, () -> this));
+        (_, context) -> RabbitProvider.open(settings, context, () -> this));
   }
 
   private static ConnectionSettings at(String url) {

@@ -65,6 +65,11 @@ public interface DocumentKind<T> {
 
   // ---------------------------------------------------------------------------- names
 
+  /** Returns the {@link #name} as a command. Commands join words with dashes. */
+  default String command() {
+    return name().replace('_', '-');
+  }
+
   /** Returns what one document is called in messages. */
   default String noun() {
     return name();

@@ -63,7 +63,7 @@ final class DocumentSection<T> implements RealmSection {
               + " cannot be exported, because this node cannot read one of its "
               + key()
               + "; 'starling "
-              + kind.name()
+              + kind.command()
               + " status' names it. Export from another node, or load or delete that document");
     }
     return store.in(realm).stream().map(document -> export(document, withSecrets)).toList();

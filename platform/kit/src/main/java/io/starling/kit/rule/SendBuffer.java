@@ -1,7 +1,8 @@
-package io.starling.rabbitmq;
+package io.starling.kit.rule;
 
 import io.starling.kit.delivery.BacklogWindow;
 import io.starling.kit.outbox.Outbox;
+import io.starling.kit.rule.OutgoingEvents.Item;
 import io.starling.router.history.api.Place;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.Reservation;
@@ -19,9 +20,6 @@ final class SendBuffer {
 
   /** A live entry gets this much even if blocked entries have used up the realm's memory budget. */
   private static final long GUARANTEED_BYTES = 256 << 10;
-
-  /** An event, and when it was published. */
-  record Item(KeptEvent event, long unixMillis, boolean isDurable) {}
 
   private final Outbox<Item, Place> outbox;
   private final long capacity;
@@ -97,6 +95,10 @@ final class SendBuffer {
       readMore = null;
       task.run();
     }
+  }
+
+  synchronized boolean isClosed() {
+    return isClosed;
   }
 
   /** Releases the memory, and returns how many events were not sent. */

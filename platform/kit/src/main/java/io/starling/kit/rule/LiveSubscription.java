@@ -1,4 +1,4 @@
-package io.starling.rabbitmq;
+package io.starling.kit.rule;
 
 import io.starling.client.session.ClientRoles;
 import io.starling.kit.Messaging;
@@ -40,7 +40,11 @@ final class LiveSubscription implements LocalClient.Receiver {
   private static final String ENDED = "the router has closed the rule's session";
 
   /** A topic or pattern of a rule's live entries. */
-  record RuleTopic(Subject rule, MatchPolicy match, Uri topic) {}
+  record RuleTopic(Subject rule, RealmMark.Scope echoScope, MatchPolicy match, Uri topic) {
+    static RuleTopic of(Subject subject, BrokerRule rule, OutgoingEntry entry) {
+      return new RuleTopic(subject, rule.echoScope(), entry.match(), entry.topic());
+    }
+  }
 
   private final Messaging messaging;
   private final RuleTopic key;
@@ -60,9 +64,14 @@ final class LiveSubscription implements LocalClient.Receiver {
       Runnable onEcho) {
     this.messaging = messaging;
     this.key = key;
-    this.mark = RealmMark.of(loginSecret, key.rule().realm());
+    this.mark = RealmMark.of(loginSecret, key.echoScope());
     this.events = events;
     this.onEcho = onEcho;
+  }
+
+  /** Returns the name under which a rule receives events. */
+  static String authid(Subject rule) {
+    return rule.kind() + "." + rule.name();
   }
 
   synchronized void open() {
@@ -70,7 +79,7 @@ final class LiveSubscription implements LocalClient.Receiver {
       HelloDetails details =
           HelloDetails.anonymous(ClientRoles.ANNOUNCED)
               .withAuthMethods(List.of("anonymous"))
-              .withAuthid(RuleKind.authid(key.rule()));
+              .withAuthid(authid(key.rule()));
       LocalClient connected = messaging.connect(messaging.origin(), this);
       client = connected;
       connected.execute(() -> connected.send(new Hello(key.rule().realm(), details)));

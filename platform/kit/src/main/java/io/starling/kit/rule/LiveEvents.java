@@ -1,11 +1,11 @@
-package io.starling.rabbitmq;
+package io.starling.kit.rule;
 
 import io.starling.kit.Messaging;
 import io.starling.kit.document.Document;
 import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.Subject;
-import io.starling.rabbitmq.LiveSubscription.RuleTopic;
+import io.starling.kit.rule.LiveSubscription.RuleTopic;
 import io.starling.router.memory.KeptEvent;
 import io.starling.security.authentication.LoginSecret;
 import java.util.Collection;
@@ -37,7 +37,7 @@ final class LiveEvents {
   private final Map<RuleTopic, List<Reader>> readers = new ConcurrentHashMap<>();
   private volatile Map<RuleTopic, Demand> demands = Map.of();
 
-  /** {@code echoes} counts an event that a rule skips because it came from RabbitMQ. */
+  /** {@code echoes} counts an event that a rule skips because it came from the broker. */
   LiveEvents(
       Losses losses, LoginSecret loginSecret, Messaging messaging, Consumer<Subject> echoes) {
     this.echoes = echoes;
@@ -47,13 +47,14 @@ final class LiveEvents {
   }
 
   /** Subscribes to the live topics of these rules, and to no others. */
-  synchronized void own(Collection<Document<Rule>> rules) {
+  synchronized void own(String kind, Collection<? extends Document<? extends BrokerRule>> rules) {
     Map<RuleTopic, Demand> wanted = new HashMap<>();
-    for (Document<Rule> rule : rules) {
-      Demand one = new Demand(1, rule.isPaused() ? RabbitLosses.PAUSED : RabbitLosses.STOPPED);
-      for (Rule.Out entry : rule.content().out()) {
+    for (Document<? extends BrokerRule> rule : rules) {
+      Demand one = new Demand(1, rule.isPaused() ? RuleLosses.PAUSED : RuleLosses.STOPPED);
+      for (OutgoingEntry entry : rule.content().out()) {
         if (!entry.isDurable()) {
-          RuleTopic key = new RuleTopic(Rules.subject(rule), entry.match(), entry.topic());
+          RuleTopic key =
+              RuleTopic.of(new Subject(rule.realm(), kind, rule.id()), rule.content(), entry);
           wanted.merge(key, one, (all, _) -> new Demand(all.entries() + 1, all.cause()));
         }
       }

@@ -1,4 +1,4 @@
-package io.starling.rabbitmq;
+package io.starling.kit.rule;
 
 import io.starling.administration.AdminCall;
 import io.starling.kit.ClusterReports;
@@ -21,10 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The procedure {@code starling.rabbitmq.status}, which covers the whole cluster. */
-record RuleStatus(Rules rules, JobReports<Rule> reports, Losses losses) {
+/** The procedure {@code starling.KIND.status}, which covers the whole cluster. */
+record BrokerRuleStatus<R extends BrokerRule>(
+    BrokerRules<R> rules, JobReports<R> reports, Losses losses) {
 
-  static final String CHECKPOINT = "checkpoint";
+  private static final String CHECKPOINT = "checkpoint";
 
   static final String FIELDS =
       """
@@ -36,16 +37,38 @@ record RuleStatus(Rules rules, JobReports<Rule> reports, Losses losses) {
       }
       """;
 
-  static RuleStatus open(Rules rules, ClusterReports reports, Losses losses) {
-    JobReports.Columns<Rule> columns =
+  static <R extends BrokerRule> BrokerRuleStatus<R> open(
+      BrokerRules<R> rules, ClusterReports reports, Losses losses) {
+    JobReports.Columns<R> columns =
         (rule, _) -> {
-          RuleJob job = rules.runner().job(rule);
-          return job == null ? null : job.report();
+          BrokerRuleJob job = rules.runner().job(rule);
+          return job == null ? null : report(job, rules.counts(rule), rules.cluster().nodeName());
         };
-    return new RuleStatus(
-        rules,
-        new JobReports<>(reports, "rabbitmq.status", rules.runner(), Subject::toString, columns),
-        losses);
+    String name = rules.bridge().kind().name() + ".status";
+    return new BrokerRuleStatus<>(
+        rules, new JobReports<>(reports, name, rules.runner(), Subject::toString, columns), losses);
+  }
+
+  /** Returns the columns of the status that only this node knows. */
+  private static Map<String, @Nullable Object> report(
+      BrokerRuleJob job, RuleCounts counts, String node) {
+    Status status = job.status();
+    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+    row.put("node", node);
+    row.put("state", status.state().label());
+    row.put("problem", status.detail().isEmpty() ? null : status.detail());
+    row.put("sent", counts.sent.sum());
+    row.put("received", counts.received.sum());
+    row.put("in_flight", job.inFlight());
+    row.put("dead_letters", counts.deadLetters.sum());
+    row.put("resent", counts.resent.sum());
+    Map<String, Long> skipped = counts.skipped();
+    row.put("skipped", skipped.values().stream().mapToLong(Long::longValue).sum());
+    row.put("skipped_by_cause", skipped);
+    row.put("rate", counts.rate());
+    row.put("last_error", counts.lastError());
+    row.put(CHECKPOINT, job.checkpoint());
+    return row;
   }
 
   /** Returns a row for each rule that the caller can see. Backlogs are counted concurrently. */
@@ -54,7 +77,7 @@ record RuleStatus(Rules rules, JobReports<Rule> reports, Losses losses) {
     answers.warnings().forEach(call::warn);
     Predicate<Uri> realms = rules.documents().editor().realmsOf(DocumentEditor.Request.of(call));
     List<CompletableFuture<Map<String, @Nullable Object>>> rows = new ArrayList<>();
-    for (Document<Rule> rule : rules.documents().all()) {
+    for (Document<R> rule : rules.documents().all()) {
       if (realms.test(rule.realm())) {
         rows.add(row(rule, answers));
       }
@@ -77,12 +100,12 @@ record RuleStatus(Rules rules, JobReports<Rule> reports, Losses losses) {
   }
 
   private CompletableFuture<Map<String, @Nullable Object>> row(
-      Document<Rule> rule, NodeAnswers answers) {
+      Document<R> rule, NodeAnswers answers) {
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
     row.put("name", rule.id());
     row.put("realm", rule.realm().text());
     row.put("paused", rule.isPaused());
-    row.putAll(reports.row(answers, rule, Rules.subject(rule), "unknown"));
+    row.putAll(reports.row(answers, rule, rules.subject(rule), "unknown"));
     if ("starting".equals(row.get("state"))) {
       row.put("problem", Status.CONNECTING);
     }
@@ -90,7 +113,7 @@ record RuleStatus(Rules rules, JobReports<Rule> reports, Losses losses) {
     if (row.remove(CHECKPOINT) instanceof Map<?, ?> latest) {
       latest.forEach((entry, position) -> checkpoint.put((String) entry, (String) position));
     }
-    Map<String, Long> lost = losses.byCause(Rules.subject(rule));
+    Map<String, Long> lost = losses.byCause(rules.subject(rule));
     JobStatus.complete(row, "pending", lost.values().stream().mapToLong(Long::longValue).sum());
     row.put("lost_by_cause", lost);
     return BacklogGauge.sum(rules.backlogs(rule.content(), checkpoint))

@@ -1,9 +1,11 @@
-package io.starling.rabbitmq;
+package io.starling.kit.rule;
 
 import io.starling.kit.history.BacklogGauge;
 import io.starling.kit.job.Throughput;
+import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.Subject;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all.
  */
-final class RuleCounts {
+public final class RuleCounts {
 
   /** Errors can quote a message, and end up in alarms. */
   private static final int ERROR_MAX = 400;
@@ -26,33 +28,43 @@ final class RuleCounts {
   final LongAdder resent = new LongAdder();
   final BacklogGauge backlog = new BacklogGauge();
   private final Throughput throughput = new Throughput();
-  private final Map<Skip, Long> skipped = new ConcurrentHashMap<>();
+  private final List<LossCause> skips;
+  private final Map<LossCause, Long> skipped = new ConcurrentHashMap<>();
   private final Losses losses;
   private final Subject rule;
   private volatile @Nullable String lastError;
 
-  RuleCounts(Losses losses, Subject rule) {
+  RuleCounts(Losses losses, Subject rule, List<LossCause> skips) {
+    this.skips = skips;
     this.losses = losses;
     this.rule = rule;
   }
 
-  static String shorten(String error) {
+  /** Cuts an error to a length that suits a status or an alarm. */
+  public static String shorten(String error) {
     return error.length() <= ERROR_MAX ? error : error.substring(0, ERROR_MAX) + "...";
   }
 
-  void skip(Skip cause) {
-    skip(cause, 1);
+  /** Counts a message that was published as an event. */
+  public void countReceived() {
+    received.increment();
   }
 
-  void skip(Skip cause, long messages) {
+  /** Counts a message that the broker has refused, and that is sent again. */
+  public void countResent() {
+    resent.increment();
+  }
+
+  /** Counts messages that the rule has passed over on purpose. */
+  public void skip(LossCause cause, long messages) {
     skipped.merge(cause, messages, Long::sum);
-    losses.count(rule, cause.cause(), messages);
+    losses.count(rule, cause, messages);
   }
 
   /** Returns the skipped messages and events by cause, including the causes that have none. */
   Map<String, Long> skipped() {
     Map<String, Long> all = new TreeMap<>();
-    for (Skip cause : Skip.values()) {
+    for (LossCause cause : skips) {
       all.put(cause.label(), skipped.getOrDefault(cause, 0L));
     }
     return all;
@@ -67,7 +79,8 @@ final class RuleCounts {
     return lastError;
   }
 
-  void sampleRate() {
+  /** Updates the rate. A job calls it at each tick. */
+  public void sampleRate() {
     throughput.sample(sent.sum() + received.sum(), System.nanoTime());
   }
 

@@ -1,16 +1,16 @@
-package io.starling.rabbitmq;
+package io.starling.kit.rule;
 
 import io.starling.kit.history.Backlog;
 import io.starling.kit.outbox.Outbox;
 import io.starling.kit.report.LossCause;
-import io.starling.rabbitmq.SendBuffer.Item;
+import io.starling.kit.rule.OutgoingEvents.Item;
 import io.starling.router.history.api.EventReader;
 import io.starling.router.history.api.Following;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.port.PageGate;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +40,7 @@ final class HistorySource implements EventSource, EventReader {
     this.outbox = buffer.outbox();
     this.buffer = buffer;
     this.wake = wake;
-    this.authid = RuleKind.authid(rule.subject());
+    this.authid = LiveSubscription.authid(rule.subject());
   }
 
   static EventSource open(RuleContext rule, Backlog backlog, SendBuffer buffer, Runnable wake) {
@@ -71,14 +71,14 @@ final class HistorySource implements EventSource, EventReader {
       return;
     }
     problem = null;
-    Map<Skip, Long> skipped = new EnumMap<>(Skip.class);
+    Map<LossCause, Long> skipped = new HashMap<>();
     for (PlacedEvent placed : events) {
       KeptEvent event = placed.event();
       read = read.after(placed);
       if (rule.mark().isIn(event.attributes().get(RealmMark.OPTION))) {
-        skipped.merge(Skip.ECHO, 1L, Long::sum);
-      } else if (!event.receivers().include(0, authid, RuleKind.NAME)) {
-        skipped.merge(Skip.RECEIVER_LISTS, 1L, Long::sum);
+        skipped.merge(RuleLosses.ECHO, 1L, Long::sum);
+      } else if (!event.receivers().include(0, authid, rule.subject().kind())) {
+        skipped.merge(rule.causes().receiverLists(), 1L, Long::sum);
       } else {
         countOnce(skipped);
         outbox.add(new Item(event, placed.unixMillis(), true), event.bytes(), read);
@@ -91,7 +91,7 @@ final class HistorySource implements EventSource, EventReader {
   }
 
   /** Counts skipped events when the position passes them, because until then they can be reread. */
-  private void countOnce(Map<Skip, Long> skipped) {
+  private void countOnce(Map<LossCause, Long> skipped) {
     skipped.forEach((cause, events) -> outbox.gap(() -> rule.counts().skip(cause, events)));
     skipped.clear();
   }

@@ -1,8 +1,8 @@
-package io.starling.rabbitmq;
+package io.starling.kit.rule;
 
 import org.jspecify.annotations.Nullable;
 
-/** Fills the outbox of one entry, whether or not RabbitMQ is reachable. */
+/** Fills the outbox of one entry, whether or not the broker is reachable. */
 interface EventSource {
 
   /** Returns why no events can be read; null if they can. */

@@ -1,4 +1,4 @@
-package io.starling.rabbitmq;
+package io.starling.kit.rule;
 
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
@@ -23,9 +23,11 @@ import io.starling.security.authentication.LoginSecret;
 import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -34,62 +36,54 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Threads: safe for all.
  */
-final class Rules implements DocumentHandler<Rule> {
+final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
 
-  /** Each entry has its own connection, with buffers and threads. */
-  private static final long ENTRY_BYTES = 48 << 10;
-
-  private static final long TLS_BYTES = 64 << 10;
-
-  private final RabbitSettings settings;
+  private final BrokerBridge<R> bridge;
+  private final BrokerRuleKind<R> kind;
   private final ClusterNodes cluster;
   private final RealmStore realms;
   private final LoginSecret loginSecret;
   private final Messaging messaging;
   private final OtherFeatures features;
-  private final Map<String, Broker> brokers;
-  private final JobRunner<Rule, RuleJob> runner;
-  private final DocumentStore<Rule> documents;
-  private final RealmBindings<Rule> bindings;
+  private final JobRunner<R, BrokerRuleJob> runner;
+  private final DocumentStore<R> documents;
+  private final RealmBindings<R> bindings;
   private final LiveEvents liveEvents;
   private final Clearings clearings;
-  private final ReadAhead readAhead;
   private final Map<Subject, RuleCounts> counts = new ConcurrentHashMap<>();
   private final CompletableFuture<Router> router = new CompletableFuture<>();
   private boolean isRunning; // Guarded by this.
 
-  Rules(
-      RabbitSettings settings,
+  BrokerRules(
+      BrokerBridge<R> bridge,
       ClusterNodes cluster,
       RealmStore realms,
       LoginSecret loginSecret,
       Messaging messaging,
-      OtherFeatures features,
-      Map<String, Broker> brokers) {
-    this.settings = settings;
+      OtherFeatures features) {
+    this.bridge = bridge;
+    this.kind = bridge.kind();
     this.cluster = cluster;
     this.realms = realms;
     this.loginSecret = loginSecret;
     this.messaging = messaging;
     this.features = features;
-    this.brokers = brokers;
-    this.bindings =
-        new RealmBindings<>(RuleKind.NAME, realms.documents(), it -> List.of(it.realm()));
+    this.bindings = new RealmBindings<>(kind.name(), realms.documents(), it -> List.of(it.realm()));
     this.liveEvents = new LiveEvents(realms.losses(), loginSecret, messaging, this::countEcho);
-    this.readAhead = new ReadAhead(messaging.budget(), settings.buffer().toIntBytes());
     this.clearings = new Clearings(realms);
-    this.runner = new JobRunner<>(cluster, realms, RuleKind.NAME, null, this::run);
-    this.documents = new DocumentStore<>(new RuleKind(), realms.documents(), this);
+    this.runner = new JobRunner<>(cluster, realms, kind.name(), null, this::run);
+    this.documents = new DocumentStore<>(kind, realms.documents(), this);
+    Optional.ofNullable(bridge.capability()).ifPresent(runner::require);
     documents.open();
   }
 
-  static Subject subject(Document<Rule> rule) {
-    return new Subject(rule.realm(), RuleKind.NAME, rule.id());
+  Subject subject(Document<R> rule) {
+    return new Subject(rule.realm(), kind.name(), rule.id());
   }
 
   void start(Router started) {
     router.complete(started);
-    settings.files().loadInto(documents);
+    bridge.files().loadInto(documents);
     setRunning(true);
     cluster.followNodes(_ -> updateSubscriptions());
     runner.start();
@@ -106,70 +100,92 @@ final class Rules implements DocumentHandler<Rule> {
   }
 
   private synchronized void updateSubscriptions() {
-    liveEvents.own(isRunning ? runner.owned() : List.of());
+    liveEvents.own(kind.name(), isRunning ? runner.owned() : List.of());
   }
 
-  private RuleJob run(Document<Rule> document, Map<String, String> checkpoint) {
-    Rule rule = document.content();
-    RuleContext context =
-        new RuleContext(
-            cluster,
-            realms,
-            messaging,
-            router.join(),
-            documents,
-            liveEvents,
-            clearings,
-            subject(document),
-            RealmMark.of(loginSecret, rule.realm()),
-            counts(document),
-            readAhead,
-            settings.buffer().toIntBytes());
-    return new RuleJob(rule, context, brokers.get(rule.connection()), checkpoint);
+  private BrokerRuleJob run(Document<R> document, Map<String, String> checkpoint) {
+    R rule = document.content();
+    RealmMark mark = RealmMark.of(loginSecret, rule.echoScope());
+    return bridge.start(
+        rule, new RuleContext(this, rule, subject(document), mark, counts(document)), checkpoint);
   }
 
   private void countEcho(Subject rule) {
     RuleCounts known = counts.get(rule);
     if (known != null) {
-      known.skip(Skip.ECHO);
+      known.skip(RuleLosses.ECHO, 1);
     }
   }
 
-  DocumentStore<Rule> documents() {
+  BrokerBridge<R> bridge() {
+    return bridge;
+  }
+
+  ClusterNodes cluster() {
+    return cluster;
+  }
+
+  RealmStore realms() {
+    return realms;
+  }
+
+  Messaging messaging() {
+    return messaging;
+  }
+
+  Router router() {
+    return router.join();
+  }
+
+  LiveEvents liveEvents() {
+    return liveEvents;
+  }
+
+  Clearings clearings() {
+    return clearings;
+  }
+
+  /** Returns the key of a rule's connection in the configuration. */
+  String connectionKey(BrokerRule rule) {
+    return kind.command() + ".connections." + rule.connection();
+  }
+
+  DocumentStore<R> documents() {
     return documents;
   }
 
-  JobRunner<Rule, RuleJob> runner() {
+  JobRunner<R, BrokerRuleJob> runner() {
     return runner;
   }
 
-  RuleCounts counts(Document<Rule> rule) {
+  RuleCounts counts(Document<R> rule) {
     return counts.computeIfAbsent(
-        subject(rule), subject -> new RuleCounts(realms.losses(), subject));
+        subject(rule),
+        subject -> new RuleCounts(realms.losses(), subject, bridge.losses().skips()));
   }
 
   /** Returns what a durable entry has yet to send, whether or not a history stores it. */
-  Backlog backlog(Rule rule, Rule.Out entry, Map<String, String> checkpoint) {
+  Backlog backlog(BrokerRule rule, OutgoingEntry entry, Map<String, String> checkpoint) {
     return Backlog.of(
         router::join, rule.realm(), entry.match(), entry.topic(), rule.position(entry, checkpoint));
   }
 
   /** Returns the backlogs of the durable entries that have a history. */
-  List<Backlog> backlogs(Rule rule, Map<String, String> checkpoint) {
+  List<Backlog> backlogs(BrokerRule rule, Map<String, String> checkpoint) {
     return rule.durableEntries().stream()
         .filter(entry -> hasHistory(rule, entry))
         .map(entry -> backlog(rule, entry, checkpoint))
         .toList();
   }
 
-  private boolean hasHistory(Rule rule, Rule.Out entry) {
+  private boolean hasHistory(BrokerRule rule, OutgoingEntry entry) {
     return DurableHistories.isDurable(
         realms.directory().realm(rule.realm()), entry.match(), entry.topic().text());
   }
 
   @Override
-  public void changed(List<Change<Rule>> changes) {
-    for (Change<Rule> change : changes) {
+  public void changed(List<Change<R>> changes) {
+    for (Change<R> change : changes) {
       if (change.after() != null) {
         features.historyReadersChanged(change.after().realm());
       } else if (change.before() != null) {
@@ -182,22 +198,19 @@ final class Rules implements DocumentHandler<Rule> {
 
   /** Every node is charged for a running rule, because any node can become its owner. */
   @Override
-  public long memoryOf(Document<Rule> document, long limit) {
-    Rule rule = document.content();
-    Broker broker = brokers.get(rule.connection());
-    long each = ENTRY_BYTES + (broker != null && broker.usesTls() ? TLS_BYTES : 0);
-    return DocumentHandler.super.memoryOf(document, limit)
-        + each * (rule.out().size() + rule.in().size());
+  public long memoryOf(Document<R> document, long limit) {
+    return DocumentHandler.super.memoryOf(document, limit) + bridge.memoryOf(document.content());
   }
 
   @Override
-  public void prepare(Edit<Rule> edit) {
+  public void prepare(Edit<R> edit) {
     switch (edit.action()) {
       case LOAD -> {
         checkAllowed(edit);
         findDiscards(edit, edit.document().content().durableEntries());
         edit.store(edit.document().with(withStarts(edit)));
         warn(edit);
+        bridge.prepare(edit);
       }
       case DELETE -> findDiscards(edit, List.of());
       case PAUSE, RESUME -> {}
@@ -205,10 +218,10 @@ final class Rules implements DocumentHandler<Rule> {
   }
 
   @Override
-  public void commit(List<Edit<Rule>> edits, SecretStore.Writing writing) {
-    QueueConflicts.refuse(edits, documents.all(), settings);
+  public void commit(List<Edit<R>> edits, SecretStore.Writing writing) {
+    refuseConflicts(edits);
     bindings.commit(edits, writing);
-    for (Edit<Rule> edit : edits) {
+    for (Edit<R> edit : edits) {
       if (edit.action() == Edit.Action.DELETE) {
         runner.forget(edit.document(), writing);
         realms.losses().forget(subject(edit.document()));
@@ -216,26 +229,39 @@ final class Rules implements DocumentHandler<Rule> {
     }
   }
 
-  private void checkAllowed(Edit<Rule> edit) {
+  private void refuseConflicts(List<Edit<R>> edits) {
+    List<Document<R>> after = Edit.result(edits, documents.all());
+    for (Edit<R> edit : edits) {
+      BrokerBridge.Conflict conflict = bridge.conflict(edit.document().content(), after);
+      if (edit.action() == Edit.Action.LOAD && conflict != null) {
+        throw AdminException.invalid(conflict.reason() + "; " + conflict.remedy());
+      }
+    }
+  }
+
+  private void checkAllowed(Edit<R> edit) {
     AdminCall call = edit.call();
     if (call != null && !call.realm().uri().equals(realms.masterRealm())) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
-          "rules use the node's RabbitMQ login, so only the master realm can load them");
+          "rules use the node's "
+              + bridge.product()
+              + " login, so only the master realm can load them");
     }
-    Rule rule = edit.document().content();
+    R rule = edit.document().content();
     if (call == null && !bindings.serves(rule.name(), rule.realm())) {
       edit.breaks(
           "the isolation of the realm "
               + rule.realm()
-              + ", which was recreated after the rule was loaded (run 'starling rabbitmq load' to"
-              + " apply the rule to the new realm)");
+              + ", which was recreated after the rule was loaded (run 'starling "
+              + kind.command()
+              + " load' to apply the rule to the new realm)");
     }
-    String conflict = QueueConflicts.of(rule, documents.all(), settings);
+    BrokerBridge.Conflict conflict = bridge.conflict(rule, documents.all());
     if (call == null && conflict != null) { // A file must not keep the node from starting.
-      edit.breaks("the order of messages, because " + conflict);
+      edit.breaks("the order of messages, because " + conflict.reason());
     }
-    for (Document<Rule> other : documents.all()) {
+    for (Document<R> other : documents.all()) {
       if (other.id().equals(rule.name()) && !other.realm().equals(rule.realm())) {
         throw AdminException.invalid(
             "the realm "
@@ -247,14 +273,14 @@ final class Rules implements DocumentHandler<Rule> {
     }
   }
 
-  private void findDiscards(Edit<Rule> edit, List<Rule.Out> kept) {
-    Document<Rule> before = edit.before();
+  private void findDiscards(Edit<R> edit, List<? extends OutgoingEntry> kept) {
+    Document<R> before = edit.before();
     if (before == null) {
       return;
     }
     Subject loser =
         edit.action() == Edit.Action.DELETE ? subject(before).afterDeletion() : subject(before);
-    for (Rule.Out entry : before.content().durableEntries()) {
+    for (OutgoingEntry entry : before.content().durableEntries()) {
       if (kept.stream().noneMatch(it -> it.key().equals(entry.key()))
           && hasHistory(before.content(), entry)) {
         Pending pending =
@@ -272,45 +298,43 @@ final class Rules implements DocumentHandler<Rule> {
   }
 
   /** A new durable entry starts after the events that are stored when the rule is loaded. */
-  private Rule withStarts(Edit<Rule> edit) {
-    Rule rule = edit.document().content();
+  private R withStarts(Edit<R> edit) {
+    R rule = edit.document().content();
     Map<String, String> before =
         edit.before() == null ? Map.of() : edit.before().content().starts();
     Map<String, String> starts = new HashMap<>();
-    for (Rule.Out entry : rule.durableEntries()) {
+    for (OutgoingEntry entry : rule.durableEntries()) {
       String start = before.get(entry.key());
       starts.put(entry.key(), start != null ? start : startOf(entry, edit));
     }
-    return rule.withStarts(starts);
+    return kind.withState(rule, starts);
   }
 
-  private String startOf(Rule.Out entry, Edit<Rule> edit) {
+  private String startOf(OutgoingEntry entry, Edit<R> edit) {
     Realm realm = realms.directory().realm(edit.document().realm());
     return edit.call() == null
         ? Backlog.declaredStart(router.join(), realm, entry.match(), entry.topic())
         : Backlog.end(router.join(), realm, entry.match(), entry.topic());
   }
 
-  private void warn(Edit<Rule> edit) {
-    Rule rule = edit.document().content();
-    if (!brokers.containsKey(rule.connection())) {
+  private void warn(Edit<R> edit) {
+    R rule = edit.document().content();
+    if (!bridge.hasConnection(rule.connection())) {
       edit.warn(
-          "the rule cannot run until rabbitmq.connections."
-              + rule.connection()
+          "the rule cannot run until "
+              + connectionKey(rule)
               + " is in the configuration of every node");
     }
-    Realm realm = realms.directory().realm(rule.realm());
-    for (Rule.Out entry : rule.out()) {
-      if (entry.isDurable() && !hasHistory(rule, entry)) {
+    for (OutgoingEntry entry : rule.durableEntries()) {
+      if (!hasHistory(rule, entry)) {
         edit.warn(
             entry.topic() + " has no durable history, so its events are not sent until it has one");
       }
-      if (entry.deadLetter() != null
-          && !DurableHistories.isDurable(realm, MatchPolicy.EXACT, entry.deadLetter().text())) {
-        edit.warn(
-            "dead_letter: "
-                + entry.deadLetter()
-                + " is not used until that topic has a durable history");
+    }
+    Realm realm = realms.directory().realm(rule.realm());
+    for (Uri topic : rule.deadLetterTopics()) {
+      if (!DurableHistories.isDurable(realm, MatchPolicy.EXACT, topic.text())) {
+        edit.warn("dead_letter: " + topic + " is not used until that topic has a durable history");
       }
     }
   }

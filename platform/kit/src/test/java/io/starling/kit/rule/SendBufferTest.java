@@ -1,4 +1,4 @@
-package io.starling.rabbitmq;
+package io.starling.kit.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

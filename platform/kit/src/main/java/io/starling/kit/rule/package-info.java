@@ -1,0 +1,13 @@
+/**
+ * What the bridges to message brokers share: their rules, and the way from a realm's events to an
+ * outbox. A bridge adds only its protocol.
+ *
+ * <p>Start here: {@link io.starling.kit.rule.BrokerBridge}, {@link
+ * io.starling.kit.rule.OutgoingEvents}.
+ *
+ * <p>Threads: safe for all, unless a class says otherwise.
+ */
+@NullMarked
+package io.starling.kit.rule;
+
+import org.jspecify.annotations.NullMarked;
