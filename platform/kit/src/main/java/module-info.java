@@ -12,7 +12,7 @@ module io.starling.kit {
   requires transitive io.starling.transport;
   requires io.netty.codec;
   requires transitive io.netty.codec.http;
-  requires io.netty.common;
+  requires transitive io.netty.common;
   requires transitive io.netty.handler;
   requires com.github.benmanes.caffeine;
   requires io.netty.buffer;

@@ -42,7 +42,7 @@ class CheckCommandTest {
         Site.PROVIDERS.stream()
             .filter(provider -> !(provider instanceof FaultyProvider))
             .flatMap(provider -> provider.kinds().stream())
-            .map(kind -> argumentSet(kind.name(), kind.name(), kind.examples().getFirst())));
+            .map(kind -> argumentSet(kind.name(), kind.command(), kind.examples().getFirst())));
   }
 
   @ParameterizedTest

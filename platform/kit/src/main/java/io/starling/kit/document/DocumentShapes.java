@@ -1,6 +1,8 @@
 package io.starling.kit.document;
 
 import io.starling.administration.AdminProcedure;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The {@linkplain AdminProcedure#returns shapes} of a kind's standard procedures. */
 public final class DocumentShapes {
@@ -44,6 +46,8 @@ public final class DocumentShapes {
   }
 
   private static String stem(DocumentKind<?> kind) {
-    return Character.toUpperCase(kind.name().charAt(0)) + kind.name().substring(1);
+    return Stream.of(kind.name().split("_"))
+        .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
+        .collect(Collectors.joining());
   }
 }

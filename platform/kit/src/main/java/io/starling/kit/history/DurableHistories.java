@@ -22,6 +22,16 @@ public final class DurableHistories {
             .anyMatch(each -> TopicMatch.covers(each.match(), each.uri(), match, Uri.of(uri)));
   }
 
+  /** Returns false if no durable history stores any topic that matches a pattern. */
+  public static boolean mayStoreAny(@Nullable Realm realm, MatchPolicy match, Uri uri) {
+    String wanted = TopicMatch.beginning(match, uri).text();
+    return realm != null
+        && realm.effectiveRouting().routing().eventHistory().stream()
+            .filter(HistorySettings::durable)
+            .map(each -> TopicMatch.beginning(each.match(), each.uri()).text())
+            .anyMatch(stored -> stored.startsWith(wanted) || wanted.startsWith(stored));
+  }
+
   /** Returns the durable history that a position belongs to, if it still exists. */
   static Optional<HistorySettings> of(Realm realm, Place position) {
     return realm.effectiveRouting().routing().eventHistory().stream()

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Failures reach the promise.
-final class Dialer {
+public final class Dialer {
 
   /** Resolves a name. May block. */
   @FunctionalInterface
@@ -56,6 +56,11 @@ final class Dialer {
   private @Nullable SslContext tls;
   private TlsMaterial tlsMaterial = TlsMaterial.DEFAULT;
 
+  /** Creates a dialer for a protocol other than HTTP. */
+  public Dialer(OutboundPolicy policy) {
+    this(policy, InetAddress::getAllByName);
+  }
+
   Dialer(OutboundPolicy policy, Resolver resolver) {
     this.policy = policy;
     this.resolver = resolver;
@@ -66,7 +71,7 @@ final class Dialer {
    *
    * @param timeout applies to each address of the service in turn
    */
-  Future<Channel> dial(EventLoop loop, Upstream upstream, Duration timeout) {
+  public Future<Channel> dial(EventLoop loop, Upstream upstream, Duration timeout) {
     Promise<Channel> dialed = loop.newPromise();
     long version = policy.version();
     BooleanSupplier isOutdated = () -> policy.version() != version;

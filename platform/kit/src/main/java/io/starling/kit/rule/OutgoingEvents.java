@@ -199,8 +199,7 @@ public final class OutgoingEvents {
       return;
     }
     if (obstacle == null) {
-      rule.counts().deadLetters.increment();
-      rule.counts().failed(describe(item, reason));
+      rule.counts().countDeadLetter(describe(item, reason));
       buffer.done(item);
     } else {
       String topic = ", and the dead-letter topic " + entry.deadLetter();

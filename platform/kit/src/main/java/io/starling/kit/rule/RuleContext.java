@@ -3,6 +3,7 @@ package io.starling.kit.rule;
 import io.starling.kit.ClusterNodes;
 import io.starling.kit.Messaging;
 import io.starling.kit.RealmStore;
+import io.starling.kit.document.DocumentId;
 import io.starling.kit.history.Backlog;
 import io.starling.kit.history.Clearings;
 import io.starling.kit.history.DurableHistories;
@@ -96,6 +97,12 @@ public final class RuleContext {
    */
   public boolean isDeleted() {
     return rules.documents().find(realm(), subject.name()) == null;
+  }
+
+  /** Like {@link #isDeleted}, but false if this node only cannot read the rule's new version. */
+  public boolean isDeletedForGood() {
+    return isDeleted()
+        && !rules.documents().problems().containsKey(new DocumentId(realm(), subject.name()));
   }
 
   /** Returns whether a durable history of the realm stores a topic. */

@@ -50,6 +50,12 @@ public final class RuleCounts {
     received.increment();
   }
 
+  /** Counts a message that was published to a dead-letter topic. */
+  public void countDeadLetter(String error) {
+    deadLetters.increment();
+    failed(error);
+  }
+
   /** Counts a message that the broker has refused, and that is sent again. */
   public void countResent() {
     resent.increment();
