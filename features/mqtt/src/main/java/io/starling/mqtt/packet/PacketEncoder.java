@@ -249,11 +249,11 @@ public record PacketEncoder(Version version, int sizeMax, boolean explainsAcks) 
     }
   }
 
-  private static void writeBinary(ByteBuf out, byte[] value) {
+  static void writeBinary(ByteBuf out, byte[] value) {
     out.writeShort(value.length).writeBytes(value);
   }
 
-  private static ByteBuf writeVarint(ByteBuf out, int value) {
+  static ByteBuf writeVarint(ByteBuf out, int value) {
     int rest = value;
     for (; rest >= 0x80; rest >>>= 7) {
       out.writeByte(rest | 0x80);

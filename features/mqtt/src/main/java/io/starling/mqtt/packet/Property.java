@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The MQTT 5 properties that the server reads or writes. */
+/** The MQTT 5 properties. */
 enum Property {
   PAYLOAD_FORMAT(0x01, Type.FLAG),
   MESSAGE_EXPIRY(0x02, Type.INT),
@@ -21,13 +21,18 @@ enum Property {
   REQUEST_PROBLEM_INFORMATION(0x17, Type.FLAG),
   WILL_DELAY(0x18, Type.INT),
   REQUEST_RESPONSE_INFORMATION(0x19, Type.FLAG),
+  RESPONSE_INFORMATION(0x1A, Type.STRING),
   SERVER_REFERENCE(0x1C, Type.STRING),
   REASON_STRING(0x1F, Type.STRING),
   RECEIVE_MAXIMUM(0x21, Type.SHORT),
   TOPIC_ALIAS_MAXIMUM(0x22, Type.SHORT),
   TOPIC_ALIAS(0x23, Type.SHORT),
+  MAXIMUM_QOS(0x24, Type.FLAG),
+  RETAIN_AVAILABLE(0x25, Type.FLAG),
   USER_PROPERTY(0x26, Type.PAIR),
   MAXIMUM_PACKET_SIZE(0x27, Type.INT),
+  WILDCARD_SUBSCRIPTION_AVAILABLE(0x28, Type.FLAG),
+  SUBSCRIPTION_IDENTIFIER_AVAILABLE(0x29, Type.FLAG),
   SHARED_SUBSCRIPTION_AVAILABLE(0x2A, Type.FLAG);
 
   /** How a value is encoded. */
