@@ -286,6 +286,12 @@ run_rabbitmq() {
   run_pytest
 }
 
+run_mqtt_bridge() {
+  [[ -x /usr/sbin/mosquitto && -d $here/js/node_modules/aedes ]] || { missing mqtt-bridge "no Mosquitto or aedes"; return; }
+  "$python" -c 'import cbor2, msgpack, pytest' 2>/dev/null || { missing mqtt-bridge "no pytest for $python"; return; }
+  run_pytest
+}
+
 run_mqtt() {
   local newer
   newer=$(newer_node) || { missing mqtt "no Node.js 24"; return; }

@@ -326,8 +326,9 @@ def configuration(snippet):
 
 
 RABBITMQ_RULE = find('docs/rabbitmq.md', 'yaml', 'name: orders')  # not a configuration; the suite rabbitmq loads it
+MQTT_RULE = find('docs/mqtt-bridge.md', 'yaml', 'name: legacy')  # not a configuration; the suite mqtt-bridge loads it
 CALL_POLICY = find('docs/call-policies.md', 'yaml', 'name:')  # not a configuration; test_a_drained_callee_is_replaced loads it
-CONFIGURATIONS = [each for each in all_snippets() if each.language == 'yaml' and each not in (RABBITMQ_RULE, CALL_POLICY)]
+CONFIGURATIONS = [each for each in all_snippets() if each.language == 'yaml' and each not in (RABBITMQ_RULE, MQTT_RULE, CALL_POLICY)]
 
 
 @pytest.fixture(scope='module')
@@ -455,7 +456,7 @@ def test_every_snippet_is_tried():
         ('docs/kafka.md', 'sh'): 2, ('docs/kafka.md', 'json'): 1, ('docs/durable-events.md', 'js'): 1, ('docs/other-clients.md', 'python'): 1, ('docs/monitoring.md', 'js'): 1, ('docs/monitoring.md', 'python'): 1,
         ('docs/mqtt-sessions.md', 'sh'): 4, ('docs/logins.md', 'sh'): 1, ('docs/security.md', 'sh'): 1, ('docs/security.md', 'js'): 1, ('docs/python-client.md', 'python'): 7, ('docs/presence.md', 'js'): 1,
         ('docs/typescript-client.md', 'ts'): 6, ('docs/typescript-client.md', 'tsx'): 2, ('docs/migration.md', 'sh'): 3, ('docs/migration.md', 'json'): 1,
-        ('docs/call-policies.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1, ('docs/postgres.md', 'sh'): 2,
+        ('docs/call-policies.md', 'sh'): 2, ('docs/live-state.md', 'js'): 1, ('docs/postgres.md', 'sh'): 2, ('docs/mqtt-bridge.md', 'sh'): 2,
         ('docs/graphql.md', 'graphql'): 1, ('docs/graphql.md', 'sh'): 2, ('docs/graphql.md', 'js'): 1,
         ('docs/rabbitmq.md', 'sh'): 2, ('docs/rabbitmq.md', 'python'): 1, ('docs/edge.md', 'json'): 2, ('docs/edge.md', 'sh'): 3, ('docs/mqtt.md', 'sh'): 4, ('docs/mqtt.md', 'js'): 1, ('docs/mqtt.md', 'python'): 1})
     found = collections.Counter((each.page, each.language) for each in all_snippets() if each.language not in ('yaml', 'java', 'xml'))

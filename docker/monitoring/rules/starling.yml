@@ -571,6 +571,13 @@ groups:
         annotations:
           summary: "The RabbitMQ rule {{ $labels.subject }} is blocked: starling rabbitmq status shows why"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
+      - alert: StarlingMqttBridgeBlocked
+        expr: starling_alarm{name="mqtt_bridge_blocked"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The MQTT bridge rule {{ $labels.subject }} is blocked: starling mqtt-bridge status shows why"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#external-services
       - alert: StarlingKafkaAway
         expr: starling_alarm{name="kafka_away"} == 1
         for: 5m

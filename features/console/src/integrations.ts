@@ -23,6 +23,7 @@ const TEXTS: Record<string, [title: string, about: string]> = {
   graphql: ['GraphQL schemas', 'Schemas that map queries, mutations and subscriptions to calls and events.'],
   kafka: ['Kafka rules', 'Rules for writing to and reading from Kafka.'],
   mqtt: ['MQTT sessions', 'Persistent MQTT sessions, which queue messages while their client is offline.'],
+  mqtt_bridge: ['MQTT bridge rules', 'Rules for exchanging topics with other MQTT brokers.'],
   openid: ['OpenID providers', 'Providers at which browsers log in.'],
   policy: ['Call policies', 'Waiting calls, retries, canaries and the ejection of failing callees.'],
   postgres: ['PostgreSQL outboxes', 'Tables whose rows are published when their transaction commits.'],

@@ -120,6 +120,14 @@ export interface Results {
   'mqtt.session.delete': { client_id: string; discarded: number; id: string }
   'mqtt.session.get': MqttSessionDetails
   'mqtt.session.list': MqttSession[]
+  'mqtt_bridge.check': { warnings: string[] }
+  'mqtt_bridge.delete': null
+  'mqtt_bridge.get': MqttBridgeView
+  'mqtt_bridge.list': MqttBridgeView[]
+  'mqtt_bridge.load': { name: string; warnings: string[] } | { name: string; warnings: string[] }[]
+  'mqtt_bridge.pause': null
+  'mqtt_bridge.resume': null
+  'mqtt_bridge.status': MqttBridgeStatus[]
   'node.last_hour': Samples
   'node.reload': { rejected?: { [key: string]: string }; restart: string[] }
   'node.status': NodeStatus
@@ -1541,6 +1549,73 @@ export type Member = {
   state: string
 }
 
+export type MqttBridgeDocument = {
+  client_id?: string | null
+  connection?: string | null
+  in?: MqttBridgeDocumentIn[] | null
+  name: string
+  out?: MqttBridgeDocumentOut[] | null
+  paused?: boolean
+  protocol?: string | null
+  realm: string
+  session_expiry?: string | null
+}
+
+export type MqttBridgeDocumentIn = {
+  dead_letter?: string
+  match?: string | null
+  qos?: number | null
+  remote: string
+  retain?: boolean | null
+  topic: string
+}
+
+export type MqttBridgeDocumentOut = {
+  dead_letter?: string
+  durable?: boolean
+  match?: string | null
+  on_failure?: string | null
+  qos?: number | null
+  remote: string
+  retain?: boolean | null
+  topic: string
+}
+
+export type MqttBridgeStatus = {
+  dead_letters?: number
+  in_flight?: number
+  last_error?: string | null
+  lost: number
+  lost_by_cause?: { [key: string]: number }
+  name: string
+  node?: string
+  oldest_pending_seconds?: number | null
+  paused?: boolean
+  pending: number | null
+  pending_is_exact?: boolean
+  problem: string | null
+  rate?: number
+  realm: string
+  received?: number
+  resent?: number
+  sent?: number
+  skipped?: number
+  skipped_by_cause?: { [key: string]: number }
+  state: string
+}
+
+export type MqttBridgeView = {
+  client_id?: string | null
+  connection?: string | null
+  in?: MqttBridgeDocumentIn[] | null
+  name: string
+  out?: MqttBridgeDocumentOut[] | null
+  paused?: boolean
+  protocol?: string | null
+  realm: string
+  session_expiry?: string | null
+}
+
 export type MqttGroup = {
   filter: string
   group: string
@@ -2184,6 +2259,7 @@ export type RealmDocument = {
   is_sso_realm?: boolean | null
   kafka_rules?: KafkaDocument[] | null
   limits?: RealmDocumentLimits | null
+  mqtt_bridge_rules?: MqttBridgeDocument[] | null
   oauth2_close_on_expiry?: boolean | null
   oauth2_issuers?: RealmDocumentOauth2Issuers[] | null
   openid_providers?: OpenidDocument[] | null

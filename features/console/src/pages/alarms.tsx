@@ -12,12 +12,13 @@ import { type Column, Table } from '../parts/table'
 import { to } from '../route'
 import { counted, duration, sentence, when } from '../text'
 
-/** The pages about an alarm's subject, by the first word of its name. */
+/** The pages about an alarm's subject, by the start of its name. */
 const PAGES = new Map<string, (subject: string) => string>([
   ['bridge', () => to('bridges')],
   ['certificate', () => to('listeners')],
   ['config', () => to('configuration')],
   ['kafka', () => to('kafka')],
+  ['mqtt_bridge', () => to('documents', 'mqtt_bridge')],
   ['postgres', (outbox) => to('documents', 'postgres', outbox)],
   ['rabbitmq', () => to('documents', 'rabbitmq')],
 ])
@@ -27,7 +28,7 @@ function pageOf(name: string, subject: string): string | undefined {
   if (webhook && realm) {
     return to('realms', realm, 'webhooks', webhook)
   }
-  return PAGES.get(name.replace(/_.*/, ''))?.(subject)
+  return [...PAGES].find(([start]) => name.startsWith(`${start}_`))?.[1](subject)
 }
 
 function Subject({ name, subject }: { name: string; subject: string }) {

@@ -40,6 +40,7 @@ const PAGES: Record<string, Page> = {
   'kafka status': () => ['Kafka rules', to('kafka')],
   'listener resume': () => ['Listeners', to('listeners')],
   'mqtt session list': inRealm('MQTT sessions', 'mqtt'),
+  'mqtt-bridge status': () => ['MQTT bridge rules', to('documents', 'mqtt_bridge')],
   'rabbitmq status': () => ['RabbitMQ rules', to('documents', 'rabbitmq')],
   'registration list': inRealm('Registrations', 'registrations'),
   'session list': inRealm('Sessions', 'sessions'),

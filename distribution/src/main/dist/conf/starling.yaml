@@ -544,6 +544,15 @@ postgres:
                                        #     poll-interval: 50ms
                                        #     max-age: 1m
 
+mqtt-bridge:
+  connections: {}                      # see docs/mqtt-bridge.md; like
+                                       #   default:
+                                       #     urls: ["mqtts://broker.example.com"]
+                                       #     login: { username: starling, password: {file: secret}}
+                                       #     tls: { ca: ca.pem, certificate: node.pem, key: node.key}
+  rules: []
+  buffer: 16MiB
+
 rabbitmq:
   connections: {}                      # see docs/rabbitmq.md; like
                                        #   default:

@@ -69,6 +69,7 @@ class CliPageTest {
               "kafka",
               "postgres",
               "rabbitmq",
+              "mqtt-bridge",
               "bridge",
               "session",
               "registration",

@@ -24,7 +24,10 @@ final class Code {
 
   /** Returns the feature's top-level package, such as {@code io.starling.kafka}. */
   static String packageOf(FeatureProvider<?> provider) {
-    return "io.starling." + provider.getClass().getName().split("\\.", -1)[2];
+    String own = provider.getClass().getPackageName();
+    return own.equals("io.starling.mqtt.bridge") // It shares its module with the MQTT server.
+        ? own
+        : "io.starling." + own.split("\\.", -1)[2];
   }
 
   /** Returns the members that the feature uses, such as {@code java/net/Socket.connect}. */

@@ -70,6 +70,9 @@ final class FullyConfiguredNode implements AutoCloseable {
            "tls": {"ca": <brokers.crt>, "certificate": <kafka.crt>, "key": <kafka.key>}},
          "two": {"brokers": ["PARTNER"], "login": {"mechanism": "oauthbearer", "username": "ann",
            "password": "hush", "token-url": "http://PARTNER/token"}}}},
+       "mqtt-bridge": {"rules": [<mqtt.json>], "connections": {"one": {"urls": ["mqtts://PARTNER"],
+         "login": {"username": "ann", "password": {"file": <mqtt.txt>}},
+         "tls": {"ca": <remote.crt>, "certificate": <mqtt.crt>, "key": <mqtt.key>}}}},
        "postgres": {"connections": {"one": {"url": {"file": <postgres.url>},
          "password": {"file": <postgres.txt>},
          "tls": {"ca": <database.crt>, "certificate": <postgres.crt>, "key": <postgres.key>}}}},
@@ -155,6 +158,9 @@ final class FullyConfiguredNode implements AutoCloseable {
           case "apis" ->
               "{id: NAME, realm_uri: shop, versions: {one: {base_path: /api, paths: {}}}}";
           case "kafka" -> "{id: NAME, producers: [{realm: shop, topics: [a], client_id: one}]}";
+          case "mqtt" ->
+              "{name: NAME, realm: shop, connection: one, paused: true, in: [{remote: a, topic:"
+                  + " a}]}";
           default ->
               "{name: NAME, realm: shop, connection: one, paused: true, in: [{queue: a, topic:"
                   + " a}]}";

@@ -67,7 +67,9 @@ public enum Capability {
   /** Expects events that exclude sessions in durable histories. */
   DURABLE_EXCLUSIONS(10),
   /** Applies the last member record of a stopping node when their link has ended. */
-  LAST_RECORDS(10);
+  LAST_RECORDS(10),
+  /** Runs the rules of the MQTT bridge. */
+  MQTT_BRIDGES(11);
 
   /** The highest version that this program speaks. */
   public static final int CURRENT_PROTOCOL =

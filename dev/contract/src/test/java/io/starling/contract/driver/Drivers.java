@@ -27,6 +27,7 @@ public final class Drivers implements AutoCloseable {
           new WebhookDriver(),
           new BridgeDriver(),
           new RabbitDriver(),
+          new MqttBridgeDriver(),
           new PostgresDriver(),
           new KafkaDriver());
 

@@ -64,7 +64,7 @@ class MqttDriver implements Driver {
   }
 
   /** Reads a payload as a device does: as JSON if it can, else as text, else as bytes. */
-  private static Object value(ByteBuffer payload) {
+  static Object value(ByteBuffer payload) {
     byte[] bytes = new byte[payload.remaining()];
     payload.get(bytes);
     String text = new String(bytes, UTF_8);

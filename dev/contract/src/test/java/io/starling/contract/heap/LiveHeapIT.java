@@ -94,7 +94,7 @@ class LiveHeapIT {
     drivers = new Drivers();
     String brokers =
         drivers.all().stream()
-            .filter(driver -> driver.feature().matches("kafka|rabbitmq"))
+            .filter(driver -> driver.feature().matches("kafka|rabbitmq|mqtt-bridge"))
             .map(Driver::configuration)
             .collect(joining());
     String settings = brokers + HttpLoads.prepare(files) + "limits: {hello-timeout: 10m}\n";

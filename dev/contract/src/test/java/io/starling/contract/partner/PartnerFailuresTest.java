@@ -83,6 +83,8 @@ class PartnerFailuresTest {
         new Row("bridge calls", "bridge", BridgeJob::calling),
         new Row("connector", "connector", ConnectorJob::new),
         new Row("webhook", "connector", WebhookJob::new),
+        new Row("mqtt_bridge in", "mqtt_bridge", cell -> new MqttBridgeJob(cell, "in")),
+        new Row("mqtt_bridge out", "mqtt_bridge", cell -> new MqttBridgeJob(cell, "out")),
         new Row("openid", "openid", OpenIdJob::new),
         new Row("postgres", "postgres", cell -> new PostgresJob(cell, database)),
         new Row("rabbitmq in", "rabbitmq", cell -> new RabbitJob(cell, RabbitJob.IN)),

@@ -32,6 +32,8 @@ class SilentPartnerStopTest {
       """
       realms: [{uri: shop, security_enabled: false}]
       kafka: {clients: {first: {brokers: ["%1$s"]}, second: {brokers: ["%1$s"]}}}
+      mqtt-bridge: {connections: {default: {urls: ["mqtt://%1$s"]}}}
+      outbound: {allow: [127.0.0.1/32]}
       telemetry: {otlp: "http://%1$s", sample: 1}
       agents: {servers: {tools: {url: "http://%1$s/mcp", realm: shop}}}
       """;
@@ -47,6 +49,9 @@ class SilentPartnerStopTest {
           node.call("kafka.load", "{" + rules.formatted(connection, "com." + connection) + "}")
               .orFail();
         }
+        node.call(
+                "mqtt_bridge.load", "{name: m, realm: shop, out: [{topic: com.first, remote: a}]}")
+            .orFail();
         publishOnEachConnection(node);
       } finally {
         assertTimeout(STOP_MAX, node::close);

@@ -1,0 +1,346 @@
+package io.starling.mqtt.bridge;
+
+import io.starling.kit.report.Evidence;
+import io.starling.kit.rule.RealmMark;
+import io.starling.kit.rule.RuleContext;
+import io.starling.kit.rule.RuleCounts;
+import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.packet.PacketEncoder;
+import io.starling.mqtt.packet.PacketType;
+import io.starling.mqtt.packet.ReasonCode;
+import io.starling.mqtt.packet.Version;
+import io.starling.mqtt.payload.Attributes;
+import io.starling.mqtt.payload.MqttPayload;
+import io.starling.mqtt.topic.Topic;
+import io.starling.router.port.IngressEvent;
+import io.starling.router.port.RefusalKind;
+import io.starling.router.port.Reservation;
+import io.starling.wamp.message.PublishOptions;
+import io.starling.wamp.retry.Backoff;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes the messages of one connection as events, in order and in batches. A message is
+ * acknowledged after its event is routed and, if its topic is durable, on disk. Acknowledgements
+ * keep the order of the messages, as MQTT requires.
+ *
+ * <p>Threads: belongs to the rule's event loop, except for {@link #size} and {@link #evidence}.
+ */
+final class IncomingFlow {
+
+  /** What a connection can hold even if the realm's memory budget is used up. */
+  static final int GUARANTEED_BYTES = 64 << 10;
+
+  private static final int READ_AHEAD_BYTES = 2 << 20;
+  private static final int OVERHEAD_BYTES = 512;
+
+  /** A message is held as a packet, as a payload, and as arguments. */
+  private static final int COPIES = 3;
+
+  private static final Backoff AFTER_REFUSAL =
+      Backoff.doubling(Duration.ofMillis(50), Duration.ofSeconds(5));
+
+  /** A message that is not acknowledged yet. */
+  private static final class Unacknowledged {
+    final int packetId;
+    final long bytes;
+
+    /** What is still to be published; null when the message only needs its acknowledgement. */
+    @Nullable IngressEvent event;
+
+    @Nullable Uri deadLetterTopic;
+
+    /** Why the message is given up, or goes to the dead-letter topic. */
+    @Nullable String failure;
+
+    Unacknowledged(int packetId, long bytes) {
+      this.packetId = packetId;
+      this.bytes = bytes;
+    }
+  }
+
+  private final MqttRule rule;
+  private final RuleContext context;
+  private final RemoteSubscriptions subscriptions;
+  private final Executor loop;
+  private final Runnable wake;
+  private final PacketEncoder encoder;
+  private final List<Object> route;
+  private final Reservation memory;
+  private final Queue<Unacknowledged> messages = new ArrayDeque<>();
+  private final Backoff.Retries retries = AFTER_REFUSAL.start(new Random());
+  private long held;
+
+  /** What is reserved for the packet that is being read. */
+  private long arriving;
+
+  private boolean isPublishing;
+  private boolean isPausing;
+  private boolean isClosed;
+  private volatile int size;
+  private volatile boolean waitsForMemory;
+  private volatile long progressAt;
+  private volatile @Nullable String refusal;
+
+  /** {@code wake} runs when there is something to acknowledge or to retry. */
+  IncomingFlow(
+      MqttRule rule,
+      RuleContext context,
+      RemoteSubscriptions subscriptions,
+      Executor loop,
+      Runnable wake) {
+    this.rule = rule;
+    this.context = context;
+    this.subscriptions = subscriptions;
+    this.loop = loop;
+    this.wake = wake;
+    this.encoder = PacketEncoder.of(rule.version());
+    this.route = List.copyOf(context.mark().after(null));
+    this.memory = context.memory().open();
+  }
+
+  /** CONNECT does not announce this limit, or the broker would drop larger messages uncounted. */
+  int messageMax() {
+    return (int) Math.min(context.messaging().messageSize(), context.memory().itemLimit());
+  }
+
+  /** Reserves memory for a packet, and returns whether there was room. */
+  boolean admit(int packetSize) {
+    if (held == 0 && !waitsForMemory) {
+      progressAt = System.nanoTime();
+    }
+    long bytes = OVERHEAD_BYTES + (long) COPIES * packetSize;
+    boolean hasRoom =
+        held + bytes <= GUARANTEED_BYTES
+            || ((held == 0 || held + bytes <= READ_AHEAD_BYTES)
+                && memory.tryResize(held + Math.min(bytes, context.memory().itemLimit())));
+    arriving = hasRoom ? bytes : 0;
+    waitsForMemory = !hasRoom && held == 0;
+    return hasRoom;
+  }
+
+  void add(int packetId, MqttMessage message) {
+    Unacknowledged added = enqueue(packetId, 2L * message.memory());
+    MqttRule.In entry = entryOf(message.topic());
+    if (entry == null) {
+      context.counts().skip(MqttBridgeLosses.UNMATCHED, 1);
+    } else if (message.retain() && subscriptions.repeatsRetained(entry)) {
+      context.counts().skip(MqttBridgeLosses.RETAINED_REPEAT, 1);
+    } else {
+      Topic local = entry.mapping().toLocal(message.topic());
+      if (local == null) {
+        added.failure = "its topic is too long";
+      } else {
+        added.event = eventOf(message, local, entry);
+        added.deadLetterTopic = entry.deadLetter();
+      }
+    }
+  }
+
+  /** Adds a message that cannot be read. */
+  void reject(int packetId, String reason) {
+    enqueue(packetId, 0).failure = reason;
+  }
+
+  private Unacknowledged enqueue(int packetId, long bytes) {
+    Unacknowledged added = new Unacknowledged(packetId, OVERHEAD_BYTES + bytes);
+    messages.add(added);
+    size = messages.size();
+    held += added.bytes;
+    arriving = 0;
+    return added;
+  }
+
+  private MqttRule.@Nullable In entryOf(Topic topic) {
+    for (MqttRule.In entry : rule.in()) {
+      if (entry.mapping().covers(topic.name())) {
+        return entry;
+      }
+    }
+    return null;
+  }
+
+  /** MQTT 3.1.1 clears the flag of live messages, so a value retained by it would go stale. */
+  private IngressEvent eventOf(MqttMessage remote, Topic topic, MqttRule.In entry) {
+    boolean retain =
+        Objects.requireNonNullElse(entry.retain(), remote.retain() && rule.version() == Version.V5);
+    MqttMessage local =
+        new MqttMessage(
+            topic,
+            remote.qos(),
+            retain,
+            remote.properties(),
+            remote.encodedProperties(),
+            remote.payload());
+    Map<String, Object> attributes = new HashMap<>(Attributes.of(local));
+    attributes.put(RealmMark.OPTION, route);
+    return new IngressEvent(
+        topic.uri(),
+        new MqttPayload(local),
+        PublishOptions.DEFAULT.withRetain(retain).withAttributes(attributes));
+  }
+
+  // ------------------------------------------------------------------------------- publishing
+
+  /** Publishes the waiting messages, unless an earlier batch is still under way. */
+  void publish() {
+    if (isPublishing || isPausing || messages.isEmpty()) {
+      return;
+    }
+    List<Unacknowledged> batch = new ArrayList<>(messages.size());
+    List<IngressEvent> events = new ArrayList<>(messages.size());
+    for (Unacknowledged message : messages) {
+      if (message.event != null) {
+        batch.add(message);
+        events.add(message.event);
+      }
+    }
+    if (!batch.isEmpty()) {
+      isPublishing = true;
+      context.publish(
+          rule.name().hashCode(),
+          events,
+          (List<@Nullable Uri> errors) -> loop.execute(() -> published(batch, errors)));
+    }
+  }
+
+  boolean isPublishing() {
+    return isPublishing;
+  }
+
+  private void published(List<Unacknowledged> batch, List<@Nullable Uri> errors) {
+    isPublishing = false;
+    String obstacle = null;
+    for (int i = 0; i < batch.size(); i++) {
+      String problem = settle(batch.get(i), errors.get(i));
+      obstacle = obstacle == null ? problem : obstacle;
+    }
+    refusal = obstacle;
+    if (isClosed) {
+      discard();
+    } else if (obstacle == null) {
+      retries.reset();
+    } else {
+      isPausing = true;
+      CompletableFuture.delayedExecutor(retries.next().toNanos(), TimeUnit.NANOSECONDS, loop)
+          .execute(
+              () -> {
+                isPausing = false;
+                wake.run();
+              });
+    }
+    wake.run();
+  }
+
+  /** Takes the router's answer for a message, and returns why it has to wait, or null. */
+  private @Nullable String settle(Unacknowledged message, @Nullable Uri error) {
+    IngressEvent event = Objects.requireNonNull(message.event);
+    String earlier = message.failure;
+    if (error == null) {
+      if (earlier == null) {
+        context.counts().countReceived();
+      } else {
+        context.counts().countDeadLetter("an incoming message is a dead letter: " + earlier);
+      }
+      message.event = null;
+      message.failure = null;
+      return null;
+    }
+    String reason = "the router refuses a publication to " + event.topic() + " with " + error;
+    if (earlier != null || RefusalKind.of(error).retry() != RefusalKind.Retry.AFTER_CORRECTION) {
+      return RuleCounts.shorten(reason) + "; see 'starling alarm list'";
+    }
+    Uri topic = message.deadLetterTopic;
+    if (topic != null && !context.isDurable(topic)) {
+      return "the dead-letter topic " + topic + " has no durable history";
+    }
+    message.failure = reason;
+    message.event =
+        topic == null
+            ? null
+            : new IngressEvent(
+                topic, event.payload(), context.deadLetterOptions(event.topic(), reason));
+    return null;
+  }
+
+  /** Returns whether the oldest message needs only its acknowledgement. */
+  boolean hasSettled() {
+    return !messages.isEmpty() && messages.element().event == null;
+  }
+
+  /** Acknowledges the oldest messages that need nothing else. */
+  void acknowledge(BrokerChannel channel) {
+    long before = held;
+    // A broker that sends without reading must not fill the output.
+    while (hasSettled() && channel.isWritable()) {
+      Unacknowledged done = messages.remove();
+      held -= done.bytes;
+      String failure = done.failure;
+      if (failure != null) {
+        context.lost(MqttBridgeLosses.REJECTED, 1, "an incoming message was rejected: " + failure);
+      }
+      if (done.packetId != 0) {
+        ReasonCode reason = failure == null ? ReasonCode.SUCCESS : ReasonCode.UNSPECIFIED_ERROR;
+        encoder.ack(channel.output(), PacketType.PUBACK, done.packetId, reason, "");
+      }
+    }
+    if (held != before) {
+      size = messages.size();
+      progressAt = System.nanoTime();
+      memory.resize(Math.min(memory.bytes(), held + arriving));
+    }
+  }
+
+  /** Releases the messages. The broker sends those with QoS 1 again. */
+  void close() {
+    isClosed = true;
+    if (!isPublishing) {
+      discard();
+    }
+  }
+
+  private void discard() {
+    long lost =
+        messages.stream()
+            .filter(it -> it.packetId == 0 && (it.event != null || it.failure != null))
+            .count();
+    if (lost > 0) {
+      context.lost(
+          MqttBridgeLosses.DISCONNECTED, lost, "incoming QoS 0 messages were not published");
+    }
+    messages.clear();
+    memory.close();
+  }
+
+  // ----------------------------------------------------------------------------------- status
+
+  int size() {
+    return size;
+  }
+
+  Evidence evidence() {
+    Evidence evidence = new Evidence().obstacle(refusal);
+    Duration stalled = Duration.ofNanos(System.nanoTime() - progressAt);
+    if (waitsForMemory) {
+      evidence.waiting(
+          stalled,
+          "the realm's share of limits.memory-budget has had no room for the next message");
+    } else if (size > 0) {
+      evidence.waiting(stalled, "a slow disk or subscriber has blocked the messages");
+    }
+    return evidence;
+  }
+}

@@ -1,0 +1,119 @@
+package io.starling.mqtt.bridge;
+
+import io.starling.kit.DocumentFiles;
+import io.starling.kit.document.Document;
+import io.starling.kit.document.Edit;
+import io.starling.kit.http.OutboundPolicy;
+import io.starling.kit.rule.BrokerBridge;
+import io.starling.kit.rule.BrokerRuleJob;
+import io.starling.kit.rule.BrokerRuleKind;
+import io.starling.kit.rule.RuleContext;
+import io.starling.kit.rule.RuleLosses;
+import io.starling.router.port.Capability;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The remote brokers of a node, and the start of their rules.
+ *
+ * <p>Threads: safe for all.
+ */
+final class MqttBridge implements BrokerBridge<MqttRule> {
+
+  /** The buffers of a connection with TLS, and the messages that it can always read. */
+  private static final long CONNECTION_BYTES = (96 << 10) + IncomingFlow.GUARANTEED_BYTES;
+
+  private static final long ENTRY_BYTES = 4 << 10;
+
+  private final MqttBridgeSettings settings;
+  private final Map<String, RemoteBroker> brokers = new HashMap<>();
+
+  /** {@code current} returns the settings with the latest credentials. */
+  MqttBridge(Supplier<MqttBridgeSettings> current, OutboundPolicy outbound) {
+    this.settings = current.get();
+    settings
+        .connections()
+        .forEach(
+            (name, it) ->
+                brokers.put(
+                    name,
+                    new RemoteBroker(
+                        () -> current.get().connections().getOrDefault(name, it), outbound)));
+  }
+
+  @Override
+  public BrokerRuleKind<MqttRule> kind() {
+    return new MqttRuleKind();
+  }
+
+  @Override
+  public String product() {
+    return "MQTT";
+  }
+
+  @Override
+  public RuleLosses losses() {
+    return MqttBridgeLosses.OF_RULES;
+  }
+
+  @Override
+  public DocumentFiles files() {
+    return settings.files();
+  }
+
+  @Override
+  public int buffer() {
+    return settings.buffer().toIntBytes();
+  }
+
+  @Override
+  public Capability capability() {
+    return Capability.MQTT_BRIDGES;
+  }
+
+  @Override
+  public boolean hasConnection(String name) {
+    return brokers.containsKey(name);
+  }
+
+  @Override
+  public long memoryOf(MqttRule rule) {
+    return CONNECTION_BYTES + ENTRY_BYTES * (rule.out().size() + rule.in().size());
+  }
+
+  @Override
+  public @Nullable Conflict conflict(MqttRule rule, Collection<Document<MqttRule>> all) {
+    for (Document<MqttRule> document : all) {
+      MqttRule other = document.content();
+      if (rule.clientId() != null
+          && !other.name().equals(rule.name())
+          && rule.sharesSessionWith(other)) {
+        return new Conflict(
+            "the rule " + other.name() + " already uses the client id " + rule.clientId(),
+            "the two would disconnect each other, so choose another client_id");
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public void prepare(Edit<MqttRule> edit) {
+    Document<MqttRule> before = edit.before();
+    MqttRule after = edit.document().content();
+    if (before != null
+        && before.content().receivesReliably()
+        && (after.in().isEmpty() || !after.sharesSessionWith(before.content()))) {
+      edit.discards(
+          "any messages that wait in the rule's session at the broker, which cannot be counted",
+          () -> {});
+    }
+  }
+
+  @Override
+  public BrokerRuleJob start(MqttRule rule, RuleContext context, Map<String, String> checkpoint) {
+    return new MqttRuleJob(rule, context, brokers.get(rule.connection()), checkpoint);
+  }
+}

@@ -1,0 +1,51 @@
+package io.starling.mqtt.bridge;
+
+import io.starling.kit.report.LossCause;
+import io.starling.kit.rule.RuleLosses;
+
+/** Why a message did not cross between a realm and a remote broker. */
+final class MqttBridgeLosses {
+
+  private static final String USE_QOS_1 = "set qos: 1 for topics that must not lose messages";
+
+  static final LossCause SESSION_LOST =
+      LossCause.durable(
+          "session_lost",
+          "the broker lost the rule's session with an unknown number of messages, counted as one",
+          "enable the broker's persistence, and keep sessions for the longest outage");
+  static final LossCause REJECTED =
+      LossCause.durable(
+          "rejected",
+          "an incoming message could not be published",
+          "see last_error in starling mqtt-bridge status");
+  static final LossCause DISCONNECTED =
+      LossCause.live(
+          "disconnected", "the connection ended while QoS 0 messages were under way", USE_QOS_1);
+  static final LossCause RETAINED_REPEAT =
+      LossCause.skip(
+          "retained_repeat",
+          "skipped, because the broker repeated its retained messages for a renewed subscription",
+          "this prevents duplicates, and needs no action");
+  static final LossCause UNMATCHED =
+      LossCause.skip(
+          "unmatched",
+          "skipped, because no entry of the rule matches their topic",
+          "after an edit this needs no action; if it continues, give the rule a new client_id");
+  static final LossCause MESSAGE_EXPIRED =
+      LossCause.skip(
+          "message_expired",
+          "skipped, because their message expiry interval had passed",
+          "publish them with a longer interval");
+
+  static final RuleLosses OF_RULES =
+      RuleLosses.of(
+          "mqtt-bridge",
+          "an event could not be converted, or the broker refused it",
+          LossCause.receiverLists(
+              "if the broker needs these events, publish them without receiver lists"),
+          RETAINED_REPEAT,
+          UNMATCHED,
+          MESSAGE_EXPIRED);
+
+  private MqttBridgeLosses() {}
+}

@@ -1,0 +1,110 @@
+package io.starling.mqtt.bridge;
+
+import io.starling.kit.rule.BrokerRule;
+import io.starling.kit.rule.OutgoingEntry;
+import io.starling.kit.rule.OutgoingEntry.OnFailure;
+import io.starling.kit.rule.RealmMark;
+import io.starling.mqtt.packet.Version;
+import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A document that connects one realm with one remote broker.
+ *
+ * @param clientId null unless the rule names one
+ */
+record MqttRule(
+    String name,
+    Uri realm,
+    String connection,
+    Version version,
+    @Nullable String clientId,
+    Duration sessionExpiry,
+    List<Out> out,
+    List<In> in,
+    Map<String, @Nullable Object> document,
+    Map<String, String> starts)
+    implements BrokerRule {
+
+  /**
+   * Events that are sent to the broker.
+   *
+   * @param retain null for the flag that an MQTT publisher has set
+   */
+  record Out(
+      TopicMapping mapping,
+      int qos,
+      @Nullable Boolean retain,
+      boolean isDurable,
+      OnFailure onFailure,
+      @Nullable Uri deadLetter)
+      implements OutgoingEntry {
+
+    @Override
+    public Uri topic() {
+      return mapping.local();
+    }
+
+    @Override
+    public MatchPolicy match() {
+      return mapping.match();
+    }
+  }
+
+  /**
+   * Messages that are published as events.
+   *
+   * @param retain null for the flag that the remote publisher has set
+   */
+  record In(TopicMapping mapping, int qos, @Nullable Boolean retain, @Nullable Uri deadLetter) {}
+
+  /** An event from one broker can still go to another. */
+  @Override
+  public RealmMark.Scope echoScope() {
+    return new RealmMark.Scope("mqtt", "mqtt-bridge " + realm + " " + connection);
+  }
+
+  @Override
+  public List<Uri> deadLetterTopics() {
+    return Stream.concat(
+            BrokerRule.super.deadLetterTopics().stream(),
+            in.stream().flatMap(entry -> Stream.ofNullable(entry.deadLetter())))
+        .toList();
+  }
+
+  /** Returns the client id. The default is the same on all nodes, and differs between clusters. */
+  String clientIdWith(RealmMark mark) {
+    String hash = mark.text().substring(mark.text().indexOf(':') + 1);
+    return clientId != null ? clientId : "starling-" + name + "-" + hash;
+  }
+
+  /** Returns whether the broker queues messages while the rule is disconnected. */
+  boolean receivesReliably() {
+    return in.stream().anyMatch(entry -> entry.qos() > 0);
+  }
+
+  /** Compares this rule with another version of it, or with a rule that names a client id. */
+  boolean sharesSessionWith(MqttRule other) {
+    return connection.equals(other.connection) && Objects.equals(clientId, other.clientId);
+  }
+
+  MqttRule withStarts(Map<String, String> positions) {
+    return new MqttRule(
+        name,
+        realm,
+        connection,
+        version,
+        clientId,
+        sessionExpiry,
+        out,
+        in,
+        document,
+        Map.copyOf(positions));
+  }
+}
