@@ -24,6 +24,12 @@ TOOLS: list[Tool] = [
     Script(
         'bench/mqtt_sessions.py', 'Throughput of persistent MQTT sessions, and the cost of sleeping ones',
         Smallest('feature-benchmarks', '100', minutes=1, needs=[NODE, LIBRARIES]), needs_jdk=True),
+    Script(
+        'bench/mqtt_bridge.py', "CPU time per bridged MQTT message, compared with Mosquitto's bridge",
+        Smallest('feature-benchmarks', '1000', minutes=1, needs=[NODE, LIBRARIES, MOSQUITTO])),
+    Script(
+        'scripts/mqtt_bridge_trial.py', 'The MQTT bridge through failures, and with a backlog that exceeds the heap',
+        Smallest('protocol-trials', '7000', minutes=4, needs=[NODE, LIBRARIES, MOSQUITTO, NPM])),
     JavaTests(
         'fuzz-gateway', 'Fuzzing of the HTTP API gateway',
         Smallest('java-trials', '1', minutes=2),

@@ -1,0 +1,54 @@
+"""A proxy between the bridge and a broker. It notes the acknowledgements that pass, and can fall silent."""
+
+import contextlib
+import socket
+import threading
+
+from e2e.mqtt_bridge.packets import PUBACK, PUBLISH, Connection, Message
+
+
+class Tap:
+    """Each message's payload is a number."""
+
+    def __init__(self, broker_port: int, version: int) -> None:
+        self._broker_port, self._version = broker_port, version
+        self._server = socket.create_server(('127.0.0.1', 0))
+        self.port: int = self._server.getsockname()[1]
+        self.is_silent = False
+        self.accepted_by_broker: list[int] = []
+        self.accepted_by_bridge: list[int] = []
+        threading.Thread(target=self._accept, daemon=True).start()
+
+    def _accept(self) -> None:
+        with contextlib.suppress(OSError):
+            while True:
+                bridge = Connection(self._server.accept()[0])
+                try:
+                    broker = Connection(socket.create_connection(('127.0.0.1', self._broker_port)))
+                except OSError:
+                    bridge.close()
+                    continue
+                outgoing: dict[int, int] = {}
+                incoming: dict[int, int] = {}
+                for way in ((bridge, broker, outgoing, incoming, self.accepted_by_bridge), (broker, bridge, incoming, outgoing, self.accepted_by_broker)):
+                    threading.Thread(target=self._copy, args=way, daemon=True).start()
+
+    def _copy(self, source: Connection, target: Connection, sent: dict[int, int], awaited: dict[int, int], accepted: list[int]) -> None:
+        has_dropped = False  # A connection that has lost bytes stays silent.
+        with contextlib.suppress(OSError):
+            while True:
+                packet = source.receive()
+                has_dropped = has_dropped or self.is_silent
+                if has_dropped:
+                    continue
+                if packet.kind == PUBLISH:
+                    message = Message.of(packet, self._version)
+                    sent[message.packet_id] = int(message.payload)
+                elif packet.kind == PUBACK and packet.body[2:3] < b'\x80':
+                    accepted.append(awaited.pop(int.from_bytes(packet.body[:2])))
+                target.socket.sendall(packet.encode())
+        with contextlib.suppress(OSError):
+            target.socket.shutdown(socket.SHUT_WR)
+
+    def close(self) -> None:
+        self._server.close()

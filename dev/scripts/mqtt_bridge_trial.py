@@ -1,0 +1,23 @@
+"""Tests the MQTT bridge of packaged nodes against brokers on loopback: dev/run mqtt-bridge-trial [MESSAGES]
+
+It sends MESSAGES (100000) in each direction through Mosquitto, aedes and another Starling cluster. It kills the brokers and each node,
+silences the links, and edits the rules. Then a node with 192 MiB of heap gets a backlog of twice that size.
+Exits with code 1 if a message is not accounted for. Needs what dev/e2e/setup.sh installs, and a packaged tree: STARLING_HOME, or the
+result of ./mvnw package.
+"""
+
+import signal
+import sys
+
+from e2e.mqtt_bridge import trial
+
+
+def main(total: int) -> None:
+    for line in trial.faults(total):
+        print(line, flush=True)
+    print(trial.backlog())
+
+
+if __name__ == '__main__':
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # A terminated trial still stops the brokers and the nodes.
+    main(int(sys.argv[1]) if sys.argv[1:] else 100_000)
