@@ -466,6 +466,14 @@
                     <copy file="${starling.root}/@{folder}/pom.xml" tofile="${maven.group}/@{name}/${project.version}/@{name}-${project.version}.pom"/>
                   </sequential>
                 </macrodef>
+                <macrodef name="attach">
+                  <attribute name="name"/>
+                  <attribute name="classifier"/>
+                  <attribute name="folder"/>
+                  <sequential>
+                    <zip destfile="${maven.group}/@{name}/${project.version}/@{name}-${project.version}-@{classifier}.jar" basedir="${starling.root}/@{folder}" modificationtime="01/01/2026 12:00 AM"/>
+                  </sequential>
+                </macrodef>
                 <delete dir="${maven.group}"/>
                 <publish name="starling" folder="."/>
                 <publish name="starling-client" folder="clients/java"/>
@@ -474,6 +482,10 @@
                 <publish name="starling-testkit" folder="clients/java-testkit"/>
                 <publish name="starling-transport-netty" folder="transport-netty"/>
                 <publish name="starling-wamp" folder="base/wamp"/>
+                <attach name="starling-client" classifier="javadoc" folder="clients/java/target/packaged-javadoc"/>
+                <attach name="starling-client" classifier="sources" folder="clients/java/src/main/java"/>
+                <attach name="starling-testkit" classifier="sources" folder="clients/java-testkit/src/main/java"/>
+                <attach name="starling-wamp" classifier="sources" folder="base/wamp/src/main/java"/>
                 <checksum algorithm="SHA-1" fileext=".sha1">
                   <fileset dir="${maven.group}"/>
                 </checksum>

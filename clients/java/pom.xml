@@ -156,6 +156,37 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For the distribution. It runs here while other modules compile. -->
+            <id>packaged-javadoc</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${starling.java}</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>${starling.root}/dev/build-tools/BuildJavadoc.java</argument>
+                <argument>target/packaged-javadoc</argument>
+                <classpath/>
+                <argument>src/main/java/io/starling/client</argument>
+                <argument>src/main/java/io/starling/client/auth</argument>
+                <argument>src/main/java/io/starling/client/typed</argument>
+                <!-- The client's methods take and return these types. -->
+                <argument>../../base/wamp/src/main/java/io/starling/wamp/message</argument>
+                <argument>../../base/wamp/src/main/java/io/starling/wamp/uri</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

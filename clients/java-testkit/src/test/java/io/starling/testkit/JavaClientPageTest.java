@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -36,6 +37,8 @@ class JavaClientPageTest {
       """
       import io.starling.client.*;
       import io.starling.client.auth.*;
+      import io.starling.wamp.message.InvocationPolicy;
+      import io.starling.wamp.uri.MatchPolicy;
       import java.nio.file.Path;
       import java.util.*;
 
@@ -105,9 +108,21 @@ class JavaClientPageTest {
   void thePartsOfProgramsCompile() throws Exception {
     List<String> parts = snippets().stream().filter(java -> !java.contains("class ")).toList();
 
-    assertThat(parts).hasSize(3);
+    assertThat(parts).hasSize(4);
     for (String part : parts) {
       compile("Part", AROUND.formatted(part));
+    }
+  }
+
+  @Test
+  void everyRequestBuilderIsShown() throws IOException {
+    String shown = snippet("RegisterRequest.of(");
+
+    try (Stream<Path> sources = Files.list(Path.of("../java/src/main/java/io/starling/client"))) {
+      assertThat(sources.map(file -> file.getFileName().toString().replace(".java", "")))
+          .filteredOn(name -> name.endsWith("Request"))
+          .isNotEmpty()
+          .allSatisfy(name -> assertThat(shown).contains(name + "."));
     }
   }
 
