@@ -1,4 +1,5 @@
-# Three nodes, two copies of the service and a TLS proxy, on one machine. Start them with deploy/up.sh.
+# Three nodes, two copies of the service and a TLS proxy, on one machine. Start them with deploy/up.sh. # @NO_ACCOUNTS@
+# Three nodes, two copies of the service, the account server and a TLS proxy. Start them with deploy/up.sh. # @ACCOUNTS@
 x-node: &node
   image: ${STARLING_IMAGE:-starling}
   read_only: true
@@ -43,9 +44,23 @@ services:
       DATABASE_URL: ${PRODUCTION_DATABASE_URL:?} # @POSTGRES@
     restart: unless-stopped
 
+  accounts: # One copy, because it counts login attempts in memory. # @ACCOUNTS@
+    build: {context: .., dockerfile: deploy/accounts.Dockerfile} # @ACCOUNTS@
+    environment: # @ACCOUNTS@
+      APP_URL: ws://node1:18080/ws,ws://node2:18080/ws,ws://node3:18080/ws # @ACCOUNTS@
+      ACCOUNTS_SECRET: ${ACCOUNTS_SECRET:?} # @ACCOUNTS@
+      BETTER_AUTH_SECRET: ${BETTER_AUTH_SECRET:?} # @ACCOUNTS@
+      BETTER_AUTH_URL: https://${DOMAIN:?} # @ACCOUNTS@
+      DATABASE_URL: ${PRODUCTION_DATABASE_URL:?} # @ACCOUNTS@
+      MAIL_FROM: ${MAIL_FROM:?} # @ACCOUNTS@
+      SMTP_URL: ${SMTP_URL:?} # @ACCOUNTS@
+      TRUSTED_PROXIES: ${TRUSTED_PROXIES:-} # @ACCOUNTS@
+    restart: unless-stopped # @ACCOUNTS@
+ # @ACCOUNTS@
   proxy:
     build: {context: .., dockerfile: deploy/proxy.Dockerfile}
-    environment: {DOMAIN: "${DOMAIN:?}"}
+    environment: {DOMAIN: "${DOMAIN:?}"} # @NO_ACCOUNTS@
+    environment: {DOMAIN: "${DOMAIN:?}", TRUSTED_PROXIES: "${TRUSTED_PROXIES:-}"} # @ACCOUNTS@
     ports: ["80:80", "443:443"]
     volumes: ["certificates:/data"]
     restart: unless-stopped

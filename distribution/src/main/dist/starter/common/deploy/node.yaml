@@ -12,6 +12,8 @@ listeners:
 limits:
   message-rate-per-address: 1000 # Per second. It also applies to each copy of the service.
   drain-timeout: 20s # On a busy machine, clients need this long to leave a stopping node without a failed call.
+security: # @ACCOUNTS@
+  oauth2: {allow-http: true} # The nodes fetch the account server's keys on Docker's private network. # @ACCOUNTS@
 store:
   backups: /var/backups/starling
   backup-schedule: {every: 24h, offset: 3h, keep: 7}

@@ -2,8 +2,10 @@
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { startNode } from '@starling-wamp/client/testing'
+import { createAccountServer } from './accounts' // @ACCOUNTS@
 import { openDatabase } from './database' // @POSTGRES@
 import { generate } from './generate'
+import { providePostgres } from './postgres' // @ACCOUNTS@
 import { prepareService } from './service'
 
 if (existsSync('.env')) process.loadEnvFile()
@@ -27,6 +29,8 @@ function printProblem(line: string) {
 
 /** Without a data directory, the node starts empty and leaves nothing behind. */
 export async function startBackend(dataDir?: string, consolePort?: number) {
+  const accounts = await createAccountServer({ pagePort: port, temporary: !dataDir }) // @ACCOUNTS@
+  const postgres = await providePostgres(dataDir) // @ACCOUNTS@
   const database = await openDatabase({ temporary: !dataDir }) // @POSTGRES@
   const config = {
     realms: [],
@@ -40,7 +44,8 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
   // deploy/up.sh runs the same steps in production.
   async function load() {
     await run('contract', 'load', 'app', 'contract.yaml', '--force')
-    await run('apply', 'realm.yaml', '--prune', '--keep-users', '--keep-groups', 'team-')
+    await run('apply', 'realm.yaml', '--prune', '--keep-users', '--keep-groups', 'team-') // @NO_ACCOUNTS@
+    await run('apply', accounts.realmFile(), '--prune', '--keep-users', '--keep-groups', 'team-') // @ACCOUNTS@
     await database.applySchema() // @POSTGRES@
     await run('postgres', 'load', 'outbox.yaml') // @POSTGRES@
     await generate()
@@ -48,6 +53,7 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
   try {
     await node.run('apply', 'realm.yaml') // Creates the sample users with their groups.
     await node.run('apply', 'dev/passwords.yaml')
+    await accounts.start({ APP_URL: node.url, DATABASE_URL: database.url }) // schema.sql needs its tables. // @ACCOUNTS@
     await load()
 
     const [command, ...args] = prepareService()
@@ -63,6 +69,7 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
     return {
       node,
       database, // @POSTGRES@
+      accounts, // @ACCOUNTS@
       load,
       restartService() {
         service.kill()
@@ -70,13 +77,17 @@ export async function startBackend(dataDir?: string, consolePort?: number) {
       },
       async stop() {
         service.kill('SIGKILL')
+        await accounts.stop() // @ACCOUNTS@
         await node.stop()
         await database.close() // @POSTGRES@
+        await postgres?.stop() // @ACCOUNTS@
       },
     }
   } catch (error) {
+    await accounts.stop() // @ACCOUNTS@
     await node.stop()
     await database.close() // @POSTGRES@
+    await postgres?.stop() // @ACCOUNTS@
     throw error
   }
 }

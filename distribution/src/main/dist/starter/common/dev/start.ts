@@ -2,6 +2,7 @@
 import { watchFile, writeFileSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { createServer, type ViteDevServer } from 'vite'
+import { accountsOrigin } from './accounts' // @ACCOUNTS@
 import { definitions, port, startBackend } from './backend'
 
 const consolePort = port + 100
@@ -29,7 +30,8 @@ const web = await createServer({
   server: {
     port,
     strictPort: true,
-    proxy: { '/ws': { target: new URL(node.url).origin, ws: true } },
+    proxy: { '/ws': { target: new URL(node.url).origin, ws: true } }, // @NO_ACCOUNTS@
+    proxy: { '/ws': { target: new URL(node.url).origin, ws: true }, '/api/auth': accountsOrigin(port) }, // @ACCOUNTS@
     fs: { allow: ['.', '../api.ts', '../node_modules'] }, // The folder data contains secrets.
   },
 })
@@ -63,7 +65,8 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
 }
 
 console.log(`
-Open ${web.resolvedUrls?.local[0]} and log in as ada or bob, with the password "open sesame".
+Open ${web.resolvedUrls?.local[0]} and log in as ada or bob, with the password "open sesame". // @NO_ACCOUNTS@
+Open ${web.resolvedUrls?.local[0]} and sign up. Password reset links appear here. // @ACCOUNTS@
 The console is at ${node.consoleUrl}. Log in as bootstrap, with the password in data/bootstrap-token.
 Ctrl-C stops everything.
 `)

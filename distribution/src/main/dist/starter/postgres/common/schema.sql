@@ -2,7 +2,8 @@
 CREATE TABLE IF NOT EXISTS messages (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   request text, -- A repeated call has the same value, and stores no second message.
-  author text NOT NULL,
+  author text NOT NULL, -- @NO_ACCOUNTS@
+  author text NOT NULL REFERENCES "user" (id) ON DELETE CASCADE, -- The account server creates that table. -- @ACCOUNTS@
   text text NOT NULL,
   mailed boolean NOT NULL DEFAULT false,
   mail_key uuid NOT NULL DEFAULT gen_random_uuid(), -- Starling keeps one task for each key.
@@ -27,7 +28,10 @@ CREATE OR REPLACE FUNCTION publish_message() RETURNS trigger LANGUAGE plpgsql AS
   IF TG_OP <> 'DELETE' THEN
     INSERT INTO starling_outbox (action, topic, revision, args)
     VALUES ('set', topic_of(NEW), nextval('revisions'), json_build_array(
-      json_build_object('id', NEW.id, 'author', NEW.author, 'text', NEW.text, 'mailed', NEW.mailed)));
+      json_build_object('id', NEW.id, 'author', NEW.author, 'text', NEW.text, 'mailed', NEW.mailed))); -- @NO_ACCOUNTS@
+      json_build_object('id', NEW.id, 'text', NEW.text, 'mailed', NEW.mailed, -- @ACCOUNTS@
+        -- Two customers can have the same name, so base no permission on it. -- @ACCOUNTS@
+        'author', (SELECT name FROM "user" WHERE id = NEW.author)))); -- @ACCOUNTS@
   END IF;
   IF TG_OP = 'INSERT' THEN
     INSERT INTO starling_outbox (action, topic, key, kwargs)

@@ -35,6 +35,11 @@ final class InitCommand implements Callable<Integer> {
       description = "Adds a PostgreSQL table with an outbox, a live list and a retried task.")
   private boolean postgres;
 
+  @Option(
+      names = "--accounts",
+      description = "Adds sign-up, login, password reset and account deletion. Implies --postgres.")
+  private boolean accounts;
+
   InitCommand(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -43,7 +48,7 @@ final class InitCommand implements Callable<Integer> {
   public Integer call() {
     Path home = CodeLocation.of(InitCommand.class).resolve("../..").normalize();
     try {
-      Starter starter = new Starter(home, language, postgres);
+      Starter starter = new Starter(home, language, variant());
       starter.writeTo(folder);
       if (starter.includesProgram()) {
         terminal.print(
@@ -58,10 +63,17 @@ final class InitCommand implements Callable<Integer> {
     String path = folder.toString();
     String quoted = path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
     terminal.print(
-        postgres
+        variant() == Starter.Variant.POSTGRES
             ? "Created the project. Add DATABASE_URL=postgresql://... to its file .env, and run:"
             : "Created the project. To install and start it, run:");
     terminal.print("  cd " + quoted + " && npm start");
     return ExitCode.DONE;
+  }
+
+  private Starter.Variant variant() {
+    if (accounts) {
+      return Starter.Variant.ACCOUNTS;
+    }
+    return postgres ? Starter.Variant.POSTGRES : Starter.Variant.PLAIN;
   }
 }

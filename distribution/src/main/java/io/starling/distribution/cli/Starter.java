@@ -8,6 +8,7 @@ import io.starling.cli.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,19 +28,44 @@ final class Starter {
     JAVA
   }
 
+  /** What a project has in addition to its page and service. Each includes the one before it. */
+  enum Variant {
+    PLAIN,
+    POSTGRES,
+    ACCOUNTS;
+
+    /** Returns the folders of templates. A later layer's file replaces one of the same name. */
+    private List<String> layers() {
+      return switch (this) {
+        case PLAIN -> List.of("");
+        case POSTGRES -> List.of("", "postgres");
+        case ACCOUNTS -> List.of("", "postgres", "accounts");
+      };
+    }
+
+    private Set<String> markers() {
+      return switch (this) {
+        case PLAIN -> Set.of("NO_ACCOUNTS");
+        case POSTGRES -> Set.of("POSTGRES", "NO_ACCOUNTS");
+        case ACCOUNTS -> Set.of("POSTGRES", "ACCOUNTS");
+      };
+    }
+  }
+
   /** The project's folder for a copy of the program. */
   static final String PROGRAM = ".program";
 
-  /** A template line that only a project with PostgreSQL gets, without the marking comment. */
-  private static final Pattern POSTGRES_LINE =
-      Pattern.compile("(?m)^(.*) (?:#|//|<!--) @POSTGRES@(?: -->)?\\R");
+  /** A template line that only the variants with its marker get, without the marking comment. */
+  private static final Pattern MARKED_LINE =
+      Pattern.compile(
+          "(?m)^(.*) (?:#|//|--|<!--|/\\*) @(POSTGRES|ACCOUNTS|NO_ACCOUNTS)@(?: -->| \\*/)?\\R");
 
   private final Map<Path, byte[]> files = new TreeMap<>();
 
   /** The source of each file in {@link #PROGRAM}. */
   private final Map<Path, Path> programFiles = new TreeMap<>();
 
-  Starter(Path home, Language language, boolean postgres) throws IOException {
+  Starter(Path home, Language language, Variant variant) throws IOException {
     Map<String, String> placeholders = new HashMap<>();
     placeholders.put("@HOME@", isImage(home) ? addProgram(home) : home.toString());
     placeholders.put("@TYPESCRIPT_CLIENT@", addClient(home, ".tgz"));
@@ -48,11 +74,12 @@ final class Starter {
     } else if (language == Language.JAVA) {
       placeholders.put("@JAVA_CLIENT_VERSION@", addMavenRepository(home));
     }
-    for (String part : templateFolders(language, postgres)) {
-      Path templates = home.resolve("starter").resolve(part);
+    for (Path templates : templateFolders(home, language, variant)) {
       for (Path template : filesIn(templates)) {
         String text =
-            POSTGRES_LINE.matcher(Files.readString(template)).replaceAll(postgres ? "$1\n" : "");
+            MARKED_LINE
+                .matcher(Files.readString(template))
+                .replaceAll(line -> variant.markers().contains(line.group(2)) ? "$1\n" : "");
         for (var placeholder : placeholders.entrySet()) {
           text = text.replace(placeholder.getKey(), placeholder.getValue());
         }
@@ -88,12 +115,18 @@ final class Starter {
     return !programFiles.isEmpty();
   }
 
-  /** A later folder's file replaces an earlier one of the same name. */
-  private static List<String> templateFolders(Language language, boolean postgres) {
-    String service = language.name().toLowerCase(Locale.ROOT);
-    return postgres
-        ? List.of("common", service, "postgres/common", "postgres/" + service)
-        : List.of("common", service);
+  /** Each layer has the folder {@code common}, and can have one for the service's language. */
+  private static List<Path> templateFolders(Path home, Language language, Variant variant) {
+    List<Path> folders = new ArrayList<>();
+    for (String name : variant.layers()) {
+      Path layer = home.resolve("starter").resolve(name);
+      Path service = layer.resolve(language.name().toLowerCase(Locale.ROOT));
+      folders.add(layer.resolve("common"));
+      if (Files.isDirectory(service)) {
+        folders.add(service);
+      }
+    }
+    return folders;
   }
 
   /** Adds a client's package, and returns its path in the project. */

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.distribution.cli.Starter.Language;
+import io.starling.distribution.cli.Starter.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +31,7 @@ class StarterTest {
     Path own =
         Files.writeString(Files.createDirectory(project.resolve("web")).resolve("a"), "mine");
 
-    new Starter(home, Language.TYPESCRIPT, false).writeTo(project);
+    new Starter(home, Language.TYPESCRIPT, Variant.PLAIN).writeTo(project);
 
     assertThat(own).hasContent("mine");
     assertThat(project.resolve(".gitignore")).exists();
@@ -39,8 +41,8 @@ class StarterTest {
 
   @Test
   void onlyAPostgresProjectGetsTheMarkedLines(@TempDir Path plain) throws IOException {
-    new Starter(home, Language.TYPESCRIPT, true).writeTo(project);
-    new Starter(home, Language.TYPESCRIPT, false).writeTo(plain);
+    new Starter(home, Language.TYPESCRIPT, Variant.POSTGRES).writeTo(project);
+    new Starter(home, Language.TYPESCRIPT, Variant.PLAIN).writeTo(plain);
 
     assertThat(project.resolve("package.json")).content().contains("\"pg\"").doesNotContain("//");
     assertThat(project.resolve("service/main.ts")).content().contains("INSERT INTO");
@@ -49,13 +51,40 @@ class StarterTest {
   }
 
   @Test
+  void accountsIncludePostgres() throws IOException {
+    new Starter(home, Language.TYPESCRIPT, Variant.ACCOUNTS).writeTo(project);
+
+    assertThat(project.resolve("accounts/server.ts")).exists();
+    assertThat(project.resolve("service/main.ts")).content().contains("INSERT INTO");
+    assertThat(project.resolve("package.json")).content().contains("\"pg\"", "better-auth");
+    assertThat(project.resolve("schema.sql")).content().containsOnlyOnce("  author text");
+    assertNoFileMatches("@[A-Z_]+@");
+  }
+
+  @Test
+  void otherProjectsHaveNothingOfAccounts() throws IOException {
+    new Starter(home, Language.TYPESCRIPT, Variant.POSTGRES).writeTo(project.resolve("postgres"));
+    new Starter(home, Language.TYPESCRIPT, Variant.PLAIN).writeTo(project.resolve("plain"));
+
+    assertNoFileMatches("@[A-Z_]+@|(?i:accounts|better.auth|smtp)");
+  }
+
+  private void assertNoFileMatches(String pattern) throws IOException {
+    try (Stream<Path> files = Files.walk(project)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .isNotEmpty()
+          .allSatisfy(file -> assertThat(file).content().doesNotContainPattern(pattern));
+    }
+  }
+
+  @Test
   void aJavaProjectGetsItsOwnMavenRepository(@TempDir Path plain) throws IOException {
     String jar = "maven/io/starling/starling-client/7.1/starling-client-7.1.jar";
     Files.createDirectories(home.resolve("clients/" + jar).getParent());
     Files.writeString(home.resolve("clients/" + jar), "client");
 
-    new Starter(home, Language.JAVA, true).writeTo(project);
-    new Starter(home, Language.JAVA, false).writeTo(plain);
+    new Starter(home, Language.JAVA, Variant.POSTGRES).writeTo(project);
+    new Starter(home, Language.JAVA, Variant.PLAIN).writeTo(plain);
 
     assertThat(project.resolve("vendor/" + jar)).hasContent("client");
     assertThat(project.resolve("service/pom.xml"))
@@ -81,7 +110,7 @@ class StarterTest {
     Path own = Files.writeString(project.resolve("package.json"), "mine");
     Files.createFile(project.resolve("web"));
     Files.createSymbolicLink(project.resolve("realm.yaml"), project.resolve("missing"));
-    Starter starter = new Starter(home, Language.TYPESCRIPT, false);
+    Starter starter = new Starter(home, Language.TYPESCRIPT, Variant.PLAIN);
 
     assertThatThrownBy(() -> starter.writeTo(project))
         .hasMessageContainingAll("package.json", "/web", "realm.yaml");
@@ -97,7 +126,7 @@ class StarterTest {
       assertThat(Files.createFile(home.resolve(name)).toFile().setExecutable(true)).isTrue();
     }
 
-    new Starter(home, Language.TYPESCRIPT, false).writeTo(project);
+    new Starter(home, Language.TYPESCRIPT, Variant.PLAIN).writeTo(project);
 
     assertThat(project.resolve(".env")).content().contains("STARLING_HOME=\".program\"");
     assertThat(project.resolve(".program/bin/starling")).isExecutable();
@@ -106,7 +135,7 @@ class StarterTest {
 
   @Test
   void aMissingClientIsNamed() {
-    assertThatThrownBy(() -> new Starter(home, Language.PYTHON, false))
+    assertThatThrownBy(() -> new Starter(home, Language.PYTHON, Variant.PLAIN))
         .hasMessageContaining("clients/*.whl");
   }
 }

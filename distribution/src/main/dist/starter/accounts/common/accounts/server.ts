@@ -1,0 +1,26 @@
+// The account server. It creates or updates its tables, and serves the routes under /api/auth.
+import { createServer } from 'node:http'
+import { betterAuth } from 'better-auth'
+import { getMigrations } from 'better-auth/db/migration'
+import { toNodeHandler } from 'better-auth/node'
+import { app } from './connection'
+import { checkMail } from './mail'
+import { options } from './options'
+
+await (await getMigrations(options)).runMigrations()
+if (process.argv.includes('--migrate-only')) process.exit()
+checkMail()
+await app.ready() // Logs why it cannot reach the router, and keeps trying. A refused login ends the process.
+
+const handle = toNodeHandler(betterAuth(options))
+const server = createServer((request, response) => {
+  // The nodes fetch the keys without a proxy. Better Auth would warn that the proxy omits this header.
+  if (request.url === '/api/auth/jwks') request.headers['x-forwarded-for'] ??= request.socket.remoteAddress
+  handle(request, response).catch((error) => {
+    console.error(error)
+    response.destroy()
+  })
+})
+const { ACCOUNTS_HOST = '127.0.0.1', ACCOUNTS_PORT = 5373 } = process.env
+server.listen(Number(ACCOUNTS_PORT), ACCOUNTS_HOST, () => console.log('The account server is ready.'))
+process.once('SIGTERM', () => server.close(() => app.close().then(() => process.exit())))
