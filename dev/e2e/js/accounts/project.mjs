@@ -2,23 +2,22 @@
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { startNode } from '../../../../clients/typescript/dist/testing/index.js'
-import { stepsOf } from '../examples/pages.mjs'
+import { ACCOUNTS_RECIPE as RECIPE, stepsOf } from '../examples/pages.mjs'
 import { Terminal } from '../examples/terminal.mjs'
-import { ROOT } from '../examples/workspace.mjs'
+import { ROOT, WORKSPACE } from '../examples/workspace.mjs'
 
 const { PAGE_PORT, SERVER_PORT, STARLING_HOME = join(ROOT, 'distribution/target/starling') } = process.env
-const RECIPE = join(ROOT, 'docs/recipes/accounts.md')
 const CLIENT = join(ROOT, 'clients/typescript')
 const PAGE = `<script type="module">
   import { connect } from '@starling-wamp/client'
-  import { accounts, token } from './login.js'
+  import { accounts, token } from './web/login.ts'
   Object.assign(window, { accounts, connect, token })
 </script>`
 
 export const ORIGIN = `http://localhost:${PAGE_PORT}`
-export const STEPS = stepsOf(RECIPE)
+const STEPS = stepsOf(RECIPE)
 
 /** Returns the code of an action in the recipe's table. */
 export const callOf = action => readFileSync(RECIPE, 'utf8').match(`\\| ${action} \\| \`(.*)\``)[1]
@@ -30,6 +29,7 @@ export async function startProject(t) {
   t.after(node.stop)
   const terminal = new Terminal('.', {
     ...process.env,
+    ACCOUNTS_PORT: SERVER_PORT,
     BETTER_AUTH_SECRET: randomBytes(32).toString('base64'),
     HOME: resolve(),
     PATH: `${STARLING_HOME}/bin:${process.env.PATH}`,
@@ -37,9 +37,10 @@ export async function startProject(t) {
   })
   t.after(() => terminal.stop())
 
-  const ports = { 5173: PAGE_PORT, 3000: SERVER_PORT, 18080: new URL(node.url).port }
+  const ports = { 5173: PAGE_PORT, 5373: SERVER_PORT, 18080: new URL(node.url).port }
   const actions = {
-    save: (text, file) => writeFileSync(file, text),
+    include: (text, argument) => save(text, argument.split(' ')[0]),
+    save,
     sh: text => terminal.run(`set -e\n${text}`),
     terminal: text => terminal.start(text),
     text: text => terminal.expect(text),
@@ -51,10 +52,17 @@ export async function startProject(t) {
   return { node, terminal }
 }
 
+function save(text, file) {
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, text)
+}
+
 function linkPackages() {
+  writeFileSync('package.json', '{"type": "module"}')
   mkdirSync('node_modules/@starling-wamp', { recursive: true })
   symlinkSync(CLIENT, 'node_modules/@starling-wamp/client')
-  for (const name of ['better-auth', 'pg']) {
+  symlinkSync(join(WORKSPACE, 'node_modules/tsx'), 'node_modules/tsx')
+  for (const name of ['better-auth', 'nodemailer', 'pg']) {
     symlinkSync(join(ROOT, 'dev/e2e/js/node_modules', name), join('node_modules', name))
   }
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { DEADLINE, eventually } from '../examples/terminal.mjs'
 import { launch } from '../lib/browser.mjs'
-import { callOf, ORIGIN, startProject, STEPS } from './project.mjs'
+import { callOf, ORIGIN, startProject } from './project.mjs'
 
 const DENIED = 'wamp.error.authentication_denied'
 
@@ -28,7 +28,7 @@ class Device {
   async connect() {
     this.session = await this.run(`
       window.app = await ${callOf('connect')}
-      await app.subscribe('app.messages', () => {})
+      await app.subscribe('app.messages.1', () => {})
       window.errors = []
       app.onState(({ error }) => error && errors.push(error.uri))
       return app.state.session`)
@@ -40,11 +40,6 @@ class Device {
     assert.deepEqual([errors[0], errors.at(-1)], ['wamp.close.killed', DENIED])
   }
 }
-
-test('the recipe has at most 30 lines of code', () => {
-  const lines = STEPS.filter(({ argument }) => argument?.endsWith('js')).flatMap(({ text }) => text.match(/.+/g))
-  assert.ok(lines.length <= 30, `${lines.length} lines`)
-})
 
 test('the recipe', async t => {
   const { node, terminal } = await startProject(t)
@@ -86,7 +81,7 @@ test('the recipe', async t => {
     const devices = [await enter('ada', 'sign up'), await enter('ada', 'log in')]
     copiedTokens.push(await devices[0].run('return token()'))
     await devices[0].submit('request a reset link')
-    const [, link] = await eventually(() => terminal.output.match(/To ada@example.com: (.*)\n/), () => terminal.output)
+    const [, link] = await eventually(() => terminal.output.match(/Password reset for ada@example.com: (.*)\n/), () => terminal.output)
     const ada = await open('ada', link)
     await ada.submit('set the new password')
 
@@ -111,7 +106,7 @@ test('the recipe', async t => {
 
   await t.test('a logout ends one login, and another device outlasts a failing account server', async () => {
     const [phone, laptop] = [await enter('cyd', 'sign up'), await enter('cyd', 'log in')]
-    await laptop.page.route('**/token', route => route.fulfill({ status: 502 }), { times: 4 })
+    await laptop.page.route('**/get-session', route => route.fulfill({ status: 502 }), { times: 4 })
     await phone.submit('log out')
     await phone.expectLoggedOut()
     await laptop.page.waitForFunction('errors.length > 0 && app.state.session')

@@ -17,7 +17,7 @@
 // Two comments stand alone: `browser ACTION ARGUMENTS` uses the page, and `kill NAME` kills a terminal's command.
 //
 // The recipes use only `include`, with the files of examples/workspace. clients/python/tests/test_manual.py runs
-// the recipes that are written in Python. The accounts recipe has its own files, and ../accounts runs it. The
+// the recipes that are written in Python. The accounts recipe quotes the starter, and ../accounts runs it. The
 // devices recipe shows examples/devices, and devices.test.mjs runs it.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
@@ -25,6 +25,8 @@ import { DELIVERY, DEVICES, ROOT, WORKSPACE } from './workspace.mjs'
 
 const TUTORIAL = join(ROOT, 'docs/tutorial')
 const RECIPES = join(ROOT, 'docs/recipes')
+export const ACCOUNTS_RECIPE = join(RECIPES, 'accounts.md')
+const ACCOUNTS_STARTER = join(ROOT, 'distribution/src/main/dist/starter/accounts/common')
 const STEP = /^(?:<!-- (?<action>\w+) ?(?<argument>.*) -->\n)?```(?<language>\w+)\n(?<text>[^]*?)^```$|^<!-- (?<alone>\w+) (?<rest>.*) -->$/gm
 
 /** Returns the paths of the tutorial's pages, in the order of its table of contents. */
@@ -60,7 +62,7 @@ export function included(argument, example = DELIVERY) {
 
 /** Returns the text of a page with the example's current code. */
 export function updated(page) {
-  const ofRecipe = basename(page) === 'devices.md' ? DEVICES : WORKSPACE
+  const ofRecipe = { 'accounts.md': ACCOUNTS_STARTER, 'devices.md': DEVICES }[basename(page)] ?? WORKSPACE
   const example = page.startsWith(RECIPES) ? ofRecipe : DELIVERY
   return readFileSync(page, 'utf8').replace(STEP, (step, action, argument, language) =>
     action === 'include' ? `<!-- include ${argument} -->\n\`\`\`${language}\n${included(argument, example).shown}\`\`\`` : step,
