@@ -324,6 +324,18 @@ run_starter() {
   STARLING_E2E_STARTER=all run_with_example starter
 }
 
+run_accounts() {
+  has_postgres || { missing accounts "no PostgreSQL"; return; }
+  [[ $(id -u) == 0 ]] || { missing accounts "not root"; return; }
+  command -v "${CHROMIUM:-chromium}" >/dev/null || { missing accounts "no chromium"; return; }
+  [[ -d $here/js/node_modules/smtp-server ]] || { missing accounts "no npm packages"; return; }
+  local tool
+  for tool in caddy/bin/caddy docker-compose/bin/docker-compose python-starter/bin/python; do
+    [[ -x $here/target/$tool ]] || { missing accounts "no $tool"; return; }
+  done
+  run_node accounts/isolated node
+}
+
 run_spring() {
   has_postgres || { missing spring "no PostgreSQL"; return; }
   [[ -x $here/target/java21/bin/mvn ]] || { missing spring "no JDK 21 with Maven"; return; }

@@ -97,12 +97,13 @@ from_conda_forge python-client "the Python client and the client scenarios canno
 ! $for_all_suites || from_conda_forge python-frameworks "the Python client is not tried in frameworks" python=3.11 pip websockets=16 \
   celery=5.6 django=5.2 eventlet fastapi gevent gunicorn=25.3 tornado uvicorn=0.48 uvloop
 ! $for_all_suites || from_conda_forge python-starter "the starter projects cannot be tested" python=3.11 pip websockets=16 asyncpg
+! $for_all_suites || from_conda_forge caddy "the starter's accounts are not tried behind their proxy" caddy=2
+! $for_all_suites || from_conda_forge docker-compose "no Compose file is tried" docker-compose
 ! $for_all_suites || from_conda_forge java21 "the Java starter project cannot be tested" openjdk=21 maven=3
 # Like Debian's JDKs, this one must trust the system's certificate authorities.
 [[ ! -d target/java21 || ! -f /etc/ssl/certs/java/cacerts ]] || ln -sf /etc/ssl/certs/java/cacerts target/java21/lib/jvm/lib/security/
 
 if [[ ${1:-} == engines || ${1:-} == long ]]; then
-  from_conda_forge docker-compose "docker/compose.yaml is not tried with Docker" docker-compose
   from_conda_forge kubernetes "the chart is not installed" coredns etcd kubernetes-{client,node,server}=1.34
   # Only unpacked: installed, Docker would start and change the firewall.
   if command -v apt-get >/dev/null && [[ ! -e target/docker/usr/lib/cni ]]; then

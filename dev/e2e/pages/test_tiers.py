@@ -23,6 +23,7 @@ STARTED_BY = {
     'dev/release/test_installed.py': ('dev/release/try', 'test_installed.py'),
     'distribution/src/main/dist/starter/common/test/post.test.ts': ('dev/e2e/js/examples/starter.test.mjs', 'passes its test'),
     'distribution/src/main/dist/starter/postgres/common/test/post.test.ts': ('dev/e2e/js/examples/starter.test.mjs', 'initWithPostgres'),
+    'distribution/src/main/dist/starter/accounts/common/test/post.test.ts': ('dev/e2e/js/accounts/starter.test.mjs', 'passes its test'),
     'distribution/src/main/dist/starter/java/service/src/test/java/app/MessagesTest.java': ('dev/e2e/js/examples/spring.test.mjs', 'JUnit test'),
     'distribution/src/main/dist/starter/postgres/java/service/src/test/java/app/MessagesTest.java': ('dev/e2e/js/examples/spring.test.mjs', 'postgres/java'),
     'docker/monitoring/rules/starling.test.yml': ('dev/e2e/containers/test_monitoring.py', 'starling.test.yml'),

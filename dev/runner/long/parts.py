@@ -16,6 +16,7 @@ SUITES = {
     'engine-suites': {'docker': 6, 'kubernetes': 20},
     'example-suites': {'examples': 12, 'workspace': 6, 'frameworks': 3, 'site': 4},
     'tutorial-suites': {'starter': 10, 'spring': 6, 'tutorial': 10},
+    'account-suites': {'accounts': 12},
 }
 # The suite `wire` is the smallest run of the tool `compatibility`.
 RELEASED_SUITES = {

@@ -114,6 +114,22 @@ for (const [templates, create] of [['java', init], ['postgres/java', initWithPos
   })
 }
 
+test('a project with accounts passes its tests', async t => {
+  const { run } = await init(t, '--accounts')
+  assert.match(await run('npm test'), /pass 1\n/)
+  assert.match(await run('mvn -B -ntp -f service test'), /Tests run: 1, Failures: 0/)
+})
+
+test("Maven finds the client's sources and Javadoc", async t => {
+  const { run } = await init(t)
+  const jar = classifier => `service/target/dependency/starling-client-*-${classifier}.jar`
+  for (const classifier of ['sources', 'javadoc']) {
+    await run(`mvn -B -q -f service dependency:copy-dependencies -DincludeArtifactIds=starling-client -Dclassifier=${classifier}`)
+  }
+  assert.match(await run(`unzip -p ${jar('sources')} io/starling/client/RegisterRequest.java`), /RegisterRequest of\(/)
+  assert.match(await run(`unzip -p ${jar('javadoc')} io/starling/client/RegisterRequest.html`), /href="[^"]*InvocationPolicy.html"/)
+})
+
 test('npm start serves the page, and follows edits of the service', async t => {
   const { start, edit } = await initWithPostgres(t)
   const consolePort = await eventually(async () => freePort((await freePort()) + 100).catch(() => false), () => 'no free ports')

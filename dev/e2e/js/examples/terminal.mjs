@@ -37,6 +37,11 @@ export class Terminal {
     }
   }
 
+  /** The id of the process group that contains the commands. */
+  get group() {
+    return this.#shell.pid
+  }
+
   /** Types commands, and does not wait for them. */
   start(commands) {
     this.output = ''
