@@ -296,6 +296,7 @@ class ReloadTruthTest {
         partner,
         "http://" + partner,
         "amqps://" + partner + "/other",
+        "mqtts://" + partner + "/",
         "postgresql://bob@" + partner);
   }
 
