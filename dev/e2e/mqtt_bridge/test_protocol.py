@@ -115,6 +115,40 @@ def test_a_refused_filter_blocks_the_rule_until_it_is_granted(shop, accept):
     until(lambda: 'mqtt_bridge_blocked' not in str(shop.call('alarm.list')), 'the end of the alarm')
 
 
+def test_a_filter_at_which_the_broker_disconnects_does_not_stop_outgoing_events(shop, accept):
+    shop.load('cut', 'played', out=[{'topic': 'durable.cut', 'remote': 'cut', 'durable': True}],
+              incoming=[{'topic': 'com.secret', 'remote': 'secret'}])
+    with accept('cut').connack() as first:
+        first.expect(SUBSCRIBE)
+        shop.publish('durable.cut', [1])
+
+    while (packet := (broker := accept('cut').connack()).receive()).kind == SUBSCRIBE:
+        broker.close()
+
+    assert Message.of(packet, 5).payload == b'1'
+    shop.await_status('cut', state='blocked', problem='subscription to secret: the broker has closed the connection')
+
+
+def test_a_takeover_is_reported(shop, accept):
+    shop.load('taken', 'played', out=OUT)
+
+    accept('taken').connack().send(0xE0, b'\x8e')
+
+    shop.await_status('taken', state='blocked', problem="another client has connected with the rule's client id")
+
+
+def test_a_message_that_the_router_refuses_is_a_dead_letter_before_it_is_acknowledged(shop, accept):
+    shop.load('letters', 'played', incoming=[{'topic': 'com.letters.', 'remote': '', 'match': 'prefix', 'dead_letter': 'durable.letters'}])
+    broker = accept('letters').connack()
+    broker.suback()
+
+    broker.socket.sendall(Message('too long' * 200, b'1', 1).encode(5) + Message('short', b'2', 2).encode(5))
+
+    assert [broker.expect(PUBACK).body for _ in range(2)] == [b'\0\1', b'\0\2']
+    assert shop.stored('durable.letters', 1) == [1]
+    shop.await_status('letters', received=1, dead_letters=1, lost=0)
+
+
 def test_the_limits_in_connack_are_obeyed(shop, accept):
     shop.load('limits', 'played', out=OUT)
     receive_maximum_2, packets_of_100_bytes, keep_alive_3, no_retain = b'\x21\0\2', b'\x27\0\0\0\x64', b'\x13\0\3', b'\x25\0'
