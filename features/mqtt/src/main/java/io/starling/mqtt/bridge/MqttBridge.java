@@ -23,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class MqttBridge implements BrokerBridge<MqttRule> {
 
-  /** The buffers of a connection with TLS, and the messages that it can always read. */
-  private static final long CONNECTION_BYTES = (96 << 10) + IncomingFlow.GUARANTEED_BYTES;
-
+  private static final long CONNECTION_BYTES = 16 << 10;
+  private static final long TLS_BYTES = 64 << 10;
   private static final long ENTRY_BYTES = 4 << 10;
+
+  /** The read buffer of a rule that receives, and the messages that it can always hold. */
+  private static final long RECEIVING_BYTES = (128 << 10) + IncomingFlow.GUARANTEED_BYTES;
 
   private final MqttBridgeSettings settings;
   private final Map<String, RemoteBroker> brokers = new HashMap<>();
@@ -81,7 +83,11 @@ final class MqttBridge implements BrokerBridge<MqttRule> {
 
   @Override
   public long memoryOf(MqttRule rule) {
-    return CONNECTION_BYTES + ENTRY_BYTES * (rule.out().size() + rule.in().size());
+    RemoteBroker broker = brokers.get(rule.connection());
+    return CONNECTION_BYTES
+        + (broker != null && broker.usesTls() ? TLS_BYTES : 0)
+        + (rule.in().isEmpty() ? 0 : RECEIVING_BYTES)
+        + ENTRY_BYTES * (rule.out().size() + rule.in().size());
   }
 
   @Override

@@ -33,6 +33,10 @@ final class RemoteBroker {
     return urls.get(Math.floorMod(failures, urls.size()));
   }
 
+  boolean usesTls() {
+    return current.get().urls().stream().anyMatch(url -> url.startsWith("mqtts:"));
+  }
+
   RemoteBrokerSettings.@Nullable BrokerLogin login() {
     return current.get().login();
   }
