@@ -1,7 +1,7 @@
 # Configuration of the Starling node of this machine. /usr/share/doc/starling/starling.yaml has every key with its default.
 #
 #   starling config check /etc/starling/starling.yaml    says whether this file is right
-#   systemctl reload starling                            applies realms, log settings, secrets and certificates
+#   systemctl reload starling                            takes up realms, log settings and certificates
 #   systemctl restart starling                           takes up the rest
 
 listeners:
