@@ -218,6 +218,15 @@ test('the recipe', async t => {
     await ada.expect(['garage online 0 W stopped', 'yard online 0 W stopped'])
   })
 
+  await recovers('a device is refused for a while, at its login and then at its first steps', async () => {
+    await fleet.shell.run(`starling user disable fleet ${garage.id}`)
+    await ada.expect(['garage offline', 'yard online'], 2)
+    await fleet.shell.run(`starling user leave fleet ${garage.id} devices`)
+    await fleet.shell.run(`starling user enable fleet ${garage.id}`)
+    await fleet.terminals.mqtt5.expect('error: Not authorized')
+    await fleet.shell.run(`starling user join fleet ${garage.id} devices`)
+  })
+
   await recovers("the devices' connections drop", () => fleet.mqtt.drop())
 
   await recovers('all connections drop', () => {
@@ -256,6 +265,7 @@ test('the recipe', async t => {
     const room = await watchRoom(await fleet.connect(t, 'ada', 'open sesame'), `devices.${garage.id}`, () => {})
     assert.equal(room.members.length, 1)
     const start = performance.now()
+    fleet.terminals.mqtt5.output = ''
     await ada.click('garage', 'Revoke')
     await eventually(() => room.members.length === 0, () => 'the device is still in its room')
     await ada.expect(['yard online'], 2)
