@@ -76,6 +76,25 @@ export async function followCustomers(t, site) {
     await phone.page.close()
   })
 
+  await t.test('a tab follows the login in another tab, and never offers to delete the previous account', async () => {
+    const browser = await site.browser.newContext({ ignoreHTTPSErrors: true })
+    const [first, second] = [await Shopper.open({ ...site, browser }, 'Ann'), await Shopper.open({ ...site, browser }, 'Bob')]
+    // Without a message from the other tab, a tab would follow only when it renews its token, or never.
+    const follows = (tab, name) => tab.page.getByRole('button', { name: `Log out ${name}` }).waitFor({ timeout: 20_000 })
+    await first.seesLoginForm()
+    assert.equal(await second.logIn(NEW_PASSWORD), undefined)
+    await follows(first, 'Bob')
+    await first.click('Delete account')
+    await first.sees(`deletes the account ${bob.email}`)
+
+    await second.click('Log out Bob')
+    assert.equal(await second.submit('Log in', { Email: ann.email, Password: PASSWORD }), undefined)
+    await follows(first, 'Ann')
+    await first.click('Delete account')
+    await first.sees(`deletes the account ${ann.email}`)
+    await browser.close()
+  })
+
   await t.test('a deletion logs out every browser, and removes the messages', async () => {
     const phone = await Shopper.open(site, 'Bob')
     assert.equal(await phone.logIn(NEW_PASSWORD), undefined)

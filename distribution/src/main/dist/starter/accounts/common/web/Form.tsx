@@ -6,7 +6,7 @@ const explanations: Record<string, string> = {
   429: 'That was too many attempts. Please try again in a minute.',
   INVALID_EMAIL: 'That email address is not valid.',
   INVALID_EMAIL_OR_PASSWORD: 'The email address or the password is wrong.',
-  INVALID_NAME: 'Please enter a name of up to 50 characters.',
+  INVALID_NAME: 'Please enter a name of up to 50 visible characters.',
   INVALID_PASSWORD: 'The password is wrong.',
   INVALID_TOKEN: 'This link has expired or has been used. Please request a new one.',
   PASSWORD_TOO_LONG: 'A password can have up to 128 characters.',

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Email, explain, Field, Form, NewPassword, Password } from './Form'
-import { accounts } from './login'
+import { accounts, type User } from './login'
 
 export type Step = 'log in' | 'sign up' | 'forgot' | 'sent' | 'expired' | 'changed' | 'deleted'
 
@@ -76,7 +76,9 @@ export function SetPassword({ token, onLeave }: { token: string; onLeave: (next:
   )
 }
 
-export function DeleteAccount({ onDone, onCancel }: { onDone: () => void; onCancel: () => void }) {
+type DeleteAccountProps = { user: User; onDone: () => void; onCancel: () => void }
+
+export function DeleteAccount({ user, onDone, onCancel }: DeleteAccountProps) {
   return (
     <Form
       title="Delete account"
@@ -85,7 +87,9 @@ export function DeleteAccount({ onDone, onCancel }: { onDone: () => void; onCanc
       onDone={onDone}
       links={{ 'Keep my account': onCancel }}
     >
-      <p>This deletes your account and all your messages. You cannot undo it.</p>
+      <p>
+        This deletes the account <b>{user.email}</b> and all its messages. You cannot undo it.
+      </p>
       <Password />
     </Form>
   )

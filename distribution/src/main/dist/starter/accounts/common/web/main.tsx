@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { createRoot } from 'react-dom/client'
 import { problemOf } from './Form'
 import { DeleteAccount, Entrance, SetPassword, type Step } from './forms'
@@ -13,6 +13,10 @@ function App() {
   const { account, reload } = useAccount()
   const [resetToken, setResetToken] = useState(link.get('token'))
   const [first, setFirst] = useState<Step>(link.get('error') === 'INVALID_TOKEN' ? 'expired' : 'log in')
+  // A notice about an earlier login must not return after a login in another tab.
+  useEffect(() => {
+    if (account) setFirst('log in')
+  }, [account])
 
   function continueWith(next: Step) {
     history.replaceState(null, '', location.pathname)
@@ -27,7 +31,7 @@ function App() {
   return <Home account={account} onLeave={continueWith} />
 }
 
-function Home({ account: { client, name }, onLeave }: { account: Account; onLeave: (next: Step) => void }) {
+function Home({ account: { client, user }, onLeave }: { account: Account; onLeave: (next: Step) => void }) {
   const [isDeleting, setDeleting] = useState(false)
   const [problem, setProblem] = useState<string>()
 
@@ -39,13 +43,13 @@ function Home({ account: { client, name }, onLeave }: { account: Account; onLeav
   }
 
   if (isDeleting)
-    return <DeleteAccount onDone={() => onLeave('deleted')} onCancel={() => setDeleting(false)} />
+    return <DeleteAccount user={user} onDone={() => onLeave('deleted')} onCancel={() => setDeleting(false)} />
   return (
     <main>
       <header>
         <h1>Messages</h1>
         <button type="button" onClick={logOut}>
-          Log out {name}
+          Log out {user.name}
         </button>
       </header>
       {problem && <p role="alert">{problem}</p>}

@@ -1,10 +1,10 @@
 import { type Client, createClient } from '@starling-wamp/client'
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { currentLogin, token } from './login'
+import { currentLogin, otherTabs, type User } from './login'
 
 const url = `${location.origin.replace('http', 'ws')}/ws`
 
-export type Account = { name: string; client: Client }
+export type Account = { user: User; client: Client }
 
 /**
  * Returns the customer's account, null if they are logged out, or undefined while that is unknown.
@@ -33,19 +33,24 @@ export function useAccount() {
       realm: 'app',
       signal,
       async token() {
-        const fresh = await token()
-        if (!fresh && !signal.aborted) reload()
-        return fresh
+        const fresh = await currentLogin()
+        if (fresh?.user.id === login.user.id) return fresh.token
+        if (!signal.aborted) reload() // The customer has been logged out, or another one has logged in.
+        return ''
       },
       // The router can refuse a customer who is logged in, for example before its realm has been applied.
       onState: ({ status }) => status === 'failed' && !signal.aborted && retry(),
     })
-    setAccount({ name: login.name, client })
+    setAccount({ user: login.user, client })
   }, [])
 
   useEffect(() => {
     reload()
-    return () => attempt.current?.abort()
+    otherTabs.addEventListener('message', reload)
+    return () => {
+      otherTabs.removeEventListener('message', reload)
+      attempt.current?.abort()
+    }
   }, [reload])
   return { account, reload }
 }
