@@ -8,11 +8,20 @@ import { checkMail } from './mail'
 import { options } from './options'
 
 await (await getMigrations(options)).runMigrations()
+const auth = betterAuth(options)
+await auth.api.signJWT({ body: { payload: {} } }).catch((error) => {
+  if (!/decrypt/.test(error.message)) throw error
+  console.error(
+    'BETTER_AUTH_SECRET cannot decrypt the stored signing key. Restore the previous secret.\n' +
+      'To keep the new one, which logs everyone out, stop the account server and run this SQL: DELETE FROM jwks',
+  )
+  process.exit(1)
+})
 if (process.argv.includes('--migrate-only')) process.exit()
 checkMail()
 await app.ready() // Logs why it cannot reach the router, and keeps trying. A refused login ends the process.
 
-const handle = toNodeHandler(betterAuth(options))
+const handle = toNodeHandler(auth)
 const server = createServer((request, response) => {
   // The nodes fetch the keys without a proxy. Better Auth would warn that the proxy omits this header.
   if (request.url === '/api/auth/jwks') request.headers['x-forwarded-for'] ??= request.socket.remoteAddress
