@@ -410,6 +410,7 @@ limits:
   accept-rate: 10000
   mailbox: 64MiB
   drain-timeout: 4s
+  drain-rate: 0                        # clients per second that a stopping node sends to other nodes
   drain-goodbye: false                 # true: many clients do not come back by themselves
 
 transport:

@@ -365,6 +365,19 @@ public final class RouterLoop {
     return left;
   }
 
+  /** See {@link Sessions#clientsToMove}. */
+  public int clientsToMove() {
+    return sessions.clientsToMove();
+  }
+
+  /** See {@link Sessions#sendAway}. */
+  public int sendAway(int most, DisconnectMode disconnectMode, long now) {
+    loop.setNow(now);
+    int count = sessions.sendAway(most, disconnectMode);
+    loop.drainOutputs();
+    return count;
+  }
+
   /**
    * Ends sessions that are at rest: they have no call in flight, neither as callers nor as callees,
    * and their clients have been quiet for a moment. It is the way to stop without cutting calls

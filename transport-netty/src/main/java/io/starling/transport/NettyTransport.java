@@ -493,6 +493,25 @@ public final class NettyTransport implements AutoCloseable {
     }
   }
 
+  /** Returns the sum of {@link RouterLoop#clientsToMove} over all loops. */
+  public int clientsToMove() {
+    return sumOfLoops(RouterLoop::clientsToMove);
+  }
+
+  /** Sends at most so many clients of all loops away, as {@link RouterLoop#sendAway} does. */
+  public int sendAway(int most, DisconnectMode disconnectMode) {
+    int count = 0;
+    for (NettyLoop loop : loops) {
+      int left = most - count;
+      count +=
+          loop.eventLoop()
+              .submit(() -> loop.core().sendAway(left, disconnectMode, System.nanoTime()))
+              .awaitUninterruptibly()
+              .getNow();
+    }
+    return count;
+  }
+
   /** Asks clients to move, as {@link RouterLoop#handOver} does, and returns how many are left. */
   public int handOver(int most) {
     return sumOfLoops(core -> core.handOver(most, System.nanoTime()));

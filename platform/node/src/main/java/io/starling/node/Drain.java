@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
  * <ol>
  *   <li>it is ready no more, so that load balancers send nobody;
  *   <li>it accepts no connections;
+ *   <li>with {@code limits.drain-rate}, most clients leave at that {@linkplain DrainPace pace};
  *   <li>clients that support a handover open a session on another node, while their old sessions
  *       still serve calls;
  *   <li>it tells the other nodes to send no more calls;
@@ -47,6 +48,9 @@ final class Drain {
 
     /** Closes the listeners for clients. */
     void stopAccepting();
+
+    /** Sends clients away at the configured rate, at most for a time. */
+    void pace(Duration most) throws InterruptedException;
 
     /**
      * Asks clients to move to another node.
@@ -112,8 +116,8 @@ final class Drain {
     long begin = clock.getAsLong();
     int cut = 0;
     try {
-      awaitHandover(begin, Math.min(patience.toNanos() / 2, HANDOVER_MAX.toNanos()));
-      cut = awaitRest(begin, patience);
+      long paced = moveClients(begin, patience);
+      cut = awaitRest(paced, patience.minusNanos(paced - begin));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -125,11 +129,16 @@ final class Drain {
     return cut;
   }
 
-  private void awaitHandover(long begin, long limitNanos) throws InterruptedException {
+  /** Returns when the paced departures ended. The remaining steps count their time from then. */
+  private long moveClients(long begin, Duration patience) throws InterruptedException {
     try {
-      while (clock.getAsLong() - begin < limitNanos && target.handOver(BATCH) > 0) {
+      target.pace(patience.dividedBy(2));
+      long paced = clock.getAsLong();
+      long limit = Math.min((begin + patience.toNanos() - paced) / 2, HANDOVER_MAX.toNanos());
+      while (clock.getAsLong() - paced < limit && target.handOver(BATCH) > 0) {
         target.awaitNobody(PAUSE);
       }
+      return paced;
     } finally {
       target.leave();
     }

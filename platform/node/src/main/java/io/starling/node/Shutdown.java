@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: belongs to the thread that stops the node.
  */
-final class Shutdown implements Drain.Target {
+final class Shutdown implements Drain.Target, DrainPace.Clients {
   private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -90,6 +90,21 @@ final class Shutdown implements Drain.Target {
   @Override
   public void stopAccepting() {
     node.listeners().sockets().stopAccepting();
+  }
+
+  @Override
+  public void pace(Duration most) throws InterruptedException {
+    new DrainPace(this, limits.drainRate(), System::nanoTime).run(most);
+  }
+
+  @Override
+  public int count() {
+    return transport.clientsToMove();
+  }
+
+  @Override
+  public int sendAway(int most) {
+    return transport.sendAway(most, limits.parting());
   }
 
   @Override

@@ -12,6 +12,7 @@ class DrainTest {
   private long now;
   private long workEndsBy;
   private long handoverEndsAt;
+  private boolean usesItsPace;
 
   @Test
   void idleSessionsGoAtOnce() {
@@ -133,6 +134,17 @@ class DrainTest {
     assertThat(workEndsBy).as("features get the rest").isEqualTo(Duration.ofHours(1).toNanos());
   }
 
+  @Test
+  void theLastHandoverOfAPacedDrainHasItsOwnTime() {
+    usesItsPace = true;
+    handoverEndsAt = Long.MAX_VALUE;
+
+    drain(new Sessions(1, 0, 0), Duration.ofMinutes(2));
+
+    assertThat(now).isEqualTo(Duration.ofMinutes(1).plus(Drain.HANDOVER_MAX).toNanos());
+    assertThat(workEndsBy).isEqualTo(Duration.ofMinutes(2).toNanos());
+  }
+
   private int drain(Sessions sessions, Duration patience) {
     return new Drain(sessions, () -> now).run(patience);
   }
@@ -156,6 +168,11 @@ class DrainTest {
     @Override
     public void stopAccepting() {
       steps.add("stop accepting");
+    }
+
+    @Override
+    public void pace(Duration most) {
+      now += usesItsPace ? most.toNanos() : 0;
     }
 
     @Override

@@ -155,6 +155,51 @@ public final class Sessions {
     return left;
   }
 
+  /** Returns how many clients must move before this node stops; 0 if they have no other node. */
+  public int clientsToMove() {
+    if (loop.nodes().nodes().isEmpty()) {
+      return 0;
+    }
+    int count = 0;
+    for (Connection connection = first; connection != null; connection = connection.next) {
+      count += connection.phase() instanceof Open && reconnects(connection.link) ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** The features' own sessions stay until their features stop. */
+  private static boolean reconnects(Link link) {
+    return link.isWampTransport() || link.clientId() != null;
+  }
+
+  /**
+   * Sends some clients to other nodes, while the rest keep working. A client that supports a
+   * handover is asked to move, and any other is disconnected when it is at rest. The old sessions
+   * of clients that have moved end too, and are not counted.
+   *
+   * @return the number of clients that were sent away, which is at most {@code most}
+   */
+  public int sendAway(int most, DisconnectMode disconnectMode) {
+    List<Runnable> steps = new ArrayList<>();
+    int count = 0;
+    for (Connection next = first; next != null && count < most; next = next.next) {
+      Connection connection = next;
+      if (connection.phase() instanceof Open phase && reconnects(connection.link)) {
+        Session session = phase.session();
+        boolean handsOver = session.acceptsHandover();
+        if (handsOver && session.drain().isServing()) {
+          steps.add(session.drain()::offerHandover);
+          count++;
+        } else if (!(handsOver && session.drain().isHandingOver()) && phase.isAtRest()) {
+          steps.add(() -> connection.part(disconnectMode));
+          count += handsOver ? 0 : 1;
+        }
+      }
+    }
+    steps.forEach(Runnable::run);
+    return count;
+  }
+
   /**
    * Ends sessions that are at rest, because the router stops.
    *

@@ -39,7 +39,14 @@ class HandoverSimulationTest {
   @ValueSource(strings = {"single", "roundrobin"})
   @Sweep
   void noCallFails(String invoke) {
-    Seeds.sweep(20, seed -> new Run(invoke, seed).play());
+    Seeds.sweep(20, seed -> new Run(invoke, seed).play(false));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"single", "roundrobin"})
+  @Sweep
+  void noCallFailsIfTheOldSessionEndsBeforeItsNodeLeaves(String invoke) {
+    Seeds.sweep(20, seed -> new Run(invoke, seed).play(true));
   }
 
   private static final class Run {
@@ -68,11 +75,11 @@ class HandoverSimulationTest {
               random.nextLong());
     }
 
-    void play() {
+    void play(boolean isPaced) {
       cluster.network().confirmRoutes();
       serve(0, () -> {});
       cluster.run();
-      IntStream.range(0, NODES).forEach(this::restart);
+      IntStream.range(0, NODES).forEach(node -> restart(node, isPaced));
       assertThat(errors).isEmpty();
       assertThat(moves).isEqualTo(NODES);
       assertThat(executed).hasSize((int) calls).doesNotHaveDuplicates();
@@ -123,9 +130,12 @@ class HandoverSimulationTest {
       return client;
     }
 
-    private void restart(int node) {
+    private void restart(int node, boolean isPaced) {
       List<SimulatedClient> callers = List.of(caller(node + 1), caller(node + 2));
       cluster.run();
+      if (isPaced) {
+        callUntilNoneLeft(callers, node, this::sendOneAway);
+      }
       callUntilNoneLeft(callers, node, loop -> loop.loop().handOver(1000, cluster.now()));
       cluster.network().drain(node);
       for (int i = 0; sum(node, loop -> loop.loop().sessions()) > 0; i++) {
@@ -140,6 +150,14 @@ class HandoverSimulationTest {
       cluster.run();
       cluster.restart(node);
       cluster.run();
+    }
+
+    private int sendOneAway(SimulatedLoop loop) {
+      if (random.nextInt(20) == 0) {
+        cluster.pass(Duration.ofMillis(100));
+      }
+      loop.loop().sendAway(1, DisconnectMode.HANG_UP, cluster.now());
+      return loop.loop().sessions();
     }
 
     private void callUntilNoneLeft(

@@ -72,6 +72,15 @@ public record LimitSettings(
             doc = "How long open calls have to finish when the node stops.")
         Duration drainTimeout,
     @Key(
+            fallback = "0",
+            min = "1",
+            max = "1000000",
+            zero = "no limit",
+            doc =
+                "Clients per second that a stopping node sends to other nodes, during the first"
+                    + " half of `drain-timeout`.")
+        int drainRate,
+    @Key(
             fallback = "false",
             doc =
                 "Sends GOODBYE to clients when the node stops. Several client libraries"
