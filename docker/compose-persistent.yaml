@@ -23,7 +23,7 @@ x-node: &node
     STARLING__STORE__BACKUPS: /var/backups/starling
   configs: [{source: node, target: /etc/starling/starling.yaml}]
   restart: unless-stopped
-  stop_grace_period: 30s
+  stop_grace_period: 75s
 
 services:
   node1:

@@ -24,7 +24,7 @@ services:
       STARLING__CLUSTER__SECRET: ${STARLING_CLUSTER_SECRET:-for-the-network-of-this-file-only}
     volumes: ["./compose-node.yaml:/etc/starling/starling.yaml:ro"]
     restart: unless-stopped
-    stop_grace_period: 11m
+    stop_grace_period: 12m
 
   prometheus:
     image: prom/prometheus

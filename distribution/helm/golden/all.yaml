@@ -91,6 +91,7 @@ stringData:
       secret:
         file: /etc/starling/cluster/cluster-secret
     limits:
+      drain-rate: 200
       drain-timeout: 45s
     listeners:
       https:
@@ -187,7 +188,7 @@ spec:
         helm.sh/chart: starling-0.1.0
       annotations:
         # A changed configuration restarts the nodes, one by one.
-        starling/config: 159ea63027e5f23d6894487a818eb85e82db8b5bfbade1287a18ccbfa293e067
+        starling/config: c2f5373ac129de9ba2ce7092f6238edd830d7d9519e1bdb11a3783d3e83f5423
     spec:
       serviceAccountName: prod
       automountServiceAccountToken: false

@@ -32,7 +32,8 @@ stringData:
       secret:
         file: /etc/starling/cluster/cluster-secret
     limits:
-      drain-timeout: 15s
+      drain-rate: 200
+      drain-timeout: 60s
     security:
       realms-file: /etc/starling/realms/realms.yaml
 ---
@@ -152,12 +153,12 @@ spec:
         helm.sh/chart: starling-0.1.0
       annotations:
         # A changed configuration restarts the nodes, one by one.
-        starling/config: eafea42047a5cbccefdf1859e17b380585111e77661623f6e8e14864f7ac07a6
+        starling/config: 12700010e40fce2bab2ff9a6fd40278969c060eda4d9f88768dfb9ac4410d51b
     spec:
       serviceAccountName: prod
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 75
       securityContext:
         fsGroup: 10001
         runAsGroup: 10001

@@ -65,8 +65,9 @@ persistence:
   # By default that of the Kubernetes cluster.
   storageClass: ""
 
-# Seconds that a pod has to end. All but 15 of them are for the calls that are open then, unless config.limits.drain-timeout says otherwise.
-terminationGracePeriodSeconds: 30
+# Seconds that a pod has to end. All but 15 of them are for moving its clients and finishing their calls, unless
+# config.limits.drain-timeout says otherwise. With 75, up to 6,000 clients leave at the chart's rate of 200 per second, and more leave faster.
+terminationGracePeriodSeconds: 75
 podAnnotations: {}
 podLabels: {}
 # Changes to the defaults: the user and group 10001, a read-only root, and no capabilities. "" removes a key. On OpenShift,

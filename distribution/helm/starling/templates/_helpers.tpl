@@ -104,7 +104,7 @@ Such defaults are not in values.yaml, because an upgrade with --reuse-values ign
 {{- define "starling.config" -}}
 {{- /* Of the time that a pod has to end, load balancers take 5 s (preStop), clients that are slow to leave 5 s, and 5 s are left for all else. */}}
 {{- $drain := max 4 (sub (int .Values.terminationGracePeriodSeconds) 15) }}
-{{- $config := dict "limits" (dict "drain-timeout" (printf "%ds" $drain)) }}
+{{- $config := dict "limits" (dict "drain-timeout" (printf "%ds" $drain) "drain-rate" 200) }}
 {{- $secret := dict "file" "/etc/starling/cluster/cluster-secret" }}
 {{- $_ := set $config "cluster" (dict "name" (include "starling.name" .) "join" (list (printf "%s-nodes" (include "starling.name" .))) "secret" $secret) }}
 {{- if include "starling.realmsSecret" . }}
