@@ -94,6 +94,10 @@ class Stream:
         octets, self._buffer = self._buffer[:count], self._buffer[count:]
         return octets
 
+    def has_buffered(self) -> bool:
+        """Returns whether input was received and not read, which a selector does not report."""
+        return bool(self._buffer)
+
     def read_until(self, end):
         until = time.monotonic() + DEADLINE
         while end not in self._buffer:
