@@ -22,11 +22,8 @@ class LimitsPageTest {
   private static final Pattern KEY =
       Pattern.compile("(?<=\\| )`((?!starling_)[a-z]+(?:_[a-z]+)+)`(?= \\|)");
 
-  /** The table of the memory budget, whose first column names holders instead of keys. */
-  private static final Pattern HOLDERS = Pattern.compile("(?m)^\\| holder \\|.*\\n(?:\\|.*\\n)+");
-
   private static List<String> keys() throws IOException {
-    return KEY.matcher(HOLDERS.matcher(Files.readString(PAGE)).replaceAll(""))
+    return KEY.matcher(Files.readString(PAGE))
         .results()
         .map((MatchResult key) -> key.group(1))
         .toList();
