@@ -70,6 +70,23 @@ def test_both_backlogs_wait_during_a_pause_and_retained_messages_are_stored_once
     assert shop.status(name)['lost'] == 0
 
 
+def test_a_successor_inherits_no_messages_and_gets_the_retained_ones(shop, remote):
+    name = remote.name
+    publisher = remote.client()
+    publisher.publish(f'{name}/state', [b'0'], retain=True)
+    remote.load(incoming=[prefix(f'durable.{name}.old.', f'{name}/')])
+    shop.call('mqtt_bridge.pause', name)
+    shop.await_status(name, state='paused')
+    publisher.publish(f'{name}/secret', [b'1'])
+    shop.call('mqtt_bridge.delete', name)
+
+    remote.load(incoming=[{'topic': f'durable.{name}.{key}', 'remote': f'{name}/{key}'} for key in ('state', 'secret')])
+    publisher.publish(f'{name}/secret', [b'2'])
+
+    assert shop.stored(f'durable.{name}.secret', 2) == [2]
+    assert shop.stored(f'durable.{name}.state', 0) == [0]
+
+
 def test_a_lost_session_is_a_gap_and_is_subscribed_again(shop, remote):
     name = remote.name
     remote.load(incoming=[{'topic': f'durable.{name}', 'remote': name}])

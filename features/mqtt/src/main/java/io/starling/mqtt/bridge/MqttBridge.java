@@ -12,7 +12,9 @@ import io.starling.kit.rule.RuleLosses;
 import io.starling.router.port.Capability;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -105,8 +107,22 @@ final class MqttBridge implements BrokerBridge<MqttRule> {
     return null;
   }
 
+  /** A rule from a file gets no incarnation, because all nodes must store it alike. */
+  private static void keepIncarnation(Edit<MqttRule> edit) {
+    Document<MqttRule> before = edit.before();
+    MqttRule rule = edit.document().content();
+    Map<String, String> state = new HashMap<>(rule.starts());
+    if (before != null) {
+      state.compute(MqttRule.INCARNATION, (key, _) -> before.content().starts().get(key));
+    } else if (edit.call() != null) {
+      state.put(MqttRule.INCARNATION, HexFormat.of().toHexDigits(new Random().nextInt()));
+    }
+    edit.store(edit.document().with(rule.withStarts(state)));
+  }
+
   @Override
   public void prepare(Edit<MqttRule> edit) {
+    keepIncarnation(edit);
     Document<MqttRule> before = edit.before();
     MqttRule after = edit.document().content();
     if (before != null

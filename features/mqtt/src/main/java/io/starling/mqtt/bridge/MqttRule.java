@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A document that connects one realm with one remote broker.
  *
  * @param clientId null unless the rule names one
+ * @param starts also has the rule's {@link #INCARNATION}
  */
 record MqttRule(
     String name,
@@ -31,6 +32,12 @@ record MqttRule(
     Map<String, @Nullable Object> document,
     Map<String, String> starts)
     implements BrokerRule {
+
+  /**
+   * The key of a random suffix for the default client id. With it, a rule does not get the session
+   * of a deleted rule of the same name, whose messages can belong to a deleted realm.
+   */
+  static final String INCARNATION = "incarnation";
 
   /**
    * Events that are sent to the broker.
@@ -81,7 +88,9 @@ record MqttRule(
   /** Returns the client id. The default is the same on all nodes, and differs between clusters. */
   String clientIdWith(RealmMark mark) {
     String hash = mark.text().substring(mark.text().indexOf(':') + 1);
-    return clientId != null ? clientId : "starling-" + name + "-" + hash;
+    return clientId != null
+        ? clientId
+        : "starling-" + name + "-" + hash + starts.getOrDefault(INCARNATION, "");
   }
 
   /** Returns whether the broker queues messages while the rule is disconnected. */
