@@ -55,6 +55,7 @@ def shop(files, mosquitto, aedes, server):
     port = server.getsockname()[1]
     node = Shop({
         'mosquitto': f'mqtt://localhost:{mosquitto.port}', 'aedes': f'mqtt://localhost:{aedes.port}', 'played': f'mqtt://localhost:{port}',
+        'twin': f'mqtt://localhost:{mosquitto.port}',
         'secure': f'mqtts://broker.test:{mosquitto.tls_port}', 'misnamed': f'mqtts://localhost:{mosquitto.tls_port}',
         'hosted': f'mqtts://broker.test:{port}', 'forbidden': f'mqtt://127.0.0.1:{port}'}, limits__message_size='256KiB')
     for name in ('secure', 'misnamed', 'hosted'):

@@ -117,6 +117,16 @@ def test_mqtt_5_shares_a_topic_both_ways_with_retain_flags_and_without_echoes(sh
     assert stack.enter_context(Client(shop.mqtt_port, 'com/both/+')).take().topic == 'com/both/here'
 
 
+def test_two_connections_to_one_broker_can_neither_loop_nor_share_a_client_id(shop, stack):
+    shop.load('first', 'mosquitto', client_id='same', incoming=[prefix('com.loop.', 'loop/')])
+
+    with pytest.raises(AssertionError, match='already uses the client id'):
+        shop.load('second', 'twin', client_id='same', out=[prefix('com.other.', 'other/')])
+    with pytest.raises(AssertionError, match='would loop'):
+        shop.load('second', 'twin', out=[prefix('com.loop.a.', 'loop/b/')])
+    shop.load('second', 'twin', out=[prefix('com.loop.', 'copy/'), prefix('com.other.', 'loop/')])
+
+
 def test_a_message_at_which_the_broker_disconnects_fails_alone(shop, stack, aedes):
     shop.load('poison', 'aedes', protocol='3.1.1', out=[prefix('durable.poison.', 'poison/', durable=True, dead_letter='durable.dead')])
     shop.call('mqtt_bridge.pause', 'poison')

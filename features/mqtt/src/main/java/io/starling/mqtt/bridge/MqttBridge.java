@@ -11,6 +11,7 @@ import io.starling.kit.rule.RuleContext;
 import io.starling.kit.rule.RuleLosses;
 import io.starling.router.port.Capability;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -96,15 +97,30 @@ final class MqttBridge implements BrokerBridge<MqttRule> {
   public @Nullable Conflict conflict(MqttRule rule, Collection<Document<MqttRule>> all) {
     for (Document<MqttRule> document : all) {
       MqttRule other = document.content();
-      if (rule.clientId() != null
-          && !other.name().equals(rule.name())
-          && rule.sharesSessionWith(other)) {
+      if (other.name().equals(rule.name()) || !isSameBroker(rule, other)) {
+        continue;
+      }
+      if (rule.clientId() != null && rule.clientId().equals(other.clientId())) {
         return new Conflict(
             "the rule " + other.name() + " already uses the client id " + rule.clientId(),
             "the two would disconnect each other, so choose another client_id");
       }
+      // On one connection, the realm's mark stops the echo.
+      if (!rule.connection().equals(other.connection())
+          && (rule.sendsBackEventsOf(other) || other.sendsBackEventsOf(rule))) {
+        return new Conflict(
+            "messages would loop between this rule and the rule " + other.name(),
+            "their connections lead to the same broker, so give both the same connection");
+      }
     }
     return null;
+  }
+
+  private boolean isSameBroker(MqttRule rule, MqttRule other) {
+    RemoteBrokerSettings one = settings.connections().get(rule.connection());
+    RemoteBrokerSettings another = settings.connections().get(other.connection());
+    return rule.connection().equals(other.connection())
+        || (one != null && another != null && !Collections.disjoint(one.urls(), another.urls()));
   }
 
   /** A rule from a file gets no incarnation, because all nodes must store it alike. */

@@ -98,7 +98,14 @@ record MqttRule(
     return in.stream().anyMatch(entry -> entry.qos() > 0);
   }
 
-  /** Compares this rule with another version of it, or with a rule that names a client id. */
+  /** Returns whether this rule sends what another one publishes to a topic that it came from. */
+  boolean sendsBackEventsOf(MqttRule other) {
+    return realm.equals(other.realm)
+        && other.in.stream()
+            .anyMatch(from -> out.stream().anyMatch(to -> to.mapping().returns(from.mapping())));
+  }
+
+  /** Compares this rule with another version of it. */
   boolean sharesSessionWith(MqttRule other) {
     return connection.equals(other.connection) && Objects.equals(clientId, other.clientId);
   }

@@ -45,6 +45,18 @@ record TopicMapping(MatchPolicy match, Uri local, String localName, String remot
     return covers(other.remote) || other.covers(remote);
   }
 
+  /** Returns whether a message that comes in by another mapping goes out by this one to it. */
+  boolean returns(TopicMapping incoming) {
+    String shared = localName.length() > incoming.localName.length() ? localName : incoming.localName;
+    return coversLocal(shared)
+        && incoming.coversLocal(shared)
+        && incoming.covers(remote + shared.substring(localName.length()));
+  }
+
+  private boolean coversLocal(String name) {
+    return match == MatchPolicy.PREFIX ? name.startsWith(localName) : name.equals(localName);
+  }
+
   /** Returns the local topic for one that the filter matches; null if its name is too long. */
   @Nullable Topic toLocal(Topic topic) {
     String name = topic.name();
