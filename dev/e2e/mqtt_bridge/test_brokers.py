@@ -127,6 +127,16 @@ def test_two_connections_to_one_broker_can_neither_loop_nor_share_a_client_id(sh
     shop.load('second', 'twin', out=[prefix('com.loop.', 'copy/'), prefix('com.other.', 'loop/')])
 
 
+def test_removing_an_entry_of_a_paused_rule_needs_force(shop, stack):
+    kept = {'topic': 'com.kept', 'remote': 'kept'}
+    shop.load('edited', 'mosquitto', incoming=[kept, prefix('com.waiting.', 'waiting/a/')])
+    shop.call('mqtt_bridge.pause', 'edited')
+
+    with pytest.raises(AssertionError, match='would discard any messages'):
+        shop.load('edited', 'mosquitto', incoming=[kept])
+    shop.load('edited', 'mosquitto', incoming=[kept, prefix('com.waiting.', 'waiting/')])
+
+
 def test_a_message_at_which_the_broker_disconnects_fails_alone(shop, stack, aedes):
     shop.load('poison', 'aedes', protocol='3.1.1', out=[prefix('durable.poison.', 'poison/', durable=True, dead_letter='durable.dead')])
     shop.call('mqtt_bridge.pause', 'poison')

@@ -143,7 +143,9 @@ final class MqttBridge implements BrokerBridge<MqttRule> {
     MqttRule after = edit.document().content();
     if (before != null
         && before.content().receivesReliably()
-        && (after.in().isEmpty() || !after.sharesSessionWith(before.content()))) {
+        && (after.in().isEmpty()
+            || !after.sharesSessionWith(before.content())
+            || (before.isPaused() && !after.receivesAllOf(before.content())))) {
       edit.discards(
           "any messages that wait in the rule's session at the broker, which cannot be counted",
           () -> {});

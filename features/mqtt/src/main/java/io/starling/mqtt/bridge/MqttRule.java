@@ -98,6 +98,13 @@ record MqttRule(
     return in.stream().anyMatch(entry -> entry.qos() > 0);
   }
 
+  /** Returns whether this rule takes all messages that the broker queues for another version. */
+  boolean receivesAllOf(MqttRule before) {
+    return before.in.stream()
+        .filter(old -> old.qos() > 0)
+        .allMatch(old -> in.stream().anyMatch(entry -> entry.mapping().includes(old.mapping())));
+  }
+
   /** Returns whether this rule sends what another one publishes to a topic that it came from. */
   boolean sendsBackEventsOf(MqttRule other) {
     return realm.equals(other.realm)

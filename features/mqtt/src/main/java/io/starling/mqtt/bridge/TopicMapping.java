@@ -40,6 +40,12 @@ record TopicMapping(MatchPolicy match, Uri local, String localName, String remot
         : name.startsWith(remote) || name.equals(withoutSlash(remote));
   }
 
+  /** Returns whether the filter matches all topics of another mapping's filter. */
+  boolean includes(TopicMapping other) {
+    return covers(other.remote)
+        && (match == MatchPolicy.PREFIX || other.match == MatchPolicy.EXACT);
+  }
+
   /** Returns whether the filters of two mappings have a topic in common. */
   boolean overlaps(TopicMapping other) {
     return covers(other.remote) || other.covers(remote);
@@ -47,7 +53,8 @@ record TopicMapping(MatchPolicy match, Uri local, String localName, String remot
 
   /** Returns whether a message that comes in by another mapping goes out by this one to it. */
   boolean returns(TopicMapping incoming) {
-    String shared = localName.length() > incoming.localName.length() ? localName : incoming.localName;
+    String shared =
+        localName.length() > incoming.localName.length() ? localName : incoming.localName;
     return coversLocal(shared)
         && incoming.coversLocal(shared)
         && incoming.covers(remote + shared.substring(localName.length()));
