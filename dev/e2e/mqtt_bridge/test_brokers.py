@@ -173,6 +173,19 @@ def test_a_rotated_password_and_a_client_certificate_log_in_and_a_forbidden_topi
     shop.await_status('secure', sent=1, lost_by_cause={'undeliverable': 1}, last_error='not authorized')
 
 
+@pytest.mark.long
+def test_only_a_refusal_by_the_broker_blocks_a_quiet_rule(shop, stack, files):
+    (files / 'password').write_text('second-password', encoding='utf-8')
+    for name, topic in {'odd': 'a+b', 'refused': 'door'}.items():
+        shop.load(name, 'secure', out=[prefix(f'com.{name}.', 'closed/')])
+        shop.await_health(name)
+        shop.publish(f'com.{name}.{topic}', [1])
+        shop.await_status(name, lost=1)
+
+    shop.await_status('refused', state='blocked', problem='a message has failed')
+    assert shop.status('odd')['state'] == 'idle'
+
+
 def test_a_wrong_host_name_and_an_address_outside_the_allow_list_are_refused(shop, stack):
     for name in ('misnamed', 'forbidden'):
         shop.load(name, name, out=[{'topic': 'com.a', 'remote': 'a'}])

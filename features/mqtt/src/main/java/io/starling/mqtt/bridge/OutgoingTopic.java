@@ -143,7 +143,8 @@ final class OutgoingTopic {
             ? null
             : Attributes.toMessage(topic, event.attributes(), event.payload(), false);
     if (message == null) {
-      fail(item, "MQTT cannot express its " + (topic == null ? "topic" : "payload"));
+      // Any publisher can cause this, and it says nothing about the broker.
+      setAside(item, "MQTT cannot express its " + (topic == null ? "topic" : "payload"));
       return false;
     }
     long expiry = message.properties().expirySeconds();
@@ -207,6 +208,10 @@ final class OutgoingTopic {
 
   private void fail(Entry<Item> item, String reason) {
     deliveries.requestFailed("a message has failed: " + reason);
+    setAside(item, reason);
+  }
+
+  private void setAside(Entry<Item> item, String reason) {
     if (entry.deadLetter() == null) {
       var _ = events.fail(item, reason, AFTER_REFUSAL, loop);
       return;
