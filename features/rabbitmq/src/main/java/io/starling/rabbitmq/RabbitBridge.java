@@ -3,7 +3,7 @@ package io.starling.rabbitmq;
 import io.starling.kit.DocumentFiles;
 import io.starling.kit.Messaging;
 import io.starling.kit.document.Document;
-import io.starling.kit.rule.BrokerBridge;
+import io.starling.kit.rule.BrokerDriver;
 import io.starling.kit.rule.BrokerRuleJob;
 import io.starling.kit.rule.BrokerRuleKind;
 import io.starling.kit.rule.RuleContext;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all.
  */
-final class RabbitBridge implements BrokerBridge<Rule> {
+final class RabbitBridge implements BrokerDriver<Rule> {
 
   /** Each entry has its own connection, with buffers and threads. */
   private static final long ENTRY_BYTES = 48 << 10;

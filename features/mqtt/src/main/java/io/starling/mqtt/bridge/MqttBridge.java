@@ -4,7 +4,7 @@ import io.starling.kit.DocumentFiles;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.Edit;
 import io.starling.kit.http.OutboundPolicy;
-import io.starling.kit.rule.BrokerBridge;
+import io.starling.kit.rule.BrokerDriver;
 import io.starling.kit.rule.BrokerRuleJob;
 import io.starling.kit.rule.BrokerRuleKind;
 import io.starling.kit.rule.RuleContext;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: safe for all.
  */
-final class MqttBridge implements BrokerBridge<MqttRule> {
+final class MqttBridge implements BrokerDriver<MqttRule> {
 
   private static final long CONNECTION_BYTES = 16 << 10;
   private static final long TLS_BYTES = 64 << 10;

@@ -33,7 +33,7 @@ public final class BrokerRuleFeature<R extends BrokerRule> implements Feature {
   private final BrokerRuleStatus<R> status;
 
   /** Reads the stored rules. */
-  public BrokerRuleFeature(BrokerBridge<R> bridge, RuleMetrics metrics, FeatureContext node) {
+  public BrokerRuleFeature(BrokerDriver<R> bridge, RuleMetrics metrics, FeatureContext node) {
     this.realms = node.realms();
     this.metrics = metrics;
     this.kind = bridge.kind().name();

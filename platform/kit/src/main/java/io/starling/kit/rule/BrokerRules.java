@@ -38,7 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
 
-  private final BrokerBridge<R> bridge;
+  private final BrokerDriver<R> bridge;
   private final BrokerRuleKind<R> kind;
   private final ClusterNodes cluster;
   private final RealmStore realms;
@@ -55,7 +55,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
   private boolean isRunning; // Guarded by this.
 
   BrokerRules(
-      BrokerBridge<R> bridge,
+      BrokerDriver<R> bridge,
       ClusterNodes cluster,
       RealmStore realms,
       LoginSecret loginSecret,
@@ -117,7 +117,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
     }
   }
 
-  BrokerBridge<R> bridge() {
+  BrokerDriver<R> bridge() {
     return bridge;
   }
 
@@ -232,7 +232,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
   private void refuseConflicts(List<Edit<R>> edits) {
     List<Document<R>> after = Edit.result(edits, documents.all());
     for (Edit<R> edit : edits) {
-      BrokerBridge.Conflict conflict = bridge.conflict(edit.document().content(), after);
+      BrokerDriver.Conflict conflict = bridge.conflict(edit.document().content(), after);
       if (edit.action() == Edit.Action.LOAD && conflict != null) {
         throw AdminException.invalid(conflict.reason() + "; " + conflict.remedy());
       }
@@ -257,7 +257,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
               + kind.command()
               + " load' to apply the rule to the new realm)");
     }
-    BrokerBridge.Conflict conflict = bridge.conflict(rule, documents.all());
+    BrokerDriver.Conflict conflict = bridge.conflict(rule, documents.all());
     if (call == null && conflict != null) { // A file must not keep the node from starting.
       edit.breaks("the order of messages, because " + conflict.reason());
     }

@@ -2,7 +2,7 @@
  * What the bridges to message brokers share: their rules, and the way from a realm's events to an
  * outbox. A bridge adds only its protocol.
  *
- * <p>Start here: {@link io.starling.kit.rule.BrokerBridge}, {@link
+ * <p>Start here: {@link io.starling.kit.rule.BrokerDriver}, {@link
  * io.starling.kit.rule.OutgoingEvents}.
  *
  * <p>Threads: safe for all, unless a class says otherwise.

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <R> the bridge's rules
  */
-public interface BrokerBridge<R extends BrokerRule> {
+public interface BrokerDriver<R extends BrokerRule> {
 
   /** Why a rule cannot run together with another one, and what its author can do. */
   record Conflict(String reason, String remedy) {}
