@@ -26,7 +26,9 @@ final class ConnectionLedger {
   /** Connections without a login keep this part of the memory, so that clients can still log in. */
   private static final int PART_FOR_LOGINS = 4;
 
-  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+  /** With this, a new TLS handshake weighs as much as a silent connection after about 5 s. */
+  private static final long INITIAL_AGE = TimeUnit.MILLISECONDS.toNanos(500);
+
   private static final long LOG_INTERVAL = TimeUnit.MINUTES.toNanos(1);
 
   final ConnectionMemory memory;
@@ -99,7 +101,8 @@ final class ConnectionLedger {
     long now = loop.currentTime();
     List<ConnectionAccount> unused =
         descending(
-            it -> !it.isInUse(), it -> (double) it.reclaimable() * (now - it.lastUse() + SECOND));
+            it -> !it.isInUse(),
+            it -> (double) it.reclaimable() * (now - it.lastUse() + INITIAL_AGE));
     long left = unused.stream().mapToLong(ConnectionAccount::reclaimable).sum();
     for (ConnectionAccount account : unused) {
       if (!memory.isTooMuch(bytes) || left <= memory.targetPerLoop() / PART_FOR_LOGINS) {
