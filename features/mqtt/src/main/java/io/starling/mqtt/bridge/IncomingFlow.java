@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class IncomingFlow {
 
   /** What a connection can hold even if the realm's memory budget is used up. */
-  static final int GUARANTEED_BYTES = 64 << 10;
+  static final int GUARANTEED_BYTES = 32 << 10;
 
   private static final int READ_AHEAD_BYTES = 2 << 20;
   private static final int OVERHEAD_BYTES = 512;
