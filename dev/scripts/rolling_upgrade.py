@@ -131,7 +131,7 @@ async def replace_all(nodes, number, name, change, orders):
         rounds = await replace(nodes, node, change, user, orders)
         users.add(user)
         addresses = {each.name: each.address('http') for each in nodes}
-        await asyncio.to_thread(check_excluded_sessions, addresses, [each.name for each in nodes if each.is_upgraded()])
+        await asyncio.to_thread(check_excluded_sessions, addresses)
         if node is nodes[0] and node.is_upgraded():
             await asyncio.to_thread(check_edited_grants, nodes, f'com.example.granted{number}')
         print(f'round {number}: node {node.name} {name}; {rounds} calls and events between each pair of the others', flush=True)

@@ -14,16 +14,13 @@ EXCLUDING_TOPIC = 'com.example.edits'
 DEADLINE_SECONDS = 120
 
 
-def check_excluded_sessions(addresses: Mapping[str, Any], upgraded: Collection[str]) -> None:
-    """Each node publishes one event for each node, which excludes a subscriber there. Upgraded nodes must store all of theirs."""
+def check_excluded_sessions(addresses: Mapping[str, Any]) -> None:
+    """Each node publishes one event for each node, which excludes a subscriber there. All of them must be stored."""
     with contextlib.ExitStack() as opened:
         def connect() -> dict[str, Any]:
             return {name: opened.enter_context(wire.Session(wire.WebSocket(address))) for name, address in addresses.items()}
 
         publishers, followers, subscribers = connect(), connect(), connect()
-        for name in addresses.keys() - upgraded:
-            # On a reverted disk, the old version takes the end of its own log for `now`, until it has written an event.
-            publishers[name].publish(EXCLUDING_TOPIC, [], eligible_authid=['no-user'])
         for name in addresses:
             followers[name].subscribe(EXCLUDING_TOPIC, x_after='now')
             subscribers[name].subscribe(EXCLUDING_TOPIC)
@@ -39,10 +36,7 @@ def check_excluded_sessions(addresses: Mapping[str, Any], upgraded: Collection[s
 
         for name in addresses:
             followed = _read(followers[name], 2 * len(publishers))
-            expected = [(pair, pair[0] in upgraded) for pair in pairs]
-            if name not in upgraded:  # It needs the list for its own session, and then also delivers the event live.
-                expected += [((source, name), False) for source in upgraded]
-            assert followed == sorted(expected), f'the follower on {name} got {followed}'
+            assert followed == [(pair, True) for pair in pairs], f'the follower on {name} got {followed}'
             live = [pair for pair, _ in _read(subscribers[name], 2 * len(publishers))]
             assert live == [pair for pair in pairs if pair[1] != name], f'the subscriber on {name} got {live}'
 
