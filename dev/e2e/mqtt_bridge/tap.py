@@ -17,6 +17,7 @@ class Tap:
         self.is_silent = False
         self.accepted_by_broker: list[int] = []
         self.accepted_by_bridge: list[int] = []
+        self.delivered_to_bridge: list[int] = []
         threading.Thread(target=self._accept, daemon=True).start()
 
     def _accept(self) -> None:
@@ -44,6 +45,8 @@ class Tap:
                 if packet.kind == PUBLISH:
                     message = Message.of(packet, self._version)
                     sent[message.packet_id] = int(message.payload)
+                    if accepted is self.accepted_by_broker:  # The source is the broker.
+                        self.delivered_to_bridge.append(int(message.payload))
                 elif packet.kind == PUBACK and packet.body[2:3] < b'\x80':
                     accepted.append(awaited.pop(int.from_bytes(packet.body[:2])))
                 target.socket.sendall(packet.encode())

@@ -95,11 +95,17 @@ class Route:
         missing = set(range(total)) - set(stored)
         assert not missing & set(self.tap.accepted_by_bridge), f'{self.name}: the bridge has lost messages that it acknowledged'
         assert missing <= self.at_risk, f'{self.name}: {len(missing - self.at_risk)} are missing without a cause'
-        assert _first(stored) == sorted(set(stored)), f'{self.name}: incoming messages are reordered'
+        delivered = self.tap.delivered_to_bridge
+        unread = iter(delivered)
+        assert all(number in unread for number in stored), f'{self.name}: incoming messages are not in the order of their delivery'
+        # After a reconnect, aedes sends live messages while it still sends its queue.
+        is_reordered = _first(delivered) != sorted(set(delivered))
+        assert _first(stored) == sorted(set(stored)) or (is_reordered and self.name == 'aedes'), f'{self.name}: incoming messages are reordered'
+        order = 'as the broker reordered them' if is_reordered else 'in order'
         losses = node.status(self.name)['lost_by_cause']
         assert set(losses) == ({'session_lost'} if self.at_risk else set()), losses
         return (f'{self.name}: {total} sent in order, with {len(self.tap.accepted_by_broker) - total} duplicates; {total - len(missing)} received'
-                f' in order, with {len(stored) - len(set(stored))} duplicates; {len(missing)} lost inside the killed broker; reported: {losses}')
+                f' {order}, with {len(stored) - len(set(stored))} duplicates; {len(missing)} lost inside the killed broker; reported: {losses}')
 
 
 def _first(numbers: Sequence[int]) -> list[int]:
