@@ -30,6 +30,7 @@ import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Reporter;
 import io.starling.router.port.Route;
+import io.starling.router.port.RouteTable;
 import io.starling.router.port.Services;
 import io.starling.router.port.SessionPeers;
 import io.starling.router.port.Validator;
@@ -46,6 +47,7 @@ import java.util.LongSummaryStatistics;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -480,6 +482,19 @@ public final class Router {
     }
     present.install(owner, come, gone);
     return true;
+  }
+
+  /**
+   * Visits the routing tables of the realms in use; from any thread. No route of a realm changes
+   * while the visitor runs, so the visitor must only keep the table, and read it later. {@link
+   * RemoteRoutes#closed} has been called for each realm that is left out because it was closed.
+   */
+  public void forEachRouteTable(Consumer<RouteTable> visitor) {
+    realmsInUse().forEach(realm -> realm.withRouteTable(visitor));
+  }
+
+  private synchronized List<Realm> realmsInUse() {
+    return List.copyOf(realms.values());
   }
 
   /** Returns how many milliseconds each linked node's clock is ahead, with 0 for this node. */

@@ -221,6 +221,23 @@ public final class Topics {
     }
   }
 
+  /** Returns the routes that the table has now. */
+  public InterestSnapshot routes() {
+    synchronized (writeSection) {
+      return new InterestSnapshot(snapshot, hasSubscriberToAll() ? null : attraction);
+    }
+  }
+
+  /** Announces whether this node has an interest now. */
+  public void announceAgain(Interest interest) {
+    synchronized (writeSection) {
+      Subscription present = find(interest.match(), interest.uri());
+      boolean isSubscribed = present != null && present.loops() != 0;
+      nodes.changed(
+          realm, interest, isSubscribed || isAttraction(interest.match(), interest.uri()));
+    }
+  }
+
   private boolean isAttraction(MatchPolicy match, Uri uri) {
     return attraction != null && match == MatchPolicy.PREFIX && uri.equals(EMPTY_PREFIX);
   }

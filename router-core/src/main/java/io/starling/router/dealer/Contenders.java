@@ -49,6 +49,10 @@ final class Contenders {
     return taken;
   }
 
+  List<RemoteCallee> all() {
+    return callees.values().stream().flatMap(List::stream).toList();
+  }
+
   void forget(RemoteNode owner) {
     callees.values().forEach(all -> drop(all, callee -> callee.node.equals(owner)));
     callees.values().removeIf(List::isEmpty);

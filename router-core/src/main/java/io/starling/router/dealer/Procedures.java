@@ -57,6 +57,13 @@ public final class Procedures {
       return (options.isLastResort() ? lastResorts : byUri).get(options.match(), uri);
     }
 
+    void forEach(Consumer<Registration> consumer) {
+      for (MatchPolicy match : MatchPolicy.values()) {
+        byUri.forEach(match, consumer);
+        lastResorts.forEach(match, consumer);
+      }
+    }
+
     /** Sets what there is of a URI: a registration in place of another, or of none. */
     Snapshot replace(@Nullable Registration old, @Nullable Registration next) {
       PersistentMap<Long, Registration> ids = byId;
@@ -91,6 +98,7 @@ public final class Procedures {
   private final RemoteRouteMemory memory;
   private final Stamps orders;
   private final Contenders contenders = new Contenders();
+  private final DisplacedCallees displaced = new DisplacedCallees();
 
   /** The memory of each user's calls that wait for a callee, on all loops. */
   final UserShares waitingBytes = new UserShares();
@@ -150,10 +158,15 @@ public final class Procedures {
 
   /** Hands all registrations to a consumer, in no particular order. */
   void forEach(Consumer<Registration> consumer) {
-    Snapshot now = snapshot;
-    for (MatchPolicy match : MatchPolicy.values()) {
-      now.byUri.forEach(match, consumer);
-      now.lastResorts.forEach(match, consumer);
+    snapshot.forEach(consumer);
+  }
+
+  /** Returns the routes that the table has now. */
+  public OfferingSnapshot routes() {
+    synchronized (writeSection) {
+      List<Callee> keptOut = new ArrayList<>(displaced.all());
+      keptOut.addAll(contenders.all());
+      return new OfferingSnapshot(snapshot::forEach, keptOut);
     }
   }
 
@@ -252,8 +265,13 @@ public final class Procedures {
   void remove(LocalCallee callee) {
     synchronized (writeSection) {
       take(callee);
-      tell(callee, false);
+      withdraw(callee);
     }
+  }
+
+  private void withdraw(LocalCallee callee) {
+    displaced.remove(callee);
+    tell(callee, false);
   }
 
   /** Takes up what a callee says of its procedure now; null for nothing. */
@@ -294,6 +312,23 @@ public final class Procedures {
     List<LocalCallee> losers = new ArrayList<>();
     displace(present, null, losers);
     return losers;
+  }
+
+  /** Announces whether this node has a callee now. */
+  public void announceAgain(Offering offering) {
+    synchronized (writeSection) {
+      Registration present = find(offering.options(), offering.uri());
+      LocalCallee callee =
+          present != null && present.find(offering.session()) instanceof LocalCallee local
+              ? local
+              : displaced.find(offering.options(), offering.uri(), offering.session());
+      if (callee == null || callee.order != offering.order()) {
+        nodes.changed(realm, offering, false);
+      }
+      if (callee != null) {
+        tell(callee, true);
+      }
+    }
   }
 
   private static RegisterOptions told(LocalCallee callee) {
@@ -422,7 +457,10 @@ public final class Procedures {
     snapshot = snapshot.replace(old, next);
     for (int i = 0; i < old.size(); i++) {
       switch (old.callee(i)) {
-        case LocalCallee local -> losers.add(local);
+        case LocalCallee local -> {
+          displaced.add(local);
+          losers.add(local);
+        }
         case RemoteCallee remote -> contenders.add(remote);
       }
     }

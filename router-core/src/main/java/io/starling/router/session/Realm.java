@@ -27,6 +27,7 @@ import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
 import io.starling.router.port.Route.Interest;
 import io.starling.router.port.Route.Offering;
+import io.starling.router.port.RouteTable;
 import io.starling.router.quota.RealmQuota;
 import io.starling.router.realm.RoutingIds;
 import io.starling.wamp.message.Payload;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class Realm {
 
   private volatile RealmSettings settings;
+  private final Object writeSection = new Object();
   private final int incarnation;
   private final Uri clusterName;
   private final RoutingIds ids;
@@ -112,7 +115,6 @@ public final class Realm {
     this.remoteRoutes = remoteRoutes;
     this.incarnation = storage.retained().incarnation(settings.uri());
     this.clusterName = ClusterNames.of(settings.uri(), incarnation);
-    Object writeSection = new Object();
     this.ids = new RoutingIds(key, settings.uri());
     Stamps stamps = new Stamps(nodes);
     this.named =
@@ -304,6 +306,13 @@ public final class Realm {
     topics.install(owner, only(Interest.class, come), only(Interest.class, gone));
     Dealer.install(
         procedures, dealers, owner, only(Offering.class, come), only(Offering.class, gone));
+  }
+
+  /** Passes the routing tables to a visitor. No route changes while the visitor runs. */
+  public void withRouteTable(Consumer<RouteTable> visitor) {
+    synchronized (writeSection) {
+      visitor.accept(new RealmRouteTable(this));
+    }
   }
 
   private static <R extends Route> List<R> only(Class<R> kind, List<Route> routes) {

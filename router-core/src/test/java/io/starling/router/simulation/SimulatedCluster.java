@@ -250,6 +250,7 @@ public final class SimulatedCluster implements AutoCloseable {
     if (tables.size() > 1) {
       throw new AssertionError("the tables of the nodes differ: " + tables);
     }
+    network.checkRoutes();
   }
 
   // ----------------------------------------------------------------------------- the end
@@ -258,6 +259,7 @@ public final class SimulatedCluster implements AutoCloseable {
   @Override
   public void close() {
     run();
+    network.checkRoutes();
     routers.forEach(SimulatedRouter::loseClients);
     after(Duration.ofMinutes(30));
     List<String> left = new ArrayList<>();

@@ -97,6 +97,11 @@ final class SimulatedLink implements RemoteNode {
     awaitingRoutes.add(then);
   }
 
+  /** Returns whether this node has learnt every route change of the other one. */
+  boolean hasAllRoutes() {
+    return !cut && wanted.isEmpty() && otherEnd.untold.isEmpty();
+  }
+
   private void confirmRoutes() {
     List<Runnable> confirmed = List.copyOf(awaitingRoutes);
     awaitingRoutes.clear();

@@ -66,6 +66,13 @@ public final class SimulatedNetwork {
     }
   }
 
+  /** Compares the tables of the running nodes with the announced routes. */
+  void checkRoutes() {
+    if (nodes.size() > 1) {
+      nodes.stream().filter(node -> node.router().isRunning()).forEach(RouteTableCheck::verify);
+    }
+  }
+
   private boolean canLink(int i, int j) {
     SimulatedNode one = nodes.get(i);
     SimulatedNode other = nodes.get(j);
