@@ -30,6 +30,9 @@ final class LocalCallee extends Callee {
   /** Whether the callee still takes part in the registration. */
   boolean active = true;
 
+  /** Whether the other nodes were told that it is gone. Guarded by the realm's write section. */
+  boolean isWithdrawn;
+
   /**
    * For a bridge: the procedure for which its other side most recently had no callee. It is cleared
    * by any other answer for that procedure.

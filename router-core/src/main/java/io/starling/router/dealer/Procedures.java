@@ -233,6 +233,11 @@ public final class Procedures {
       LocalCallee callee = new LocalCallee(id, order, uri, leased, participant, home);
       beforeSwap.accept(callee);
       put(now, present, callee, unixMillis);
+      // Other nodes know a callee by its session, so a later withdrawal would remove the new one.
+      LocalCallee replaced = displaced.find(options, uri, callee.session());
+      if (replaced != null) {
+        withdraw(replaced);
+      }
       tell(callee, true);
       return null;
     }
@@ -272,6 +277,7 @@ public final class Procedures {
   private void withdraw(LocalCallee callee) {
     displaced.remove(callee);
     tell(callee, false);
+    callee.isWithdrawn = true;
   }
 
   /** Takes up what a callee says of its procedure now; null for nothing. */
@@ -366,7 +372,7 @@ public final class Procedures {
   }
 
   private void tell(LocalCallee callee, boolean there) {
-    if (nodes.tag() >= 0) {
+    if (nodes.tag() >= 0 && !callee.isWithdrawn) {
       Registration present = find(callee.options, callee.uri);
       nodes.changed(
           realm,

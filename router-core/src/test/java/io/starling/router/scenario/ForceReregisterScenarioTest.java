@@ -42,6 +42,20 @@ class ForceReregisterScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void aCalleeThatReplacesItsOwnRegistrationStaysReachable() {
+    play(
+        """
+        A -> [64, 2, {'force_reregister': true}, 'com.work']
+        A <- [65, 2, $new]
+        A <- [67, 0, {'registration': $old, 'reason': *}]
+        B -> [48, 1, {}, 'com.work']
+        A <- [68, 1, $new, {}]
+        A -> [70, 1, {}]
+        B <- [50, 1, {}]
+        """);
+  }
+
+  @Test
   void withoutThePermissionTheOptionIsIgnored() {
     scenario().authorizer().setOpen(false);
     play(
