@@ -15,6 +15,8 @@ public final class SimulatingClassLoader extends ClassLoader {
   public SimulatingClassLoader() {
     super("simulated", SimulatingClassLoader.class.getClassLoader());
     this.rewriter = new ClassRewriter(getParent());
+    // Surefire enables assertions only for its own class loader.
+    setDefaultAssertionStatus(SimulatingClassLoader.class.desiredAssertionStatus());
   }
 
   static boolean reloads(String className) {
