@@ -163,10 +163,19 @@ class Node:
         self._started().wait(SHUTDOWN_DEADLINE)
 
     def remove(self) -> None:
-        """Kills the node if it is running, and deletes its temporary directory."""
+        """Kills the node if it is running, and deletes its temporary directory. Fails if the node had to repair a route, which is a bug."""
         if self.is_running():
             self.kill()
+        repair = self._route_repair()
         shutil.rmtree(self.directory, ignore_errors=True)
+        assert not repair, repair
+
+    def _route_repair(self) -> str:
+        """Returns the log's first line about a repaired route, if there is one."""
+        if not self.log_file.exists():
+            return ''
+        with open(self.log_file, encoding='utf-8', errors='replace') as log:
+            return next((line for line in log if 'the route check has repaired' in line), '')
 
     def _started(self) -> subprocess.Popen[bytes]:
         assert self.process, 'the node has not been started'

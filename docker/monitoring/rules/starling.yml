@@ -182,6 +182,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} and {{ $labels.subject }} have other ids for the same registrations: restart one of them"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#cluster
+      - alert: StarlingRoutesRepaired
+        expr: starling_alarm{name="routes_repaired"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has repaired wrong routes of {{ $labels.subject }}: report this as a bug"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#cluster
       - alert: StarlingAddressUnknown
         expr: starling_alarm{name="address_unknown"} == 1
         for: 5m

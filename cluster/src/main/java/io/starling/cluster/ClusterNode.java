@@ -24,6 +24,7 @@ import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -139,7 +140,13 @@ public final class ClusterNode implements AutoCloseable {
                 memory,
                 generation,
                 listener,
-                replicator));
+                replicator,
+                routeCheckInterval()));
+  }
+
+  /** Tests shorten the interval, so that even short ones check their routes. */
+  private static Duration routeCheckInterval() {
+    return Duration.ofSeconds(Long.getLong("starling.route-check-seconds", 300));
   }
 
   /**

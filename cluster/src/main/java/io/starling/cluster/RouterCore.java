@@ -6,9 +6,11 @@ import io.starling.router.port.NodeListener;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
+import io.starling.router.port.RouteTable;
 import io.starling.transport.link.NettyLoop;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The router that this node runs. */
 record RouterCore(Router router, List<NettyLoop> loops) implements Core {
@@ -16,6 +18,11 @@ record RouterCore(Router router, List<NettyLoop> loops) implements Core {
   @Override
   public boolean install(RemoteNode owner, Uri realm, List<Route> come, List<Route> gone) {
     return router.install(owner, realm, come, gone, System.nanoTime());
+  }
+
+  @Override
+  public void forEachRouteTable(Consumer<RouteTable> visitor) {
+    router.forEachRouteTable(visitor);
   }
 
   @Override

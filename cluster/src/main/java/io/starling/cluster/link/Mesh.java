@@ -83,6 +83,7 @@ public final class Mesh implements AutoCloseable {
    * @param generation the origin of its data
    * @param listener is told what becomes of them
    * @param durable who keeps its durable state equal to that of others
+   * @param routeCheckInterval how often the routes of each node are compared with the tables
    */
   public record Place(
       Core core,
@@ -95,7 +96,8 @@ public final class Mesh implements AutoCloseable {
       MemberMemory memory,
       OwnGeneration generation,
       MemberListener listener,
-      Correspondent durable) {}
+      Correspondent durable,
+      Duration routeCheckInterval) {}
 
   private final ClusterSettings settings;
   private final Place place;
@@ -111,6 +113,8 @@ public final class Mesh implements AutoCloseable {
   private final PendingConnections pendingConnections;
   private final Bypass bypass;
   private final StartupSync startupSync;
+  private final RouteRepairs routeRepairs;
+  private final RouteChecks routeChecks;
 
   private long lastTick = now();
   private long lastHousekeeping = lastTick;
@@ -186,6 +190,8 @@ public final class Mesh implements AutoCloseable {
             place.durable(),
             settings.waitForOthers(),
             startupClock);
+    this.routeRepairs = new RouteRepairs(counts);
+    this.routeChecks = new RouteChecks(place, node.name(), eventLoop, routeRepairs);
     String exclusion = members.exclusion();
     if (exclusion != null) {
       localNode.refused(exclusion);
@@ -430,6 +436,7 @@ public final class Mesh implements AutoCloseable {
       lastComparison = now;
       links.compare(now);
     }
+    routeChecks.tick(links.all(), now);
     if (now - lastHousekeeping > HOUSEKEEPING) {
       lastHousekeeping = now;
       neighbours.expire();
@@ -470,7 +477,9 @@ public final class Mesh implements AutoCloseable {
   }
 
   private ClusterStatus picture() {
-    return neighbours.picture(place.sessions().getAsLong(), links.all(), bypass.cutOff(now()));
+    return neighbours
+        .picture(place.sessions().getAsLong(), links.all(), bypass.cutOff(now()))
+        .with(routeRepairs.problems(now()));
   }
 
   // The end.
@@ -492,6 +501,7 @@ public final class Mesh implements AutoCloseable {
         () -> {
           localNode.close();
           startupSync.end();
+          routeChecks.close();
           members.close();
           pendingConnections.close();
           if (localNode.isLeaving() && !links.all().isEmpty()) {

@@ -20,10 +20,13 @@ import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.ControlMessage.Leaving;
+import io.starling.cluster.wire.ControlMessage.ListedRoutes;
 import io.starling.cluster.wire.ControlMessage.Members;
 import io.starling.cluster.wire.ControlMessage.Parting;
 import io.starling.cluster.wire.ControlMessage.Peers;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
+import io.starling.cluster.wire.ControlMessage.RouteDigest;
+import io.starling.cluster.wire.ControlMessage.RouteDigestWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
@@ -274,6 +277,9 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
       case ConfirmRoutes _ -> send(new RoutesConfirmed());
       case RoutesConfirmed _ -> routes.confirmed();
       case RealmWanted wanted -> routes.resend(wanted.realm());
+      case RouteDigestWanted request -> routes.answer(request);
+      case ListedRoutes listed -> routes.compare(listed);
+      case RouteDigest digest -> routes.compare(digest);
       case Ids _, Peers _, Suspects _, Members _, Durable _ -> home.told(this, message);
     }
   }

@@ -2,16 +2,24 @@ package io.starling.cluster.link;
 
 import io.starling.cluster.port.Core;
 import io.starling.cluster.routes.OwnRoutes;
+import io.starling.cluster.routes.RemoteRouteCheck;
 import io.starling.cluster.routes.RouteConfirmations;
+import io.starling.cluster.routes.RouteCorrection;
 import io.starling.cluster.routes.RouteFeed;
 import io.starling.cluster.routes.RouteIntake;
 import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
+import io.starling.cluster.wire.ControlMessage.ListedRoutes;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
+import io.starling.cluster.wire.ControlMessage.RouteDigest;
+import io.starling.cluster.wire.ControlMessage.RouteDigestWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
+import io.starling.cluster.wire.WireViolation;
 import io.starling.router.port.Capability;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class RouteExchange {
 
   private final OwnRoutes own;
+  private final Core core;
   private final LinkedNode node;
   private final ControlLine control;
   private final RouteIntake intake;
@@ -30,12 +39,17 @@ final class RouteExchange {
   /** Null unless the link is up. */
   private @Nullable RouteFeed feed;
 
+  /** Null unless a check is running. */
+  private @Nullable RemoteRouteCheck check;
+
+  private long checkedAt;
   private boolean isComplete;
   private long received;
   private long sent;
 
   RouteExchange(OwnRoutes own, Core core, LinkedNode node, ControlLine control) {
     this.own = own;
+    this.core = core;
     this.node = node;
     this.control = control;
     this.intake = new RouteIntake(core, node);
@@ -44,6 +58,7 @@ final class RouteExchange {
   /** Starts with a snapshot of this node's routes. */
   void begin() {
     feed = node.has(Capability.TOPIC_FILTERS) ? own.feed() : own.feed().withoutFilters();
+    checkedAt = System.nanoTime();
     feed();
   }
 
@@ -62,7 +77,7 @@ final class RouteExchange {
         }
         return;
       }
-      sent++;
+      sent += next instanceof RouteDigest ? 0 : 1;
       control.send(next instanceof Routes routes ? routes.in(node.nameOf(routes.realm())) : next);
     }
   }
@@ -119,6 +134,73 @@ final class RouteExchange {
     if (wanted != null && feed != null) {
       control.send(wanted);
     }
+  }
+
+  /** Returns whether the other node's routes can be checked now. */
+  boolean canCheck() {
+    return feed != null && isComplete && check == null && node.has(Capability.ROUTE_CHECKS);
+  }
+
+  /** Returns when the last check began, or else the link. */
+  long checkedAt() {
+    return checkedAt;
+  }
+
+  /** Compares the other node's routes with this node's tables, and repairs them. */
+  void check(RouteChecks.Turn turn) {
+    checkedAt = System.nanoTime();
+    check =
+        new RemoteRouteCheck(
+            core,
+            node,
+            intake,
+            new RemoteRouteCheck.Surroundings() {
+              @Override
+              public void send(ControlMessage message) {
+                if (feed != null) {
+                  control.send(message);
+                }
+              }
+
+              @Override
+              public <T> void compute(Supplier<T> work, Consumer<T> then) {
+                turn.compute(work, then);
+              }
+
+              @Override
+              public void compared(List<RouteCorrection> repaired) {
+                turn.compared(repaired);
+              }
+
+              @Override
+              public void ended() {
+                check = null;
+                turn.ended();
+              }
+            });
+    check.start();
+  }
+
+  void answer(RouteDigestWanted request) {
+    if (feed != null) {
+      feed.wanted(request);
+      feed();
+    }
+  }
+
+  void compare(ListedRoutes listed) {
+    runningCheck().take(listed);
+  }
+
+  void compare(RouteDigest digest) {
+    runningCheck().take(digest);
+  }
+
+  private RemoteRouteCheck runningCheck() {
+    if (check == null) {
+      throw new WireViolation("expected no answer to a route check, found one");
+    }
+    return check;
   }
 
   /** Returns the number of messages with routes that were sent. */

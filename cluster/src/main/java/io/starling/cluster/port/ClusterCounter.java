@@ -30,6 +30,10 @@ public enum ClusterCounter {
   TUNNELS_REFUSED,
   /** Control messages that this node could not forward. Their senders repeat them. */
   PARCELS_DROPPED,
+  /** Completed comparisons of one node's routes with this node's tables. */
+  ROUTE_CHECKS,
+  /** Missing or stale routes that such a comparison has corrected. */
+  ROUTES_REPAIRED,
   /** Connections refused because the other end does not know the secret. */
   REFUSED_SECRET,
   /** Connections refused because TLS failed or the other end's certificate is not trusted. */

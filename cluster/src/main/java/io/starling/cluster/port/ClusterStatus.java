@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,12 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
   public ClusterStatus {
     members = List.copyOf(members);
     problems = List.copyOf(problems);
+  }
+
+  /** Returns the same status with further problems. */
+  public ClusterStatus with(List<Problem> more) {
+    return new ClusterStatus(
+        name, members, Stream.concat(problems.stream(), more.stream()).toList());
   }
 
   /** Returns the texts of the problems. */
@@ -54,6 +61,8 @@ public record ClusterStatus(String name, List<Member> members, List<Problem> pro
       CLOCKS_DIFFER,
       /** Both have other ids for the same registrations and subscriptions. */
       IDS_DIFFER,
+      /** A check has recently found wrong routes of the other node, or of this one. */
+      ROUTES_REPAIRED,
       /** Nothing is known by a name of the configuration. */
       ADDRESS_UNKNOWN
     }

@@ -4,8 +4,10 @@ import io.starling.router.port.NodeListener;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
+import io.starling.router.port.RouteTable;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The router, as the cluster sees it; tests have one that only remembers. */
 public interface Core {
@@ -19,6 +21,9 @@ public interface Core {
    *     {@link io.starling.router.port.RemoteRoutes#opened} tells when it is worth another try
    */
   boolean install(RemoteNode owner, Uri realm, List<Route> come, List<Route> gone);
+
+  /** See {@link io.starling.router.Router#forEachRouteTable}. */
+  void forEachRouteTable(Consumer<RouteTable> visitor);
 
   /** Takes what becomes of other nodes. */
   NodeListener nodes();

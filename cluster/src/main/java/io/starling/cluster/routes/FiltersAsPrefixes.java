@@ -48,7 +48,7 @@ final class FiltersAsPrefixes {
   private boolean removesLast(Uri realm, Interest interest) {
     Prefix key = key(realm, interest);
     RouteSet sharing = users.get(key);
-    if (sharing == null || !sharing.remove(interest) || !sharing.isEmpty()) {
+    if (sharing == null || sharing.remove(interest) == null || !sharing.isEmpty()) {
       return false;
     }
     users.remove(key);

@@ -1,5 +1,7 @@
 package io.starling.cluster.routes;
 
+import io.starling.cluster.wire.ControlMessage.RouteDigest;
+import io.starling.cluster.wire.ControlMessage.RouteDigestWanted;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Route;
 import io.starling.wamp.uri.Uri;
@@ -22,7 +24,7 @@ public final class OwnRoutes {
 
   private final Object lock = new Object();
   private final Runnable news;
-  private final Map<Uri, RouteSet> realms = new HashMap<>();
+  private final Map<Uri, Announced> realms = new HashMap<>();
   private Place end = new Place();
 
   /** Whether feeds were told of changes that none has looked at yet. */
@@ -42,12 +44,14 @@ public final class OwnRoutes {
   public void changed(Uri realm, Route route, boolean there) {
     boolean first;
     synchronized (lock) {
-      if (there) {
-        realms.computeIfAbsent(realm, key -> new RouteSet()).add(route);
-      } else {
-        remove(realm, route);
+      Announced present = realms.computeIfAbsent(realm, _ -> new Announced());
+      Route before = there ? present.routes.add(route) : present.routes.remove(route);
+      present.hash += there ? RouteHash.of(realm, route) : 0;
+      present.hash -= before == null ? 0 : RouteHash.of(realm, before);
+      if (present.routes.isEmpty()) {
+        realms.remove(realm);
       }
-      Change change = new Change(realm, route, there);
+      Change change = new Change(realm, route, there, there && before == null);
       end.next = change;
       end = change;
       first = !announced;
@@ -55,13 +59,6 @@ public final class OwnRoutes {
     }
     if (first) {
       news.run();
-    }
-  }
-
-  private void remove(Uri realm, Route route) {
-    RouteSet routes = realms.get(realm);
-    if (routes != null && routes.remove(route) && routes.isEmpty()) {
-      realms.remove(realm);
     }
   }
 
@@ -75,7 +72,15 @@ public final class OwnRoutes {
   /** Returns the number of routes. */
   public long size() {
     synchronized (lock) {
-      return realms.values().stream().mapToLong(RouteSet::size).sum();
+      return realms.values().stream().mapToLong(present -> present.routes.size()).sum();
+    }
+  }
+
+  /** Returns a copy of a realm's table; see {@link RouteSet#in}. */
+  @Nullable Route[] copyOf(Uri realm) {
+    synchronized (lock) {
+      Announced present = realms.get(realm);
+      return present == null ? new Route[0] : present.routes.copy();
     }
   }
 
@@ -83,28 +88,52 @@ public final class OwnRoutes {
   public RouteFeed feed() {
     Moment start;
     synchronized (lock) {
-      start = now(realms.keySet());
+      start = now(realms.keySet(), null);
     }
     return new RouteFeed(this, start);
   }
 
-  /** Returns how far the chain goes now, with all routes that some realms have at this place. */
-  Moment now(Collection<Uri> wanted) {
+  /**
+   * Returns how far the chain goes now, with all routes that some realms have at this place.
+   *
+   * @param request is answered for the same place
+   */
+  Moment now(Collection<Uri> wanted, @Nullable RouteDigestWanted request) {
     synchronized (lock) {
       announced = false;
-      Map<Uri, @Nullable Route[]> tables = LinkedHashMap.newLinkedHashMap(wanted.size());
-      for (Uri realm : wanted) {
-        RouteSet present = realms.get(realm);
-        if (present != null) {
-          tables.put(realm, present.copy());
-        }
-      }
-      return new Moment(end, tables);
+      return new Moment(end, copies(wanted), request == null ? null : answer(request));
     }
   }
 
+  private Map<Uri, @Nullable Route[]> copies(Collection<Uri> wanted) {
+    Map<Uri, @Nullable Route[]> tables = LinkedHashMap.newLinkedHashMap(wanted.size());
+    wanted.stream().filter(realms::containsKey).forEach(realm -> tables.put(realm, copyOf(realm)));
+    return tables;
+  }
+
+  private DigestAnswer answer(RouteDigestWanted request) {
+    Map<Uri, Announced> covered = new HashMap<>(realms);
+    request.skipped().forEach(covered::remove);
+    RouteDigest digest =
+        new RouteDigest(
+            covered.values().stream().mapToLong(present -> present.routes.size()).sum(),
+            covered.values().stream().mapToLong(present -> present.hash).sum(),
+            request.skipped().stream().filter(realms::containsKey).toList());
+    return new DigestAnswer(request.withRoutes() ? copies(covered.keySet()) : Map.of(), digest);
+  }
+
+  /** The routes of a realm, and the sum of their hashes. */
+  private static final class Announced {
+
+    final RouteSet routes = new RouteSet();
+    long hash;
+  }
+
   /** What is there at a place of the chain: copies of tables, see {@link RouteSet#in}. */
-  record Moment(Place place, Map<Uri, @Nullable Route[]> tables) {}
+  record Moment(Place place, Map<Uri, @Nullable Route[]> tables, @Nullable DigestAnswer answer) {}
+
+  /** A digest, with copies of the tables that it covers if they were requested. */
+  record DigestAnswer(Map<Uri, @Nullable Route[]> tables, RouteDigest digest) {}
 
   /** A place on the chain: behind a change, or at its beginning. */
   static class Place {
@@ -120,10 +149,14 @@ public final class OwnRoutes {
     final Route route;
     final boolean there;
 
-    Change(Uri realm, Route route, boolean there) {
+    /** Whether the route came, and is not an update of one that was there. */
+    final boolean isNew;
+
+    Change(Uri realm, Route route, boolean there, boolean isNew) {
       this.realm = realm;
       this.route = route;
       this.there = there;
+      this.isNew = isNew;
     }
   }
 }

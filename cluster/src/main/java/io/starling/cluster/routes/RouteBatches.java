@@ -4,10 +4,11 @@ import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.router.port.Route;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /** Routes of a realm in messages of limited size: all that are gone, then those that have come. */
-final class RouteBatches {
+final class RouteBatches implements Iterator<Routes> {
 
   /** The bytes of URIs with which a message is full, so that a frame stays far below its limit. */
   private static final int BYTES = 1 << 16;
@@ -23,11 +24,13 @@ final class RouteBatches {
     this.come = come;
   }
 
-  boolean hasNext() {
+  @Override
+  public boolean hasNext() {
     return next < gone.length + come.length;
   }
 
-  Routes next() {
+  @Override
+  public Routes next() {
     List<Route> goneNow = new ArrayList<>();
     List<Route> comeNow = new ArrayList<>();
     int bytes = 0;

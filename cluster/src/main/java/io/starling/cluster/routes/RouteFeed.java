@@ -1,9 +1,12 @@
 package io.starling.cluster.routes;
 
 import io.starling.cluster.routes.OwnRoutes.Change;
+import io.starling.cluster.routes.OwnRoutes.DigestAnswer;
 import io.starling.cluster.routes.OwnRoutes.Moment;
 import io.starling.cluster.routes.OwnRoutes.Place;
 import io.starling.cluster.wire.ControlMessage;
+import io.starling.cluster.wire.ControlMessage.ListedRoutes;
+import io.starling.cluster.wire.ControlMessage.RouteDigestWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
 import io.starling.router.port.Route;
@@ -11,11 +14,14 @@ import io.starling.wamp.uri.Uri;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +43,11 @@ public final class RouteFeed {
   private static final Route[] NONE = {};
 
   private final OwnRoutes own;
-  private final Deque<RouteBatches> untold = new ArrayDeque<>();
+  private final Deque<Iterator<? extends ControlMessage>> untold = new ArrayDeque<>();
   private final Set<Uri> wanted = new LinkedHashSet<>();
   private Place place;
   private boolean toldAll;
+  private @Nullable RouteDigestWanted digestRequest;
   private @Nullable FiltersAsPrefixes downgrade;
 
   RouteFeed(OwnRoutes own, Moment start) {
@@ -62,17 +69,19 @@ public final class RouteFeed {
     if (untold.isEmpty() && (toldAll || !wanted.isEmpty())) {
       look();
     }
-    RouteBatches first = untold.peek();
+    Iterator<? extends ControlMessage> first = untold.peek();
     if (first == null) {
       boolean isNews = !toldAll;
       toldAll = true;
       return isNews ? new RoutesTold() : null;
     }
-    Routes message = first.next();
+    ControlMessage message = first.next();
     if (!first.hasNext()) {
       untold.remove();
     }
-    return downgrade == null ? message : downgrade.convert(message);
+    return downgrade != null && message instanceof Routes routes
+        ? downgrade.convert(routes)
+        : message;
   }
 
   /**
@@ -84,9 +93,15 @@ public final class RouteFeed {
     toldAll = false;
   }
 
+  /** Called when the other node checks its routes. The answer follows the pending changes. */
+  public void wanted(RouteDigestWanted request) {
+    digestRequest = request;
+  }
+
   private void look() {
-    Moment now = own.now(wanted);
+    Moment now = own.now(wanted, digestRequest);
     wanted.clear();
+    digestRequest = null;
     Map<Uri, Changes> changes = new LinkedHashMap<>();
     while (!place.equals(now.place())) {
       Change change = Objects.requireNonNull(place.next);
@@ -95,6 +110,20 @@ public final class RouteFeed {
     }
     changes.forEach(this::tell);
     now.tables().forEach((realm, table) -> tellAgain(realm, RouteSet.in(table)));
+    DigestAnswer answer = now.answer();
+    if (answer != null) {
+      answer.tables().forEach((realm, table) -> list(realm, RouteSet.in(table)));
+      untold.add(List.of(answer.digest()).iterator());
+    }
+  }
+
+  private void list(Uri realm, Route[] routes) {
+    RouteBatches batches = new RouteBatches(realm, NONE, routes);
+    untold.add(
+        Stream.generate(() -> batches)
+            .takeWhile(RouteBatches::hasNext)
+            .map(rest -> new ListedRoutes(realm, rest.next().come()))
+            .iterator());
   }
 
   private void tell(Uri realm, Changes changes) {
@@ -122,11 +151,17 @@ public final class RouteFeed {
     private final RouteSet gone = new RouteSet();
     private final RouteSet come = new RouteSet();
 
+    /** The routes in {@link #come} that the other node has already, in an earlier state. */
+    private final RouteSet updated = new RouteSet();
+
     void add(Change change) {
+      Route route = change.route;
       if (change.there) {
-        come.add(change.route);
-      } else if (!come.remove(change.route)) {
-        gone.add(change.route);
+        if (come.add(route) == null && !change.isNew) {
+          updated.add(route);
+        }
+      } else if (come.remove(route) == null || updated.remove(route) != null) {
+        gone.add(route);
       }
     }
   }

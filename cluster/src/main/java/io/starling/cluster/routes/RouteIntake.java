@@ -19,9 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RouteIntake {
 
+  /** Keeps the request for a digest small. */
+  private static final int SKIPPED_MAX = 1_000;
+
   private final Core core;
   private final RemoteNode owner;
   private final Set<Uri> refused = new HashSet<>();
+  private long requests;
 
   /** Makes the intake of a new link; {@link Core#nodes} is told when the link has ended. */
   public RouteIntake(Core core, RemoteNode owner) {
@@ -42,7 +46,7 @@ public final class RouteIntake {
    * @return what to ask the other node for
    */
   public List<RealmWanted> again() {
-    List<RealmWanted> wanted = refused.stream().map(RealmWanted::new).toList();
+    List<RealmWanted> wanted = refused.stream().map(this::request).toList();
     refused.clear();
     return wanted;
   }
@@ -53,7 +57,7 @@ public final class RouteIntake {
    * @return what to ask the other node for, or null when it has told all that there is
    */
   public @Nullable RealmWanted opened(Uri realm) {
-    return refused.remove(realm) ? new RealmWanted(realm) : null;
+    return refused.remove(realm) ? request(realm) : null;
   }
 
   /**
@@ -63,6 +67,35 @@ public final class RouteIntake {
    */
   public RealmWanted closed(Uri realm) {
     refused.remove(realm);
+    return request(realm);
+  }
+
+  private RealmWanted request(Uri realm) {
+    requests++;
     return new RealmWanted(realm);
+  }
+
+  /** Returns how often a realm's routes were requested. */
+  long requests() {
+    return requests;
+  }
+
+  /** Returns whether some routes of a realm were refused, and have not been requested again. */
+  boolean isRefused(Uri realm) {
+    return refused.contains(realm);
+  }
+
+  boolean hasRefusedOnly(Set<Uri> realms) {
+    return realms.containsAll(refused);
+  }
+
+  /** Returns the refused realms, or as many as fit into a request. */
+  List<Uri> someRefused() {
+    return refused.stream().limit(SKIPPED_MAX).toList();
+  }
+
+  /** The other node has no routes in a realm, so none is missing. Deleted realms end here. */
+  void emptied(Uri realm) {
+    refused.remove(realm);
   }
 }

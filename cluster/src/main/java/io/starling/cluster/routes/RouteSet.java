@@ -28,23 +28,26 @@ final class RouteSet {
     return size == 0;
   }
 
-  /** Adds a route in place of the one that is there. */
-  void add(Route route) {
+  /** Adds a route, and returns the one that it has replaced, if any. */
+  @Nullable Route add(Route route) {
     if (4 * (size + 1) > 3 * table.length) {
       resize(2 * table.length);
     }
     int place = place(route);
-    if (table[place] == null) {
+    Route replaced = table[place];
+    if (replaced == null) {
       size++;
     }
     table[place] = route;
+    return replaced;
   }
 
-  /** Removes a route; false when it is not there. */
-  boolean remove(Route route) {
+  /** Removes a route, and returns it as it was stored, if it was. */
+  @Nullable Route remove(Route route) {
     int free = place(route);
-    if (table[free] == null) {
-      return false;
+    Route removed = table[free];
+    if (removed == null) {
+      return null;
     }
     size--;
     int mask = table.length - 1;
@@ -60,7 +63,7 @@ final class RouteSet {
     if (table.length > INITIAL && 8 * size < table.length) {
       resize(table.length / 2);
     }
-    return true;
+    return removed;
   }
 
   /** Returns the routes as they are now. */
@@ -117,7 +120,10 @@ final class RouteSet {
         && a.match() == b.match()
         && switch (a) {
           case Interest _ -> b instanceof Interest;
-          case Offering mine -> b instanceof Offering other && mine.session() == other.session();
+          case Offering mine ->
+              b instanceof Offering other
+                  && mine.session() == other.session()
+                  && mine.options().isLastResort() == other.options().isLastResort();
         };
   }
 }

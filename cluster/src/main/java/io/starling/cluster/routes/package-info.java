@@ -5,6 +5,7 @@
  * <pre>
  *   RemoteRoutes.changed -> OwnRoutes -> RouteFeed (one for each link) -> link
  *   link -> RouteIntake (one for each link) -> Core.install
+ *   OwnRouteCheck and RemoteRouteCheck compare both ends of this path with the router's tables
  * </pre>
  *
  * <p>Start here: {@link io.starling.cluster.routes.OwnRoutes}.

@@ -11,11 +11,14 @@ import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.ControlMessage.Leaving;
+import io.starling.cluster.wire.ControlMessage.ListedRoutes;
 import io.starling.cluster.wire.ControlMessage.Members;
 import io.starling.cluster.wire.ControlMessage.Parting;
 import io.starling.cluster.wire.ControlMessage.Peer;
 import io.starling.cluster.wire.ControlMessage.Peers;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
+import io.starling.cluster.wire.ControlMessage.RouteDigest;
+import io.starling.cluster.wire.ControlMessage.RouteDigestWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
@@ -53,6 +56,9 @@ public final class ControlCodec {
   private static final int PARTING = 0x82;
   private static final int CONFIRM_ROUTES = 0x83;
   private static final int ROUTES_CONFIRMED = 0x84;
+  private static final int ROUTE_DIGEST_WANTED = 0x85;
+  private static final int LISTED_ROUTES = 0x86;
+  private static final int ROUTE_DIGEST = 0x87;
   private static final int SUSPECTS = 0x88;
   private static final int FORWARDED = 0x89;
   private static final int DURABLE = 0x90;
@@ -95,6 +101,9 @@ public final class ControlCodec {
         }
       }
       case RealmWanted m -> fields.uri(1, m.realm());
+      case RouteDigestWanted m -> RouteCheckFields.write(m, fields);
+      case ListedRoutes m -> RouteCheckFields.write(m, fields);
+      case RouteDigest m -> RouteCheckFields.write(m, fields);
       case Ids m -> {
         fields.uuid(1, m.origin());
         fields.bytes(2, m.key().bytes());
@@ -146,6 +155,9 @@ public final class ControlCodec {
       case CONFIRM_ROUTES -> new ConfirmRoutes();
       case ROUTES_CONFIRMED -> new RoutesConfirmed();
       case REALM_WANTED -> realmWanted(fields);
+      case ROUTE_DIGEST_WANTED -> RouteCheckFields.digestWanted(fields);
+      case LISTED_ROUTES -> RouteCheckFields.listedRoutes(fields);
+      case ROUTE_DIGEST -> RouteCheckFields.digest(fields);
       case IDS -> ids(fields);
       case MEMBERS -> members(fields);
       case DURABLE -> durable(fields);
@@ -171,6 +183,9 @@ public final class ControlCodec {
       case ConfirmRoutes _ -> CONFIRM_ROUTES;
       case RoutesConfirmed _ -> ROUTES_CONFIRMED;
       case RealmWanted _ -> REALM_WANTED;
+      case RouteDigestWanted _ -> ROUTE_DIGEST_WANTED;
+      case ListedRoutes _ -> LISTED_ROUTES;
+      case RouteDigest _ -> ROUTE_DIGEST;
       case Ids _ -> IDS;
       case Members _ -> MEMBERS;
       case Durable _ -> DURABLE;

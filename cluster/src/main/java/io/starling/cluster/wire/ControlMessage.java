@@ -122,6 +122,43 @@ public sealed interface ControlMessage {
   record RealmWanted(Uri realm) implements ControlMessage {}
 
   /**
+   * Asks for a {@link RouteDigest}.
+   *
+   * @param skipped realms to leave out, because the sender has refused their routes
+   * @param withRoutes whether all routes must precede the digest, as {@link ListedRoutes}
+   */
+  record RouteDigestWanted(List<Uri> skipped, boolean withRoutes) implements ControlMessage {
+
+    /** Makes an immutable copy. */
+    public RouteDigestWanted {
+      skipped = List.copyOf(skipped);
+    }
+  }
+
+  /** Some of the routes that the next {@link RouteDigest} covers. No change comes in between. */
+  record ListedRoutes(Uri realm, List<Route> routes) implements ControlMessage {
+
+    /** Makes an immutable copy. */
+    public ListedRoutes {
+      routes = List.copyOf(routes);
+    }
+  }
+
+  /**
+   * Describes the sender's routes after all changes that it has sent so far.
+   *
+   * @param hash the sum of the routes' hashes
+   * @param skipped the realms that were left out on request, if the sender has routes in them
+   */
+  record RouteDigest(long count, long hash, List<Uri> skipped) implements ControlMessage {
+
+    /** Makes an immutable copy. */
+    public RouteDigest {
+      skipped = List.copyOf(skipped);
+    }
+  }
+
+  /**
    * What the sender makes its ids with, told when the link begins and whenever it changes.
    *
    * @param origin the node that has drawn the key

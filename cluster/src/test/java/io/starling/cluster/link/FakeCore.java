@@ -6,6 +6,7 @@ import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
+import io.starling.router.port.RouteTable;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,9 @@ final class FakeCore implements Core, NodeListener {
     routes.put(owner.name(), come);
     return true;
   }
+
+  @Override
+  public void forEachRouteTable(Consumer<RouteTable> visitor) {}
 
   @Override
   public NodeListener nodes() {

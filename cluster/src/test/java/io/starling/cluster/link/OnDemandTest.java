@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.cluster.port.ClusterCounters;
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.ClusterSettings.Tls;
 import io.starling.router.port.NodeMessage.Published;
@@ -113,6 +114,19 @@ class OnDemandTest {
     awaitEvents(a, 2 * BURST);
     awaitEvents(c, 2 * BURST);
     assertThat(before).allMatch(RemoteNode::isReachable);
+  }
+
+  @Test
+  @Execution(CONCURRENT)
+  void routeChecksLeaveAnIdleLinkClosed() throws IOException {
+    start(plan -> plan.checkRoutesEvery(Duration.ofMillis(100)));
+    ClusterCounters counters = a.mesh.counters();
+    long twoRounds = counters.get(ClusterCounter.ROUTE_CHECKS) + 2L * nodes.size();
+
+    await()
+        .atMost(PATIENCE)
+        .failFast(() -> assertThat(counters.connectedLinks()).isEqualTo(2))
+        .until(() -> counters.get(ClusterCounter.ROUTE_CHECKS) >= twoRounds);
   }
 
   @Test

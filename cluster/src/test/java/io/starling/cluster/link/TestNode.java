@@ -82,6 +82,7 @@ final class TestNode implements AutoCloseable {
     private List<String> secrets = List.of("the secret of all nodes");
     private ClusterSettings.@Nullable Tls tls;
     private Limits limits = TOLERANT;
+    private Duration routeCheckInterval = Duration.ofDays(1); // A FakeCore has no tables.
     private int loops = 2;
     private String zone = "";
     private boolean compression;
@@ -122,6 +123,11 @@ final class TestNode implements AutoCloseable {
 
     Plan limits(Limits others) {
       limits = others;
+      return this;
+    }
+
+    Plan checkRoutesEvery(Duration interval) {
+      routeCheckInterval = interval;
       return this;
     }
 
@@ -250,7 +256,8 @@ final class TestNode implements AutoCloseable {
                   memory,
                   new OwnGeneration(Generation.ORIGINAL, _ -> {}),
                   news,
-                  plan.durable.apply(replicator)),
+                  plan.durable.apply(replicator),
+                  plan.routeCheckInterval),
               () -> startupNanos.addAndGet(nanosPerCheck));
     } catch (IOException | RuntimeException failed) {
       transport.close(Duration.ZERO);

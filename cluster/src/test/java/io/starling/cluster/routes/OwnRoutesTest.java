@@ -52,6 +52,18 @@ class OwnRoutesTest {
   }
 
   @Test
+  void aRouteThatIsUpdatedAndThenWithdrawnIsReportedAsGone() {
+    Route callee = SomeRoutes.of(3, 1);
+    own.changed(REALM, callee, true);
+    RouteFeed feed = own.feed();
+    rest(feed);
+    own.changed(REALM, callee, true); // As when its client loses the connection.
+    own.changed(REALM, callee, false);
+
+    assertThat(rest(feed)).containsExactly(routes(List.of(callee), List.of()));
+  }
+
+  @Test
   void newsIsToldOnceUntilAFeedHasLooked() {
     RouteFeed feed = own.feed();
     rest(feed);

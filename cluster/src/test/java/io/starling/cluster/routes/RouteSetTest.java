@@ -22,11 +22,9 @@ class RouteSetTest {
             for (int i = 0; i < 2_000; i++) {
               Route route = routes.next();
               if (random.nextInt(10) < comes) {
-                set.add(route);
-                model.put(SomeRoutes.key(route), route);
+                assertThat(set.add(route)).isEqualTo(model.put(SomeRoutes.key(route), route));
               } else {
-                assertThat(set.remove(route))
-                    .isEqualTo(model.remove(SomeRoutes.key(route)) != null);
+                assertThat(set.remove(route)).isEqualTo(model.remove(SomeRoutes.key(route)));
               }
               assertThat(set.size()).isEqualTo(model.size());
             }

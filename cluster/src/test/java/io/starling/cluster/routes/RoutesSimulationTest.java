@@ -7,13 +7,18 @@ import io.netty.buffer.Unpooled;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
+import io.starling.cluster.wire.ControlMessage.ListedRoutes;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
+import io.starling.cluster.wire.ControlMessage.RouteDigest;
+import io.starling.cluster.wire.ControlMessage.RouteDigestWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
 import io.starling.router.port.NodeListener;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
+import io.starling.router.port.Route.Offering;
+import io.starling.router.port.RouteTable;
 import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.uri.Uri;
@@ -27,12 +32,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /**
  * Nodes whose routes and realms come and go, with links that are slow and break at any moment. When
  * all has come to rest, each node's tables have what the others offer in the realms that it uses.
+ * Route checks run at any moment too, and must repair nothing unless the test does damage.
  */
 @FullTier
 class RoutesSimulationTest {
@@ -45,8 +53,28 @@ class RoutesSimulationTest {
     Seeds.check(
         random -> {
           for (int i = 0; i < 300; i++) {
-            new Cluster(random).run(random.nextInt(1, 3_000));
+            Cluster cluster = new Cluster(random, false);
+            cluster.run(random.nextInt(1, 3_000));
+            cluster.assertTablesAgree();
+            cluster.checkAll();
+            assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.repaired).isZero());
           }
+        });
+  }
+
+  @Test
+  void oneRoundOfChecksRepairsLostChangesAndDamagedTables() {
+    Seeds.check(
+        random -> {
+          long repaired = 0;
+          for (int i = 0; i < 100; i++) {
+            Cluster cluster = new Cluster(random, true);
+            cluster.run(random.nextInt(1, 3_000));
+            cluster.checkAll();
+            cluster.assertTablesAgree();
+            repaired += cluster.nodes.stream().mapToLong(node -> node.repaired).sum();
+          }
+          assertThat(repaired).isGreaterThan(100);
         });
   }
 
@@ -57,11 +85,14 @@ class RoutesSimulationTest {
     private final List<Node> nodes = new ArrayList<>();
     private final List<End> ends = new ArrayList<>();
 
-    Cluster(RandomGenerator random) {
+    private final boolean doesDamage;
+
+    Cluster(RandomGenerator random, boolean doesDamage) {
       this.random = random;
+      this.doesDamage = doesDamage;
       this.routes = new SomeRoutes(random, ROUTES);
       for (int i = random.nextInt(2, 5); i > 0; i--) {
-        nodes.add(new Node(random));
+        nodes.add(new Node(random, doesDamage));
       }
     }
 
@@ -76,14 +107,40 @@ class RoutesSimulationTest {
         }
       }
       rest();
+    }
+
+    /** Runs every check once, without further damage. */
+    void checkAll() {
+      nodes.forEach(node -> node.doesDamage = false);
+      nodes.forEach(Node::checkOwnRoutes);
+      rest();
+      for (End end : ends) {
+        // The first check can find routes of a realm that this node has yet to refuse or request.
+        for (int tries = 0; !end.check(this::rest); tries++) {
+          assertThat(tries).as("abandoned checks").isZero();
+        }
+        assertThat(end.intake.someRefused()).allMatch(end.other().node::hasRoutesIn);
+      }
+    }
+
+    void assertTablesAgree() {
       for (Node node : nodes) {
         for (End end : node.ends) {
           assertThat(end.told).isTrue();
-          assertThat(node.table(end.owner)).isEqualTo(end.other().node.offers(node.used));
+          assertThat(comparable(node.table(end.owner), doesDamage))
+              .isEqualTo(comparable(end.other().node.offers(node.used), doesDamage));
         }
         assertThat(node.own.size())
             .isEqualTo(node.routes.values().stream().mapToLong(Map::size).sum());
       }
+    }
+
+    /** A repair leaves the time of a subscription as it is. */
+    private static Object comparable(Map<Uri, Map<Object, Route>> table, boolean ignoresTimes) {
+      Set<Long> hashes = new HashSet<>();
+      table.forEach(
+          (realm, all) -> all.values().forEach(it -> hashes.add(RouteHash.of(realm, it))));
+      return ignoresTimes ? hashes : table;
     }
 
     private void step() {
@@ -96,6 +153,12 @@ class RoutesSimulationTest {
         }
         case 2 -> one(nodes).toggle(realm());
         case 3, 4, 5 -> one(nodes).runTask();
+        case 6 -> one(nodes).checkOwnRoutes();
+        case 7, 8 -> {
+          if (!ends.isEmpty()) {
+            one(ends).check(() -> {});
+          }
+        }
         default -> {
           if (!ends.isEmpty()) {
             End end = one(ends);
@@ -171,9 +234,44 @@ class RoutesSimulationTest {
     final Deque<Runnable> late = new ArrayDeque<>();
 
     private final RandomGenerator random;
+    private final boolean mayBeDamaged;
 
-    Node(RandomGenerator random) {
+    boolean doesDamage;
+    long repaired;
+
+    Node(RandomGenerator random, boolean doesDamage) {
       this.random = random;
+      this.doesDamage = doesDamage;
+      this.mayBeDamaged = doesDamage;
+    }
+
+    private boolean fails() {
+      return doesDamage && random.nextInt(30) == 0;
+    }
+
+    boolean hasRoutesIn(Uri realm) {
+      return !routes.getOrDefault(realm, Map.of()).isEmpty();
+    }
+
+    void checkOwnRoutes() {
+      count(OwnRouteCheck.run(this, own));
+    }
+
+    void count(List<RouteCorrection> corrections) {
+      repaired += corrections.stream().mapToInt(RouteCorrection::size).sum();
+    }
+
+    @Override
+    public void forEachRouteTable(Consumer<RouteTable> visitor) {
+      for (Uri realm : used) {
+        Map<RemoteNode, List<Route>> remote = new HashMap<>();
+        tables.forEach((owner, table) -> remote.put(owner, copy(table, realm)));
+        visitor.accept(new Table(this, realm, copy(routes, realm), remote));
+      }
+    }
+
+    private static List<Route> copy(Map<Uri, Map<Object, Route>> table, Uri realm) {
+      return List.copyOf(table.getOrDefault(realm, Map.of()).values());
     }
 
     private void wake() {
@@ -212,6 +310,10 @@ class RoutesSimulationTest {
         if (lost != null) {
           lost.values().forEach(route -> own.changed(realm, route, false));
         }
+        // The check of own routes covers only realms that exist.
+        for (Route stale : RouteSet.in(own.copyOf(realm))) {
+          own.changed(realm, stale, false);
+        }
       }
     }
 
@@ -227,11 +329,17 @@ class RoutesSimulationTest {
       }
       use(realm);
       Map<Object, Route> present = routes.computeIfAbsent(realm, key -> new HashMap<>());
+      if (present.get(SomeRoutes.key(route)) instanceof Offering callee && random.nextBoolean()) {
+        own.changed(realm, callee, true); // An update, as for a new description.
+        return;
+      }
       Route gone = present.remove(SomeRoutes.key(route));
       if (gone == null) {
         present.put(SomeRoutes.key(route), route);
       }
-      own.changed(realm, route, gone == null);
+      if (!fails()) {
+        own.changed(realm, route, gone == null);
+      }
     }
 
     @Override
@@ -241,13 +349,19 @@ class RoutesSimulationTest {
         return false;
       }
       use(realm);
+      if (fails()) {
+        return true;
+      }
       Map<Object, Route> table =
           tables
               .computeIfAbsent(owner, key -> new HashMap<>())
               .computeIfAbsent(realm, key -> new HashMap<>());
       gone.forEach(route -> table.remove(SomeRoutes.key(route)));
       for (Route route : come) {
-        assertThat(table.put(SomeRoutes.key(route), route)).as("what was there").isNull();
+        Route before = table.put(SomeRoutes.key(route), route);
+        if (before != null && !mayBeDamaged) {
+          assertThat(route).as("an update").isInstanceOf(Offering.class).isEqualTo(before);
+        }
       }
       return true;
     }
@@ -275,8 +389,29 @@ class RoutesSimulationTest {
     }
   }
 
+  /** A copy of a node's tables for one realm. */
+  private record Table(Node node, Uri realm, List<Route> own, Map<RemoteNode, List<Route>> remote)
+      implements RouteTable {
+
+    @Override
+    public void forEachOwn(Consumer<Route> visitor) {
+      own.forEach(visitor);
+    }
+
+    @Override
+    public void forEachOf(RemoteNode owner, Consumer<Route> visitor) {
+      remote.getOrDefault(owner, List.of()).forEach(visitor);
+    }
+
+    @Override
+    public void announceAgain(Route route) {
+      Route present = node.routes.getOrDefault(realm, Map.of()).get(SomeRoutes.key(route));
+      node.own.changed(realm, present == null ? route : present, present != null);
+    }
+  }
+
   /** One end of a link, with what is under way to the other one. */
-  private static final class End {
+  private static final class End implements RemoteRouteCheck.Surroundings {
 
     final Node node;
     final RemoteNode owner = new Remote();
@@ -286,6 +421,8 @@ class RoutesSimulationTest {
     End other;
     boolean hasNews = true;
     boolean told;
+    RemoteRouteCheck check;
+    boolean isCompared;
 
     End(Node node) {
       this.node = node;
@@ -296,6 +433,38 @@ class RoutesSimulationTest {
 
     End other() {
       return Objects.requireNonNull(other);
+    }
+
+    /** Starts a check if it can, and returns whether the check is complete after an action. */
+    boolean check(Runnable then) {
+      if (told && check == null) {
+        isCompared = false;
+        check = new RemoteRouteCheck(node, owner, intake, this);
+        check.start();
+      }
+      then.run();
+      return isCompared;
+    }
+
+    @Override
+    public void send(ControlMessage message) {
+      say(message);
+    }
+
+    @Override
+    public <T> void compute(Supplier<T> work, Consumer<T> then) {
+      node.late.add(() -> then.accept(work.get()));
+    }
+
+    @Override
+    public void compared(List<RouteCorrection> repaired) {
+      isCompared = true;
+      node.count(repaired);
+    }
+
+    @Override
+    public void ended() {
+      check = null;
     }
 
     /** Asks for what is next, as long as there may be something. */
@@ -329,6 +498,12 @@ class RoutesSimulationTest {
           feed.wanted(wanted.realm());
           hasNews = true;
         }
+        case RouteDigestWanted request -> {
+          feed.wanted(request);
+          hasNews = true;
+        }
+        case ListedRoutes listed -> check.take(listed);
+        case RouteDigest digest -> check.take(digest);
         case ControlMessage unexpected -> throw new AssertionError(unexpected);
       }
       return true;

@@ -14,11 +14,14 @@ import io.starling.cluster.wire.ControlMessage.Durable;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.ControlMessage.Leaving;
+import io.starling.cluster.wire.ControlMessage.ListedRoutes;
 import io.starling.cluster.wire.ControlMessage.Members;
 import io.starling.cluster.wire.ControlMessage.Parting;
 import io.starling.cluster.wire.ControlMessage.Peer;
 import io.starling.cluster.wire.ControlMessage.Peers;
 import io.starling.cluster.wire.ControlMessage.RealmWanted;
+import io.starling.cluster.wire.ControlMessage.RouteDigest;
+import io.starling.cluster.wire.ControlMessage.RouteDigestWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.ControlMessage.RoutesConfirmed;
 import io.starling.cluster.wire.ControlMessage.RoutesTold;
@@ -247,6 +250,26 @@ class GoldenTest {
         .containsExactlyElementsOf(lane().stream().map(Parts::of).toList());
     assertThat(frames(lines, "control").map(in -> ControlCodec.read(in, 4, in.getInt(0))))
         .containsExactlyElementsOf(control());
+  }
+
+  @Test
+  void routeChecksAreWrittenAsInVersion11() {
+    List<ControlMessage> messages =
+        List.of(
+            new RouteDigestWanted(List.of(Uri.of("r")), true),
+            new ListedRoutes(Uri.of("r"), List.of(new Interest(MatchPolicy.EXACT, Uri.of("t"), 5))),
+            new RouteDigest(2, -1, List.of(Uri.of("r"))));
+
+    assertThat(messages)
+        .map(message -> ByteBufUtil.hexDump(ControlCodec.encode(message).bytes()))
+        .containsExactly(
+            "850301720401",
+            "860301720589808000020004000701740805",
+            "87020204ffffffffffffffffff01070172");
+    for (ControlMessage message : messages) {
+      ByteBuf frame = Unpooled.wrappedBuffer(ControlCodec.encode(message).bytes());
+      assertThat(ControlCodec.read(frame, 0, frame.readableBytes())).isEqualTo(message);
+    }
   }
 
   @Test

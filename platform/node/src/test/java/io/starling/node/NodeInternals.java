@@ -3,12 +3,14 @@ package io.starling.node;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.administration.AdminProcedures;
+import io.starling.cluster.port.ClusterCounter;
 import io.starling.kit.Condition;
 import io.starling.node.admin.AdminRoutes;
 import io.starling.node.features.NodeContext;
 import io.starling.node.storage.Administration;
 import io.starling.router.Router;
 import io.starling.router.RouterLoop;
+import io.starling.router.port.RemoteRoutes;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.store.Clock;
 import io.starling.store.Store;
@@ -95,6 +97,19 @@ public final class NodeInternals {
   /** Returns the folder of each {@code StoredData} that the node and its features declare. */
   public static Set<String> dataFolders(Node node) {
     return node.storage.data().folders();
+  }
+
+  public static Router router(Node node) {
+    return node.listeners.router();
+  }
+
+  /** Returns the port through which the router announces its routes. */
+  public static RemoteRoutes otherNodes(Node node) {
+    return node.cluster.node().routes();
+  }
+
+  public static long count(Node node, ClusterCounter counter) {
+    return node.cluster.node().counters().get(counter);
   }
 
   public static boolean isFenced(Node node) {

@@ -69,7 +69,9 @@ public enum Capability {
   /** Applies the last member record of a stopping node when their link has ended. */
   LAST_RECORDS(10),
   /** Runs the rules of the MQTT bridge. */
-  MQTT_BRIDGES(11);
+  MQTT_BRIDGES(11),
+  /** Sends a digest or a list of its routes on request. */
+  ROUTE_CHECKS(11);
 
   /** The highest version that this program speaks. */
   public static final int CURRENT_PROTOCOL =

@@ -352,6 +352,12 @@ public record MetricNames(Metric metric, @Nullable String label) {
           of(
               "cluster.forwarding.dropped",
               "Control messages that this node could not forward. Their senders repeat them.");
+      case ROUTE_CHECKS ->
+          of(
+              "cluster.route.checks",
+              "Completed checks of one node's routes in this node's tables.");
+      case ROUTES_REPAIRED ->
+          of("cluster.routes.repaired", "Missing or stale routes that a check has repaired.");
       case REFUSED_VERSION -> new MetricNames(CLUSTER_REFUSED, "version");
       case REFUSED_IDENTITY -> new MetricNames(CLUSTER_REFUSED, "identity");
       case REFUSED_FOREIGN -> new MetricNames(CLUSTER_REFUSED, "foreign");
