@@ -8,7 +8,9 @@ import io.starling.kit.document.Edit;
 import io.starling.policies.PolicyKind.Stored;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
+import io.starling.settings.Schema;
 import io.starling.wamp.uri.Uri;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,25 +19,49 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the section {@code tasks} of each durable policy in an entry of its own. A node without
- * tasks refuses a policy with unknown keys, and drops the rest of its entry when it edits or pauses
- * it.
+ * Stores the section {@code tasks} of each durable policy apart from the policy. An older node
+ * refuses an entry with unknown keys, and drops the rest of a policy's entry when it edits or
+ * pauses it. Each key that is added to the section therefore gets an entry of its own.
+ *
+ * @param declaredKeys the keys that a section can have
  */
-record TaskSections(SecretStore store) {
+record TaskSections(SecretStore store, List<String> declaredKeys) {
 
+  /** Every section has an entry of this kind, with the keys of the first version. */
   private static final String KIND = "policy_tasks";
 
-  /** The first nodes with tasks refuse these keys in the same way, so they have a second entry. */
-  private static final Set<String> LATER_KEYS = Set.of("retry_errors", "backoff");
+  private static final Set<String> FIRST_KEYS =
+      Set.of("attempts", "deadline", "timeout", "concurrency", "keep", "details_arg");
 
-  private static final String LATER_KIND = "policy_tasks_2";
+  /** Released versions store these two keys together. */
+  private static final Set<String> RETRY_KEYS = Set.of("retry_errors", "backoff");
+
+  TaskSections(SecretStore store) {
+    this(store, Schema.of(PolicyDocument.Tasks.class).names());
+  }
+
+  private static String kindOf(Object key) {
+    if (FIRST_KEYS.contains(key)) {
+      return KIND;
+    }
+    return RETRY_KEYS.contains(key) ? KIND + "_2" : KIND + "_" + key;
+  }
+
+  /** Returns the kinds of entries, ending with the one that every section has. */
+  private List<String> kinds() {
+    return declaredKeys.stream()
+        .map(TaskSections::kindOf)
+        .distinct()
+        .sorted(Comparator.reverseOrder())
+        .toList();
+  }
 
   @Nullable Object find(Uri realm, String policy) {
-    Map<Object, Object> keys = new LinkedHashMap<>(read(realm, KIND, policy));
-    if (keys.isEmpty()) {
+    if (read(realm, KIND, policy).isEmpty()) {
       return null;
     }
-    keys.putAll(read(realm, LATER_KIND, policy));
+    Map<Object, Object> keys = new LinkedHashMap<>();
+    kinds().reversed().forEach(kind -> keys.putAll(read(realm, kind, policy)));
     return keys;
   }
 
@@ -45,14 +71,17 @@ record TaskSections(SecretStore store) {
   }
 
   void write(Edit<Stored> edit, SecretStore.Writing writing) {
-    Map<Object, Object> first = new LinkedHashMap<>();
-    Map<Object, Object> later = new LinkedHashMap<>();
-    if (edit.action() != Edit.Action.DELETE
-        && edit.document().content().document().get(PolicyKind.TASKS) instanceof Map<?, ?> keys) {
-      keys.forEach((key, value) -> (LATER_KEYS.contains(key) ? later : first).put(key, value));
+    Map<?, ?> section =
+        edit.action() != Edit.Action.DELETE
+                && edit.document().content().document().get(PolicyKind.TASKS)
+                    instanceof Map<?, ?> keys
+            ? keys
+            : Map.of();
+    for (String kind : kinds()) {
+      Map<?, ?> part = new LinkedHashMap<>(section);
+      part.keySet().removeIf(key -> !kindOf(key).equals(kind));
+      write(edit, kind, part, writing);
     }
-    write(edit, LATER_KIND, later, writing);
-    write(edit, KIND, first, writing);
   }
 
   private void write(Edit<Stored> edit, String kind, Map<?, ?> keys, SecretStore.Writing writing) {
@@ -75,7 +104,7 @@ record TaskSections(SecretStore store) {
 
   /** A section can change without its policy, or reach this node after it. */
   void applyChangesTo(DocumentStore<Stored> policies) {
-    for (String kind : List.of(KIND, LATER_KIND)) {
+    for (String kind : kinds()) {
       store.follow(
           kind,
           changes ->

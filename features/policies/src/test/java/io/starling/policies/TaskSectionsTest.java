@@ -14,6 +14,7 @@ import io.starling.router.policy.CallPolicy;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.MemorySecrets;
 import io.starling.security.token.SecretStore;
+import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +92,32 @@ class TaskSectionsTest implements DocumentHandler<Stored> {
 
     current.editor().load(PLAIN + "durable: true\ntasks: {attempts: 7}", REQUEST);
     assertThat(policy().tasks().retriesErrors()).isFalse();
+  }
+
+  @Test
+  void theEntriesHaveTheKeysOfTheReleasedVersions() {
+    String section =
+        "{attempts: 7, deadline: 1h, timeout: 1m, concurrency: 2, keep: 1h, details_arg: task,"
+            + " retry_errors: true, backoff: [1s]}";
+    current.editor().load(PLAIN + "durable: true\ntasks: " + section, REQUEST);
+
+    assertThat(store.find(SHOP, "policy_tasks", "a").value())
+        .contains("attempts", "deadline", "timeout", "concurrency", "keep", "details_arg");
+    assertThat(store.find(SHOP, "policy_tasks_2", "a").value()).contains("retry_errors", "backoff");
+    assertThat(policy().tasks().detailsArg()).isEqualTo("task");
+  }
+
+  @Test
+  void aNewlyDeclaredKeyIsReadFromAnEntryThatOlderNodesIgnore() {
+    store.change(
+        writing -> {
+          writing.put(new Entry(SHOP, "policy_tasks_priority", "a", "{\"priority\":1}", null));
+          return null;
+        });
+    TaskSections later = new TaskSections(store, List.of("attempts", "priority"));
+
+    assertThat(later.find(SHOP, "a")).asString().contains("attempts=7", "priority=1");
+    assertThat(sections.find(SHOP, "a")).asString().doesNotContain("priority");
   }
 
   @Test
