@@ -14,7 +14,8 @@
 //   <!-- repeat -->                        The reader repeats the command until it prints the expected output.
 //   <!-- skip -->                          The command downloads something, so the test does not run it.
 //
-// Two comments stand alone: `browser ACTION ARGUMENTS` uses the page, and `kill NAME` kills a terminal's command.
+// Three comments stand alone: `browser ACTION ARGUMENTS` uses the page, `kill NAME` kills a terminal's command, and
+// `copy FILE` saves a file of the example that the page only links to.
 //
 // The recipes use only `include`, with the files of examples/workspace. clients/python/tests/test_manual.py runs
 // the recipes that are written in Python. The accounts recipe quotes the starter, and ../accounts runs it. The

@@ -36,7 +36,8 @@ export class Reader {
 
   async #take({ action, argument, text }) {
     switch (action) {
-      case 'include': {
+      case 'include':
+      case 'copy': {
         const { file, saved } = included(argument)
         return this.#save(file, saved)
       }
