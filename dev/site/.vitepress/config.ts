@@ -17,6 +17,9 @@ const base = process.env.SITE_BASE || '/manual/'
 const references = process.env.SITE_REFERENCES
 const version = /<version>(.+)<\/version>/.exec(readFileSync(join(root, 'pom.xml'), 'utf8'))?.[1] ?? ''
 
+/** In a table's first column, names up to this length stay on one line. It covers every alarm. */
+const UNBROKEN_LENGTH = 30
+
 function write(file: string, content: string | Buffer): void {
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, content)
@@ -45,6 +48,13 @@ function adapt(markdown: MarkdownRenderer): void {
     const rule = rules[name]
     rules[name] = (...token) => rule?.(...token).replaceAll('{', '&#123;') ?? ''
   }
+  markdown.core.ruler.push('short-names', ({ tokens }) => {
+    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+      if (token.type === 'code_inline' && token.content.length <= UNBROKEN_LENGTH) {
+        token.attrSet('class', 'unbroken')
+      }
+    }
+  })
   // The references are not pages of VitePress, so its router must leave their links to the browser.
   markdown.core.ruler.push('references', ({ tokens }) => {
     for (const token of tokens.flatMap(({ children }) => children ?? [])) {
