@@ -2,15 +2,16 @@
 #
 #   docker build -f docker/Dockerfile -t starling .
 #
-# It has the program, its class cache, its own Java runtime and the C library, and no shell. docker/build
-# makes the same image out of a tree that is built already, without the first stage and without a network.
+# It has the program, its class cache, the manual, its own Java runtime and the C library, and no shell. docker/build
+# makes the same image out of a tree that is built already, without the first stage and without pulling an image.
 FROM eclipse-temurin:25-jdk AS root
 RUN apt-get update && apt-get install --yes --no-install-recommends binutils unzip
-# Node.js with npm makes the console. With CI, the build fails rather than leaves it out.
+# Node.js with npm makes the console and the manual. The build fails rather than leaves them out.
 COPY --from=node:22-bookworm-slim /usr/local /usr/local
 COPY . /source
 WORKDIR /source
-RUN STARLING_REQUIRE_NPM=true ./mvnw -B -ntp -Dstarling.class-caches=false -DskipTests -P-minimal package && docker/make-root /image
+ENV STARLING_REQUIRE_NPM=true
+RUN ./mvnw -B -ntp -Dstarling.class-caches=false -DskipTests -P-minimal package && docker/make-root /image
 
 FROM scratch
 COPY --from=root /image /

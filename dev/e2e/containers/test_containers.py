@@ -7,6 +7,7 @@ import subprocess
 
 import pytest
 from e2e.containers.podman import DEADLINE, IMAGE, QUICK_START, Container, podman
+from e2e.containers.runbooks import assert_runbooks_are_served
 
 pytestmark = pytest.mark.usefixtures('image')
 
@@ -20,14 +21,25 @@ def test_the_image_is_small_and_has_no_shell_and_no_root(tmp_path):
     with Container(arguments=['version']) as container:
         podman('wait', container.name)
         podman('cp', f'{container.name}:/opt/starling/lib/node.aot', tmp_path)
+        podman('cp', f'{container.name}:/opt/starling/manual', tmp_path)
+    manual_size = sum(file.stat().st_size + 1024 for file in (tmp_path / 'manual').rglob('*'))  # With the layer's headers.
     cache_size = (tmp_path / 'node.aot').stat().st_size
-    assert image['Size'] - cache_size < 140_000_000
+    assert image['Size'] - cache_size - manual_size < 140_000_000
+    assert manual_size < 45_000_000
     assert cache_size < 98_000_000
     assert image['Config']['User'] == '10001:0'
     assert image['Healthcheck']['Test'] == ['CMD', 'starling', 'health']
     assert files.returncode == 0
     for shell in ('/bin/sh', '/bin/bash', '/usr/bin/sh', '/bin/busybox'):
         assert podman('run', '--rm', f'--entrypoint={shell}', IMAGE, '-c', 'true', check=False).returncode == 127
+
+
+def test_the_runbook_of_every_alert_is_in_the_image():
+    with Container() as node:
+        node.await_ready()
+        pid = podman('inspect', '--format={{.State.Pid}}', node.name).strip()
+        curl = ['nsenter', f'--target={pid}', '--net', 'curl', '--silent', '--fail', '--noproxy', '*']
+        assert_runbooks_are_served(lambda path: subprocess.check_output([*curl, f'http://127.0.0.1:18081{path}'], text=True, timeout=DEADLINE))
 
 
 def test_init_creates_a_project_whose_program_runs_on_the_host(tmp_path):

@@ -11,6 +11,7 @@ import tempfile
 
 import pytest
 from e2e.containers.podman import DEADLINE, ROOT, TREE, starling_command
+from e2e.containers.runbooks import assert_runbooks_are_served
 
 PACKAGES = ROOT / 'distribution/packages'
 CONFIGURATION = '/etc/starling/starling.yaml'
@@ -48,6 +49,7 @@ def test_the_package_is_installed_started_upgraded_and_purged(machine):
     assert machine('systemctl is-active starling') == 'active\n'
     assert machine('stat --format=%U:%a /var/lib/starling/store').startswith('starling:')
     assert machine('starling init /tmp/project >&2; find /tmp/project -name "*.tgz"').endswith('.tgz\n')
+    assert_runbooks_are_served(lambda path: machine(f'curl --silent --fail http://127.0.0.1:18081{path}'))
 
     machine(f'{OPEN_REALM}; systemctl reload starling')
     machine('until starling publish --realm com.example --acknowledge com.example.topic 1; do sleep 0.1; done')
@@ -217,6 +219,6 @@ def test_the_archive_runs_where_it_is_unpacked(packages, tmp_path):
     subprocess.run(['tar', '--extract', '--file', archive, '--directory', tmp_path], check=True, timeout=DEADLINE)
     command, = pathlib.Path(tmp_path).glob('starling-*/bin/starling')
     assert subprocess.run([command, 'version'], capture_output=True, text=True, timeout=DEADLINE, check=True).stdout.startswith('starling ')
-    for included in ('docs/install.md', 'monitoring/rules/starling.yml', 'monitoring/dashboards/starling.json'):
+    for included in ('docs/install.md', 'manual/alarms.html', 'monitoring/rules/starling.yml', 'monitoring/dashboards/starling.json'):
         assert (command.parents[1] / included).is_file()
     subprocess.run(['sha256sum', '--check', '--quiet', 'SHA256SUMS'], cwd=packages, check=True, timeout=DEADLINE)

@@ -54,16 +54,16 @@ def _steps() -> list[Step]:
     # The release's build reuses the jars of the README's command, and adds the test classes and the list of components.
     clone = Step('clone', f'rm -rf {SOURCES} {FILES} && dev/release/clone {SOURCES} && cd {SOURCES} && ./mvnw -B package -DskipTests', 4)
     node = Step('node', f'{BUILD} node clients chart && dev/build-tools/update-caches {SOURCES}/{TREE} true', 3, [passed(clone)])
-    load_image = f'loaded=$(gunzip <{FILES}/*-image-*.tar.gz | podman load --quiet) && podman tag "${{loaded##* }}" {IMAGE}'
-    image = Step('image', f'{BUILD} image && {load_image}', 5, [passed(node), program('podman')])
     maven = Step('maven', f'{BUILD} maven', 2, [passed(node)])
     site = Step('site', f'{BUILD} site', 4, [passed(maven), program('pydoctor')])
+    load_image = f'loaded=$(gunzip <{FILES}/*-image-*.tar.gz | podman load --quiet) && podman tag "${{loaded##* }}" {IMAGE}'
+    image = Step('image', f'{BUILD} image && {load_image}', 5, [passed(site), program('podman')])
     packages = Step('packages', f'{BUILD} packages', 3, [passed(site)])
     samples = _java_tests('stored-samples', "-Dtest='Stored*Test'", 3, passed(node), ended(maven))
     try_files = f'dev/release/try {FILES} --junitxml={{work}}/report.xml && dev/e2e/report.py {{work}}/report.xml'
     upgrade = f'STARLING_E2E_NODE_OPTS=-XX:TieredStopAtLevel=1 {OWN_NETWORK} dev/run rolling-upgrade {RELEASED_TREE} {SOURCES}/{TREE}'
     return [
-        clone, node, image, maven, site, packages,
+        clone, node, maven, site, image, packages,
         _suite('packages', 10, passed(site)),
         _suite('containers', 10, passed(image)),
         Step('installations', f'{BUILD} checksums && {try_files}', 5, [passed(packages), passed(image), PYTHON_CLIENT, program('docker-registry')]),
