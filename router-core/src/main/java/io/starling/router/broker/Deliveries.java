@@ -38,6 +38,11 @@ final class Deliveries {
   /** The position of a publication that is for all members, whenever they joined. */
   private static final long AT_ONCE = Long.MAX_VALUE;
 
+  /** From this many members on a loop, a broadcast is sent in slices; see {@link #isPaced}. */
+  static final int PACED_MEMBERS_MIN = 5_000;
+
+  private static final int PACED_BYTES_MAX = 16 << 10;
+
   private final Loop loop;
   private final Rules rules;
   private final Topics topics;
@@ -301,6 +306,7 @@ final class Deliveries {
     boolean mayKeepFlag = publication.retained() != null && group.hasReplayed();
     boolean isObserved = loop.isObserved(rules.settings().uri());
     boolean hasLists = !publication.receivers().equals(Receivers.ALL);
+    Event paced = isPaced(publication, group) && !hasLists ? onHeap(event) : null;
     Event kept = null;
     // Backwards: a slow receiver that is closed leaves the group, and the last takes its place.
     for (int i = group.size() - 1; i >= 0; i--) {
@@ -329,14 +335,16 @@ final class Deliveries {
         Replay replay = mayBeReplaying ? group.replay(i) : null;
         if (mayKeepFlag && group.keepsRetainFlag(i)) {
           send(subscriber, replay, publication.retainedEvent(group.id, group.match));
-        } else if (replay == null) {
+        } else if (replay != null) {
+          kept = kept == null ? onHeap(event) : kept;
+          subscriber.replays().hold(replay, kept);
+        } else if (paced != null) {
+          peer.sendPaced(paced);
+        } else {
           peer.send(
               hasLists
                   ? EventReceivers.attach(event, publication.receivers(), peer.link())
                   : event);
-        } else {
-          kept = kept == null ? onHeap(event) : kept;
-          subscriber.replays().hold(replay, kept);
         }
       }
       if (isObserved && (isSent || !isFor)) {
@@ -344,6 +352,17 @@ final class Deliveries {
         loop.tell(passage(publication, peer.party(), fate));
       }
     }
+  }
+
+  /**
+   * Each slice encodes its own frame, so a large event is not paced. Neither is an event of another
+   * system, whose batch must see the subscribers' queues grow.
+   */
+  private static boolean isPaced(Publication publication, Members group) {
+    return group.size() >= PACED_MEMBERS_MIN
+        && publication.intake() == null
+        && publication.payload() instanceof EncodedPayload payload
+        && payload.size() <= PACED_BYTES_MAX;
   }
 
   private static void send(Subscriber subscriber, @Nullable Replay replay, Event event) {

@@ -52,6 +52,7 @@ public final class Loop {
   private final Outputs outputs;
   private final TimerWheel timers;
   private final Rounds rounds = new Rounds();
+  private final PacedEvents pacedEvents = new PacedEvents(this);
   private final RecentTraffic traffic;
   private final Mailbox<Mail> mailbox;
   private final ByteBudget keptArguments;
@@ -155,6 +156,10 @@ public final class Loop {
 
   public Outputs outputs() {
     return outputs;
+  }
+
+  PacedEvents pacedEvents() {
+    return pacedEvents;
   }
 
   public TimerWheel timers() {

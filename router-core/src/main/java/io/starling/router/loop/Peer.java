@@ -15,6 +15,7 @@ import io.starling.router.port.Tracer;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Discloser;
 import io.starling.wamp.message.Error;
+import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Feature;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
@@ -50,6 +51,8 @@ public abstract class Peer implements Account {
   private boolean open = true;
   private boolean silenced;
   private int pauses;
+  private @Nullable Event pacedEvent;
+  private boolean awaitsTurn;
 
   /** Makes a peer with an open session. */
   protected Peer(long id, Loop loop, Link link, Principal principal, PeerRoles roles) {
@@ -138,6 +141,7 @@ public abstract class Peer implements Account {
 
   /** Marks the session closed: nothing is sent to it from now on, and nobody holds it up. */
   protected final void markClosed() {
+    flushPacedEvent();
     open = false;
     if (pauses > 0) {
       pauses = 0;
@@ -245,7 +249,47 @@ public abstract class Peer implements Account {
   /** Queues a message for this peer unless its session is closed; on the home loop. */
   public final void send(Message message) {
     if (open) {
+      if (pacedEvent != null) {
+        flushPacedEvent();
+      }
       loop.outputs().send(this, message);
+    }
+  }
+
+  /**
+   * Like {@link #send}, but the event can wait for a turn in {@link PacedEvents}, so its payload
+   * must be on the heap. A protocol adapter gets it at once, because the adapter also sends
+   * messages of its own, which would overtake the event.
+   */
+  public final void sendPaced(Event event) {
+    if (!open || !isWampClient()) {
+      send(event);
+      return;
+    }
+    flushPacedEvent();
+    pacedEvent = event;
+    if (!awaitsTurn) {
+      awaitsTurn = true;
+      loop.pacedEvents().add(this);
+    }
+  }
+
+  /** Returns whether a WAMP client library is at the other end, instead of an adapter. */
+  protected boolean isWampClient() {
+    return false;
+  }
+
+  final void takeTurn() {
+    awaitsTurn = false;
+    flushPacedEvent();
+  }
+
+  /** Queues the event that waits for its turn, if there is one; on the home loop. */
+  public final void flushPacedEvent() {
+    Event event = pacedEvent;
+    if (event != null) {
+      pacedEvent = null;
+      loop.outputs().send(this, event);
     }
   }
 

@@ -373,6 +373,10 @@ public final class Connection extends Timer implements Work {
   /** Tells the client why, and ends everything. */
   void abort(Uri reason, String text, CloseCause cause) {
     Map<String, Object> details = text.isEmpty() ? Map.of() : Map.of("message", text);
+    Session session = phase.session();
+    if (session != null) {
+      session.flushPacedEvent();
+    }
     send(new Abort(details, reason, Payload.EMPTY));
     close(cause);
   }

@@ -640,6 +640,11 @@ public final class Session extends Peer {
   }
 
   @Override
+  protected boolean isWampClient() {
+    return resumption != null || link().isWampTransport();
+  }
+
+  @Override
   public void overflow() {
     connection.overflow();
   }
