@@ -322,14 +322,21 @@ public final class RouterLoop {
 
   /** Fires the timers that are due; when one fails, those after it fire at the next call. */
   public void advance(long now) {
+    advance(now, Long.MAX_VALUE);
+  }
+
+  /** Does a part of that work; see {@link TimerWheel#advance(long, long)}. */
+  public boolean advance(long now, long movesMax) {
     loop.setNow(now);
+    boolean isWorkLeft = false;
     try {
-      loop.timers().advance(now);
+      isWorkLeft = loop.timers().advance(now, movesMax);
     } catch (RuntimeException e) {
       loop.count(Counter.INTERNAL_ERRORS);
       LOG.atError().setCause(e).log("A timer failed");
     }
     loop.drainOutputs();
+    return isWorkLeft;
   }
 
   /**

@@ -44,6 +44,9 @@ public final class TimerWheel {
   private static final int OVERDUE = LEVELS * SLOTS;
   private static final int FIRING = OVERDUE + 1;
 
+  /** Firing a timer takes about as long as this many moves. */
+  private static final int MOVES_PER_FIRING = 16;
+
   // The first timer may come before the first time: then the wheel begins this long before it.
   private static final long BEGIN_BEFORE_NANOS = 1L << 61;
 
@@ -53,8 +56,10 @@ public final class TimerWheel {
   private final long[] occupied = new long[LEVELS];
   private boolean begun;
   private long beginNanos;
-  // All timers of this tick and before it have fired, except those in OVERDUE and FIRING.
+  // All timers of this tick and before it have fired, except those in OVERDUE, FIRING and "moving".
   private long currentTick;
+  // The slot of the current tick, while it is being emptied. No timer is ever added to it.
+  private int moving = Timer.NOWHERE;
   private int size;
   // Who drives the wheel rests until this time, and is woken for timers before it.
   private long restsUntilNanos;
@@ -131,20 +136,45 @@ public final class TimerWheel {
    * When a timer throws, the others fire at the next call.
    */
   public void advance(long nowNanos) {
+    advance(nowNanos, Long.MAX_VALUE);
+  }
+
+  /**
+   * Like {@link #advance(long)}, but stops after a bounded amount of work. A single slot can hold a
+   * timer of every session, and all of them move when its time begins.
+   *
+   * @param movesMax the work, in moves of a timer to a nearer slot
+   * @return whether work is left for the next call
+   */
+  public boolean advance(long nowNanos, long movesMax) {
     assert threadCheck.getAsBoolean();
     if (!begun) {
       begin(nowNanos);
     }
     long target = Math.floorDiv(nowNanos - beginNanos, tickNanos);
-    moveAll(OVERDUE);
-    fire(nowNanos);
-    for (long tick = nextTick(); tick <= target; tick = nextTick()) {
-      int place = nextPlace();
-      currentTick = tick;
-      moveAll(place);
-      fire(nowNanos);
+    for (Timer timer = heads[OVERDUE]; timer != null; timer = heads[OVERDUE]) {
+      move(timer);
     }
-    currentTick = Math.max(currentTick, target);
+    for (long moves = 0; moves < movesMax; ) {
+      Timer toMove = moving == Timer.NOWHERE ? null : heads[moving];
+      Timer toFire = heads[FIRING];
+      if (toMove != null) {
+        move(toMove);
+        moves++;
+      } else if (toFire != null) {
+        cancel(toFire);
+        toFire.expired(nowNanos);
+        moves += MOVES_PER_FIRING;
+      } else if (nextTick() <= target) {
+        moving = nextPlace();
+        currentTick = nextTick();
+      } else {
+        moving = Timer.NOWHERE;
+        currentTick = Math.max(currentTick, target);
+        return false;
+      }
+    }
+    return true;
   }
 
   /**
@@ -157,7 +187,7 @@ public final class TimerWheel {
     if (size == 0) {
       return NONE;
     }
-    if (heads[OVERDUE] != null || heads[FIRING] != null) {
+    if (heads[OVERDUE] != null || heads[FIRING] != null || moving != Timer.NOWHERE) {
       return 0;
     }
     return Math.max(0, nextTick() * tickNanos - (nowNanos - beginNanos));
@@ -207,20 +237,11 @@ public final class TimerWheel {
     return higherDigits | (long) (place % SLOTS) << shift;
   }
 
-  /** Moves the timers of a place to where they belong now: nearer, or among those that fire. */
-  private void moveAll(int from) {
-    for (Timer timer = heads[from]; timer != null; timer = heads[from]) {
-      unlink(timer);
-      long tick = tickOf(timer.deadline);
-      append(timer, tick <= currentTick ? FIRING : placeOf(tick));
-    }
-  }
-
-  private void fire(long nowNanos) {
-    for (Timer timer = heads[FIRING]; timer != null; timer = heads[FIRING]) {
-      cancel(timer);
-      timer.expired(nowNanos);
-    }
+  /** Moves a timer to where it belongs now: nearer, or among those that fire. */
+  private void move(Timer timer) {
+    unlink(timer);
+    long tick = tickOf(timer.deadline);
+    append(timer, tick <= currentTick ? FIRING : placeOf(tick));
   }
 
   private void append(Timer timer, int place) {

@@ -211,4 +211,28 @@ class TimerWheelTest {
   void tooShortTickIsRefused() {
     assertThatIllegalArgumentException().isThrownBy(() -> new TimerWheel(999));
   }
+
+  @Test
+  void aFullSlotIsMovedAndFiredInParts() {
+    wheel.advance(0);
+    List<String> expected = new ArrayList<>();
+    for (int i = 0; i < 1_000; i++) {
+      wheel.schedule(new Named("t" + i), (50_000 + i) * MS);
+      expected.add("t" + i);
+    }
+
+    assertThat(wheel.advance(60_000 * MS, 160)).isTrue();
+    assertThat(fired).isEmpty();
+    assertThat(wheel.nextDeadline(60_000 * MS)).isZero();
+
+    wheel.schedule(new Named("later"), 55_000 * MS);
+    expected.add("later");
+    for (boolean isWorkLeft = true; isWorkLeft; ) {
+      int before = fired.size();
+      isWorkLeft = wheel.advance(60_000 * MS, 160);
+      assertThat(fired.size() - before).isLessThanOrEqualTo(10);
+    }
+    assertThat(fired).isEqualTo(expected);
+    assertThat(wheel.size()).isZero();
+  }
 }

@@ -45,6 +45,9 @@ public final class NettyLoop {
   /** A loop without timers looks so rarely for some. */
   private static final long REST_NANOS_MAX = 3_600_000_000_000L;
 
+  /** The timers' work between two polls of the sockets: a few milliseconds. */
+  static final int TIMER_MOVES_AT_ONCE = 16_384;
+
   private static final int DIRTY_KEPT = 4096;
 
   /** Links flushed without a break: about a millisecond. */
@@ -105,6 +108,7 @@ public final class NettyLoop {
   private final GuardedWork.Round<RuntimeException> fireTimers = this::fireTimers;
   private final Runnable earlierTick = this::tickSoon;
   private @Nullable Future<?> nextTick;
+  private boolean isTimerWorkLeft;
   private volatile boolean stopped;
   private long now = System.nanoTime();
 
@@ -147,7 +151,12 @@ public final class NettyLoop {
     if (stopped) {
       return;
     }
+    isTimerWorkLeft = false;
     ticks.attempt(fireTimers);
+    if (isTimerWorkLeft) {
+      runAfterFlush(tick);
+      return;
+    }
     long now = System.nanoTime();
     long rest =
         roomQueue.isEmpty()
@@ -160,7 +169,7 @@ public final class NettyLoop {
   }
 
   private void fireTimers() {
-    core.advance(System.nanoTime());
+    isTimerWorkLeft = core.advance(System.nanoTime(), TIMER_MOVES_AT_ONCE);
     roomQueue.callNext();
   }
 

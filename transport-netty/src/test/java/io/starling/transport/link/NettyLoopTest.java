@@ -140,6 +140,35 @@ class NettyLoopTest {
   }
 
   @Test
+  void otherTasksRunBetweenManyDueTimers() {
+    EmbeddedChannel idle = new EmbeddedChannel();
+    crowd.add(idle);
+    idle.freezeTime();
+    NettyLoop loop = start(idle.eventLoop(), router(1).loop(0));
+    AtomicInteger fired = new AtomicInteger();
+    AtomicInteger firedBeforeTask = new AtomicInteger();
+    for (int i = 0; i < NettyLoop.TIMER_MOVES_AT_ONCE; i++) {
+      Timer timer =
+          new Timer() {
+            @Override
+            public void expired(long nowNanos) {
+              if (fired.incrementAndGet() == 1) {
+                idle.eventLoop().execute(() -> firedBeforeTask.set(fired.get()));
+              }
+            }
+          };
+      loop.timers().schedule(timer, System.nanoTime() - TimeUnit.SECONDS.toNanos(1));
+    }
+
+    idle.advanceTimeBy(20, TimeUnit.MILLISECONDS);
+    idle.runScheduledPendingTasks();
+    idle.runPendingTasks();
+
+    assertThat(fired).hasValue(NettyLoop.TIMER_MOVES_AT_ONCE);
+    assertThat(firedBeforeTask).hasValueBetween(1, NettyLoop.TIMER_MOVES_AT_ONCE / 10);
+  }
+
+  @Test
   void aLoopWithoutTimersRestsUntilThereIsOne() {
     EmbeddedChannel idle = new EmbeddedChannel();
     crowd.add(idle);
