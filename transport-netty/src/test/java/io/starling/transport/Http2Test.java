@@ -37,12 +37,14 @@ import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import io.starling.router.port.Limits;
+import io.starling.router.port.Services;
 import io.starling.router.port.SlowReceiverPolicy;
 import io.starling.testing.FullTier;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpSettings;
 import io.starling.transport.limits.ConnectionLimits;
+import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.transport.tls.TlsSettings;
 import java.net.InetSocketAddress;
@@ -319,6 +321,28 @@ class Http2Test {
     connection.close();
     await().until(() -> node.count(TransportCounter.HTTP2_WEBSOCKETS_CLOSED) == 2);
     await().until(() -> node.transport.connections() == 0);
+  }
+
+  @Test
+  void disconnectsWaitForTheirTurn() throws Exception {
+    node.close();
+    node = TestNode.start(Limits.DEFAULT, TransportSettings.DEFAULT, Services.NONE, 1);
+    NettyLoop loop = node.transport.loops().getFirst();
+    SocketAddress address = node.open(listener());
+    List<Channel> connections = List.of(connect(address), connect(address));
+    connections.forEach(connection -> webSocket(connection).join());
+    CompletableFuture<Integer> sessionsAfterNextPoll = new CompletableFuture<>();
+
+    Runnable leaveAtOnce =
+        () -> {
+          connections.forEach(connection -> connection.close().syncUninterruptibly());
+          loop.deferred().add(() -> sessionsAfterNextPoll.complete(loop.core().sessions()));
+        };
+    loop.eventLoop().submit(leaveAtOnce).sync();
+
+    assertThat(sessionsAfterNextPoll.get()).isEqualTo(2);
+    await().until(() -> node.transport.connections() == 0);
+    assertThat(loop.eventLoop().submit(() -> loop.core().sessions()).get()).isZero();
   }
 
   @Test

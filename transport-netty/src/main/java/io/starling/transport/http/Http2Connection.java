@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -105,6 +106,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
                         .maxHeaderListSize(HttpPipeline.HEADERS_MAX))
                 .build())
         .addLast(connection.queuedInput)
+        .addLast(new Http2InputEnd(loop, connection.queuedInput))
         .addLast(
             new Http2MultiplexHandler(
                 new ChannelInitializer<Http2StreamChannel>() {
@@ -301,6 +303,8 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
               .forEach(header -> response.add(lower(header.getKey()), header.getValue()));
           stream.write(new DefaultHttp2HeadersFrame(response), stream.voidPromise());
           queuedInput.watch(stream);
+          // Ending sessions is costly, so Netty must leave the close to Http2InputEnd.
+          channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
           Http2Streams.carryBytes(loop, stream);
           agreed
               .installer()

@@ -1,5 +1,6 @@
 package io.starling.transport.http;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2DataFrame;
@@ -8,6 +9,7 @@ import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.starling.transport.link.ConnectionAccount;
 import io.starling.transport.link.ConnectionCosts;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,6 +28,11 @@ final class QueuedStreamInput extends ChannelInboundHandlerAdapter {
     queues.put(stream.stream(), queue);
     stream.pipeline().addLast(queue);
     var _ = stream.closeFuture().addListener(_ -> queues.remove(stream.stream()));
+  }
+
+  /** Returns the watched streams that are open. */
+  List<Channel> streams() {
+    return queues.values().stream().<Channel>map(queue -> queue.stream).toList();
   }
 
   @Override

@@ -5,7 +5,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
+import java.util.List;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
 /**
  * Closes the connections that clients have left. Closing a socket and ending its session take
@@ -44,19 +46,38 @@ public final class Disconnects {
     channel.closeFuture().addListener(_ -> limit.cancel(false));
   }
 
-  /**
-   * Closes a channel whose input has ended, without a TLS shutdown. It cannot wait if its output
-   * has ended too, because every poll would then report it again.
-   */
+  /** Closes a channel whose input has ended, without a TLS shutdown. */
   static void close(ChannelLink link) {
-    Channel channel = link.channel;
-    DeferredWork deferred = link.loop.deferred();
+    close(link.loop, link.channel, link::channelClosed);
+  }
+
+  /**
+   * Closes an HTTP/2 connection whose input has ended.
+   *
+   * @param webSockets returns its open streams that have a link
+   */
+  public static void closeHttp2(
+      NettyLoop loop, Channel socket, Supplier<List<Channel>> webSockets) {
+    close(loop, socket, () -> webSockets.get().forEach(Disconnects::endSession));
+  }
+
+  /** Netty may have queued input for a paused stream, so it must report that close itself. */
+  private static void endSession(Channel stream) {
+    ChannelLink link = stream.pipeline().get(ChannelLink.class);
+    if (link != null && stream.config().isAutoRead()) {
+      link.channelClosed();
+    }
+  }
+
+  /** A channel cannot wait if its output has ended too, because every poll would report it. */
+  private static void close(NettyLoop loop, Channel channel, Runnable endSessions) {
+    DeferredWork deferred = loop.deferred();
     Runnable close =
         () -> {
           cut(channel);
-          link.loop.readClock();
+          loop.readClock();
           // Netty reports the close in a later task, where the turn would not count its cost.
-          link.channelClosed();
+          endSessions.run();
         };
     if (channel instanceof DuplexChannel duplex && duplex.isOutputShutdown()) {
       close.run();
