@@ -38,6 +38,12 @@ final class Drain {
   /** The longest wait for a handover, which is how long a client tries to reach one node. */
   static final Duration HANDOVER_MAX = Duration.ofSeconds(10);
 
+  /**
+   * Bringing sessions to rest visits all of them. After each visit, this many times its duration is
+   * left to the batches, so that a stop does not take quadratic time.
+   */
+  private static final int BATCH_TIME_PER_VISIT = 4;
+
   private final Target target;
   private final LongSupplier clock;
 
@@ -146,15 +152,25 @@ final class Drain {
 
   private int awaitRest(long begin, Duration patience) throws InterruptedException {
     long next = clock.getAsLong() + PAUSE.toNanos();
+    long nextVisit = begin;
+    boolean wasLate = false;
     int left = target.partFromIdle(BATCH);
     while (left > 0 && clock.getAsLong() - begin < patience.toNanos()) {
       target.awaitNobody(Duration.ofNanos(Math.max(0, next - clock.getAsLong())));
-      next = clock.getAsLong() + PAUSE.toNanos();
-      boolean isLate = clock.getAsLong() - begin >= patience.toNanos() / 2;
-      if (isLate || clock.getAsLong() - begin >= RESTLESS_MAX.toNanos()) {
+      long now = clock.getAsLong();
+      next = now + PAUSE.toNanos();
+      boolean isLate = now - begin >= patience.toNanos() / 2;
+      boolean visits =
+          (isLate || now - begin >= RESTLESS_MAX.toNanos())
+              && (isLate != wasLate || now - nextVisit >= 0);
+      wasLate = isLate;
+      if (visits) {
         target.comeToRest(isLate);
       }
       left = target.partFromIdle(BATCH);
+      if (visits) {
+        nextVisit = now + (1 + BATCH_TIME_PER_VISIT) * (clock.getAsLong() - now);
+      }
     }
     return left == 0 ? 0 : target.inCall();
   }

@@ -13,6 +13,7 @@ class DrainTest {
   private long workEndsBy;
   private long handoverEndsAt;
   private boolean usesItsPace;
+  private long visitNanosPerSession;
 
   @Test
   void idleSessionsGoAtOnce() {
@@ -42,6 +43,15 @@ class DrainTest {
             "goodbye to 500",
             "end sessions",
             "close");
+  }
+
+  @Test
+  void visitsOfAllSessionsDoNotSlowTheBatchesOfALargeNode() {
+    visitNanosPerSession = 300;
+
+    drain(new Sessions(1_000 * Drain.BATCH, 0, 0), Duration.ofHours(1));
+
+    assertThat(Duration.ofNanos(now)).isLessThan(Drain.PAUSE.multipliedBy(1_300));
   }
 
   @Test
@@ -199,6 +209,7 @@ class DrainTest {
 
     @Override
     public void comeToRest(boolean evenInCall) {
+      now += visitNanosPerSession * (idle + inCall);
       steps.add(evenInCall ? "refuse calls" : "refuse calls of those without");
     }
 
