@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the load generator once, and prints its result as one line of JSON.
 #
-#   dev/bench/load.sh rpc|pubsub|connect|churn|crowd --url URL [--pid PID] [OPTIONS]
+#   dev/bench/load.sh rpc|pubsub|connect|churn|crowd|audience --url URL [--pid PID] [OPTIONS]
 #   dev/bench/load.sh help [SCENARIO]
 #
 # LOAD_JAVA_OPTS  further JVM options

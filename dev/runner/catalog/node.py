@@ -21,6 +21,9 @@ TOOLS: list[Tool] = [
         'bench/sessions.sh', 'Cost of opening and holding sessions',
         CoveredBy('headline'), needs_jdk=True),
     Script(
+        'bench/million_sessions.py', 'A million logged-in sessions on one node, compared with 100,000',
+        Smallest('routing-benchmarks', '20000 --collector G1', minutes=1, needs=[NODE, LIBRARIES, GENERATOR]), needs_jdk=True, has_help=True),
+    Script(
         'bench/bursts.py', "A quiet client's longest wait during bursts of subscriptions and meta API calls",
         Smallest('routing-benchmarks', '--rounds 1 --warm-up 0', minutes=0.5, needs=[NODE, LIBRARIES]), has_help=True),
     JavaTests(

@@ -20,6 +20,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -152,14 +154,32 @@ final class Driver implements AutoCloseable {
     }
     Client client = target.clients().apply(loop, channel);
     client.onFailure(this::countFailure);
-    channel.pipeline().addLast(client);
-    loop.executor.register(channel).addListener(_ -> dial(client, target.endpoint()));
+    start(client, target.endpoint(), client::fail);
     return client.joined().thenApply(_ -> client);
   }
 
-  private Channel newChannel(Endpoint endpoint) throws SSLException {
+  /** Opens a connection without TLS that is not a single session. The driver counts nothing. */
+  void connect(
+      Endpoint endpoint,
+      BiFunction<Loop, Channel, Connection> factory,
+      Consumer<Throwable> onFailure) {
+    start(factory.apply(loop, newSocket()), endpoint, onFailure);
+  }
+
+  private void start(Connection connection, Endpoint endpoint, Consumer<Throwable> onFailure) {
+    Channel channel = connection.channel;
+    channel.pipeline().addLast(connection);
+    loop.executor.register(channel).addListener(_ -> dial(channel, endpoint, onFailure));
+  }
+
+  private static Channel newSocket() {
     Channel channel = new EpollSocketChannel();
     channel.config().setOption(ChannelOption.TCP_NODELAY, true);
+    return channel;
+  }
+
+  private Channel newChannel(Endpoint endpoint) throws SSLException {
+    Channel channel = newSocket();
     if (endpoint.tls()) {
       if (tls == null) {
         // Measured nodes have development certificates.
@@ -177,19 +197,18 @@ final class Driver implements AutoCloseable {
     return channel;
   }
 
-  private void dial(Client client, Endpoint endpoint) {
+  private void dial(Channel channel, Endpoint endpoint, Consumer<Throwable> onFailure) {
     InetSocketAddress source = null;
     if (sources > 1) {
       source = new InetSocketAddress("127.0.0." + (2 + connections++ % sources), 0);
-      client.channel.config().setOption(EpollChannelOption.IP_BIND_ADDRESS_NO_PORT, true);
+      channel.config().setOption(EpollChannelOption.IP_BIND_ADDRESS_NO_PORT, true);
     }
-    client
-        .channel
+    channel
         .connect(endpoint.address(), source)
         .addListener(
             connected -> {
               if (!connected.isSuccess()) {
-                client.fail(connected.cause());
+                onFailure.accept(connected.cause());
               }
             });
   }

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       IdleSessions.class,
       Churn.class,
       Crowd.class,
+      Audience.class,
       CommandLine.HelpCommand.class
     })
 public final class LoadGenerator {

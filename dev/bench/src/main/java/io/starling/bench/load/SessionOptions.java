@@ -13,7 +13,7 @@ final class SessionOptions {
   /** A user, and their password or token. Neither needs escapes in JSON. */
   record Login(String user, String secret) {
 
-    private static Login parse(String line) {
+    static Login parse(String line) {
       String[] fields = line.split(" ", 2);
       if (fields.length < 2) {
         throw new IllegalArgumentException("each line of --logins must be: USER SECRET");

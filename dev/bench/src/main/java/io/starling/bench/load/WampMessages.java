@@ -58,7 +58,18 @@ final class WampMessages {
   }
 
   Template subscribeTo(String topic) {
-    return codec.template(MessageType.SUBSCRIBE, options.positions ? POSITIONS : NONE, topic);
+    return codec.template(MessageType.SUBSCRIBE, subscribeOptions(), topic);
+  }
+
+  Map<String, Object> subscribeOptions() {
+    return options.positions ? POSITIONS : NONE;
+  }
+
+  /** Throws if the router has not granted what HELLO asked for. */
+  void checkWelcome(String message) {
+    if (options.resumable && !message.contains("x_resume_token")) {
+      throw new IllegalStateException("the session is not resumable");
+    }
   }
 
   byte[] hello(@Nullable Login login) {

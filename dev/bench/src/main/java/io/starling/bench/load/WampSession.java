@@ -113,9 +113,7 @@ class WampSession extends FramedClient {
   }
 
   private void readWelcome(String message) {
-    if (messages.options.resumable && !message.contains("x_resume_token")) {
-      throw new IllegalStateException("the session is not resumable");
-    }
+    messages.checkWelcome(message);
     if (messages.options.heartbeatSeconds > 0) {
       schedulePing();
     }
