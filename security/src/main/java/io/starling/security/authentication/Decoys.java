@@ -133,6 +133,12 @@ final class Decoys {
     return kind.cast(made(formOf(kind), shapes, "decided\0" + realm.uri() + "\0" + authid));
   }
 
+  /** Drops what is known about a deleted realm. */
+  void removeRealm(Uri realm) {
+    habits.remove(realm);
+    decided.remove(realm);
+  }
+
   private static Form formOf(Class<? extends PasswordRecord> kind) {
     return kind == PasswordRecord.Cra.class
         ? Form.CRA

@@ -84,6 +84,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
   private final CookieMethod cookies;
   private final Authenticator open = new AnonymousAuthenticator();
   private final RefusedLogins refused;
+  private final Decoys decoys;
   private final LoginPolicy policy;
   private volatile Map<String, ListenerPolicy> listeners = Map.of();
 
@@ -140,10 +141,11 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
                 counters)
             : null;
     this.refused = new RefusedLogins(settings.refusedLoginsKept(), clock);
+    this.decoys = new Decoys(secret, settings.passwords());
     this.policy =
         new LoginPolicy(
             directory,
-            new Decoys(secret, settings.passwords()),
+            decoys,
             new Lockouts(settings.lockout(), secret),
             passwordUpgrades,
             counters,
@@ -186,6 +188,12 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
   /** The last logins that were refused. */
   public RefusedLogins refused() {
     return refused;
+  }
+
+  /** Drops all that logins have left of a deleted realm. */
+  public void removeRealm(Uri realm) {
+    refused.removeRealm(realm);
+    decoys.removeRealm(realm);
   }
 
   /** Says how procedures are called that decide on logins; before, they refuse everybody. */

@@ -70,7 +70,7 @@ public final class Logins {
 
   /** Connects the authenticator to a router, and ends sessions whose login is no longer valid. */
   public void serve(Router router, CookieLogins cookies) {
-    administration.onRealmRemoved(authenticator.refused()::removeRealm);
+    administration.onRealmRemoved(authenticator::removeRealm);
     authenticator.callBy(router.client()::call);
     authenticator.acceptCookies(cookies);
     router.tellRefusedLogins(authenticator.refused()::views);
