@@ -118,9 +118,11 @@ public final class BrokerRuleFeature<R extends BrokerRule> implements Feature {
   }
 
   private void countDeleted(Document<R> rule, HistoryReader.Deleted deleted) {
+    // The rule ends with its realm, so nothing would ever delete a count under its own name.
     Subject subject =
         deleted.remainder() == HistoryReader.Remainder.NO_REALM
             ? BacklogLosses.afterRealmDeletion(rules.subject(rule), realms.masterRealm())
+                .afterDeletion()
             : rules.subject(rule);
     realms.losses().countAtCommit(subject, BacklogLosses.DISCARDED, deleted.events(), null);
   }
