@@ -28,7 +28,7 @@ final class QueueLosses {
       EnumSet.of(Loss.DISCONNECTED, Loss.OVERSIZED, Loss.NOT_RETAINED);
 
   /** Connections and stored queues have separate name limits, so neither crowds out the other. */
-  private record Scope(Uri realm, int incarnation, boolean isConnection) {
+  private record Scope(Uri realm, boolean isConnection) {
 
     String prefix() {
       return isConnection ? "client " : "queue ";
@@ -39,8 +39,11 @@ final class QueueLosses {
     }
   }
 
+  /** The names that have their own count, in one incarnation of a realm. */
+  private record Named(int incarnation, Set<String> names) {}
+
   private final RealmStore realms;
-  private final Map<Scope, Set<String>> named = new HashMap<>();
+  private final Map<Scope, Named> named = new HashMap<>();
 
   QueueLosses(RealmStore realms) {
     this.realms = realms;
@@ -48,8 +51,7 @@ final class QueueLosses {
 
   void count(Uri realm, @Nullable String queue, Loss cause, long messages) {
     if (messages > 0) {
-      Scope scope =
-          new Scope(realm, realms.secrets().incarnation(realm), OF_CONNECTIONS.contains(cause));
+      Scope scope = new Scope(realm, OF_CONNECTIONS.contains(cause));
       realms
           .losses()
           .count(new Subject(realm, KIND, nameOf(scope, queue)), causeOf(cause), messages);
@@ -68,11 +70,21 @@ final class QueueLosses {
       return scope.others();
     }
     String name = scope.prefix() + queue;
-    Set<String> names = named.computeIfAbsent(scope, this::namesAtStart);
+    Set<String> names = namesIn(scope);
     if (names.size() < NAMES_MAX) {
       names.add(name);
     }
     return names.contains(name) ? name : scope.others();
+  }
+
+  private Set<String> namesIn(Scope scope) {
+    int incarnation = realms.secrets().incarnation(scope.realm());
+    Named known = named.get(scope);
+    if (known == null || known.incarnation() != incarnation) {
+      known = new Named(incarnation, namesAtStart(scope));
+      named.put(scope, known);
+    }
+    return known.names();
   }
 
   /** Clean sessions often have random ids, which would add new entries after each restart. */
