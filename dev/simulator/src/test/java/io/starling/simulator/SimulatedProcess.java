@@ -160,7 +160,7 @@ public final class SimulatedProcess {
   }
 
   FileChannel own(FileChannel file) {
-
+    files.removeIf(each -> !each.isOpen());
     files.add(file);
     return file;
   }

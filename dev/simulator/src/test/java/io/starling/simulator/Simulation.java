@@ -82,6 +82,7 @@ public final class Simulation {
   private long now;
   private long serial;
   private long steps;
+  private long stepsMax = STEPS_MAX;
   private Level watchedLevel = Level.WARN;
   private Consumer<String> logWatcher = _ -> {};
   private volatile Throwable failure;
@@ -169,8 +170,8 @@ public final class Simulation {
         fail(new AssertionError("a thread of " + running + " waits for a monitor of the JDK"));
       }
     }
-    if (++steps > STEPS_MAX) {
-      fail(new AssertionError("the scenario has not ended after " + STEPS_MAX + " steps"));
+    if (++steps > stepsMax) {
+      fail(new AssertionError("the scenario has not ended after " + stepsMax + " steps"));
     }
     if (failure != null) {
       throw new ExecutionException(failure);
@@ -210,6 +211,16 @@ public final class Simulation {
   /** Returns the virtual time since the start. */
   public Duration elapsed() {
     return Duration.ofNanos(now);
+  }
+
+  /** Starts a new budget of scheduling steps. A long scenario calls it whenever it progresses. */
+  public void renewSteps() {
+    stepsMax = steps + STEPS_MAX;
+  }
+
+  /** Returns the number of timers that are neither due nor canceled, in all processes. */
+  public long pendingTimers() {
+    return timers.stream().filter(timer -> timer.action != null).count();
   }
 
   /** Logs a line with the virtual time and the name of the running process. */
