@@ -8,15 +8,12 @@ import io.starling.client.SessionListener;
 import io.starling.client.SubscribeRequest;
 import io.starling.client.WampClient;
 import io.starling.kit.document.DocumentKind;
-import io.starling.node.config.FeatureSettings;
-import io.starling.settings.Schema;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
@@ -46,12 +43,6 @@ final class ChurnCycles {
           "a user with a password, which takes long to hash",
           "oauth2.resource_owner",
           "a user with a password, which takes long to hash");
-
-  private static final List<DocumentKind<?>> KINDS =
-      Schema.defaults(FeatureSettings.class).providers().stream()
-          .flatMap(provider -> provider.kinds().stream())
-          .filter(kind -> !LEFT_OUT.containsKey(kind.name()))
-          .toList();
 
   /** Nothing listens there in the simulated network. */
   private static final String PARTNER = "://127.0.0.1:1";
@@ -85,7 +76,7 @@ final class ChurnCycles {
         deletions.push(() -> call("realm.delete", Map.of(), realm));
       }
       createObjects();
-      KINDS.forEach(kind -> kind.examples().forEach(example -> load(kind, example)));
+      ExampleDocument.ofAllKinds(realm, number, PARTNER).forEach(this::load);
       use();
       while (!deletions.isEmpty()) {
         deletions.pop().run();
@@ -128,20 +119,10 @@ final class ChurnCycles {
         name);
   }
 
-  private void load(DocumentKind<?> kind, String example) {
-    String text =
-        example
-            .replaceAll("://[^/\\s\"]+", PARTNER)
-            .replace("realm1", realm)
-            .replaceFirst("^(name|id|procedure): \\S+", "$0x" + number)
-            .replace("/company/", "/companyx" + number + "/");
-    Map<?, ?> values = (Map<?, ?>) kind.read(text);
-    Object name =
-        Stream.of(kind.key(), "procedure")
-            .<Object>map(values::get)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse("default");
+  private void load(ExampleDocument document) {
+    DocumentKind<?> kind = document.kind();
+    String text = document.text();
+    Object name = document.name();
     if (kind.scope() == DocumentKind.Scope.REALM) {
       create(kind.name() + ".load", text, kind.name() + ".delete", name);
     } else {

@@ -8,16 +8,12 @@ import io.starling.client.ReconnectPolicy;
 import io.starling.client.SessionListener;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
-import io.starling.client.auth.Authentication;
 import io.starling.simulator.Simulation;
-import io.starling.wamp.message.Authenticate;
-import io.starling.wamp.message.Challenge;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 
@@ -28,24 +24,6 @@ final class Cluster {
   static final Duration REPLICATION = Duration.ofMillis(100);
 
   private static final int JOIN_SECONDS_MAX = 60;
-
-  private record Trusted(String name) implements Authentication {
-
-    @Override
-    public String method() {
-      return "trust";
-    }
-
-    @Override
-    public Optional<String> authid() {
-      return Optional.of(name);
-    }
-
-    @Override
-    public Authenticate answer(Challenge challenge) {
-      throw new IllegalArgumentException("a trusted client gets no challenge");
-    }
-  }
 
   private final List<Host> hosts;
   private final RandomGenerator random;
@@ -77,7 +55,7 @@ final class Cluster {
   WampClient join(Host host, String realm, String user, SessionListener listener) {
     return WampClient.connect(
             ClientConfig.builder(host.url(), realm)
-                .authentication(new Trusted(user))
+                .authentication(new TrustedLogin(user))
                 .reconnect(ReconnectPolicy.never())
                 .listener(listener)
                 .loops(loops)

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
 /** One MQTT 3.1.1 connection of a persistent session, which gets small numbers at QoS 1. */
-final class Device extends ChannelInboundHandlerAdapter {
+public final class Device extends ChannelInboundHandlerAdapter {
 
   private static final int CONNECT = 0x10;
   private static final int CONNACK = 0x20;
@@ -35,6 +35,11 @@ final class Device extends ChannelInboundHandlerAdapter {
   private final Channel channel;
 
   Device(Host host, String id, IntConsumer receiver) throws Exception {
+    this(host.mqttPort(), id, Application.USER, receiver);
+  }
+
+  /** Connects to a port on loopback, and logs in without a password. */
+  public Device(int port, String id, String user, IntConsumer receiver) throws Exception {
     this.receiver = receiver;
     this.channel =
         new Bootstrap()
@@ -43,7 +48,7 @@ final class Device extends ChannelInboundHandlerAdapter {
                     1, Thread.ofVirtual().factory(), NioIoHandler.newFactory()))
             .channel(NioSocketChannel.class)
             .handler(this)
-            .connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), host.mqttPort()))
+            .connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
             .sync()
             .channel();
     byte[] versionFlagsAndKeepAlive = {4, (byte) 0x80, 0, 0};
@@ -52,16 +57,16 @@ final class Device extends ChannelInboundHandlerAdapter {
         text("MQTT")
             .writeBytes(versionFlagsAndKeepAlive)
             .writeBytes(text(id))
-            .writeBytes(text(Application.USER)));
+            .writeBytes(text(user)));
     expect(connected, 0);
   }
 
-  void subscribe(String topic) throws Exception {
+  public void subscribe(String topic) throws Exception {
     send(SUBSCRIBE, Unpooled.buffer().writeShort(1).writeBytes(text(topic)).writeByte(1));
     expect(subscribed, 1);
   }
 
-  void close() {
+  public void close() {
     channel
         .close()
         .addListener(_ -> channel.eventLoop().shutdownGracefully(0, 0, TimeUnit.SECONDS));
@@ -86,6 +91,7 @@ final class Device extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object bytes) {
     input.writeBytes((ByteBuf) bytes);
+    ((ByteBuf) bytes).release();
     while (input.isReadable(2) && input.isReadable(2 + input.getByte(input.readerIndex() + 1))) {
       int type = input.readByte() & 0xF0;
       ByteBuf body = input.readSlice(input.readByte());

@@ -1,16 +1,13 @@
 package io.starling.distribution.load;
 
-import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.management.ObjectName;
 
 /**
  * What simulated nodes hold.
@@ -18,8 +15,6 @@ import javax.management.ObjectName;
  * @param objects the live objects of the whole JVM by class, which includes the simulated threads
  */
 record Footprint(Map<String, Long> objects, long heapBytes, List<Path> files, long openFiles) {
-
-  private static final Pattern ROW = Pattern.compile("\\d+: +(\\d+) +(\\d+) +(\\S+)");
 
   /** The collector's padding, and the simulator's timers, which stay queued when canceled. */
   private static final Pattern NOT_OF_NODES = Pattern.compile("Filler|Simulation\\$Timer");
@@ -37,27 +32,14 @@ record Footprint(Map<String, Long> objects, long heapBytes, List<Path> files, lo
 
   static Footprint of(List<Host> hosts, Path folder) throws Exception {
     long openFiles = hosts.stream().mapToLong(host -> host.process().openFiles()).sum();
-    Map<String, Long> objects = new HashMap<>();
-    long bytes = 0;
-    for (var row : ROW.matcher(histogram()).results().toList()) {
-      objects.merge(row.group(3), Long.valueOf(row.group(1)), Long::sum);
-      bytes += NOT_OF_NODES.matcher(row.group(3)).find() ? 0 : Long.parseLong(row.group(2));
-    }
+    ClassHistogram heap = ClassHistogram.ofThisJvm().without(NOT_OF_NODES);
     try (Stream<Path> files = Files.walk(folder)) {
       return new Footprint(
-          objects, bytes, files.map(folder::relativize).sorted().toList(), openFiles);
+          heap.objects(),
+          heap.totalBytes(),
+          files.map(folder::relativize).sorted().toList(),
+          openFiles);
     }
-  }
-
-  /** Collects the garbage first. */
-  private static String histogram() throws Exception {
-    return (String)
-        ManagementFactory.getPlatformMBeanServer()
-            .invoke(
-                new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                "gcClassHistogram",
-                new Object[] {new String[0]},
-                new String[] {String[].class.getName()});
   }
 
   long threads() {
