@@ -188,6 +188,7 @@
             <configuration>
               <includes>
                 <include>io/starling/node/NodeInternals.class</include>
+                <include>io/starling/node/admin/MonitoringInternals.class</include>
                 <include>io/starling/node/testing/*.class</include>
               </includes>
             </configuration>

@@ -7,6 +7,9 @@ from runner.script import Script
 from runner.tool import Tool
 
 LARGE_HEAP = '-Xmx8g -Xmn4g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:+UseCompactObjectHeaders -Dio.netty.leakDetection.level=disabled'
+ENDURANCE = """
+    A round takes 20 seconds, and the shortest run 18 minutes. A failure names what grew, and by how much per round.
+    See docs/internals/endurance.md."""
 
 TOOLS: list[Tool] = [
     JavaTests(
@@ -41,6 +44,16 @@ TOOLS: list[Tool] = [
         Smallest('java-trials', '3', minutes=3),
         module='distribution', tests='ClusterAdministrationKillIT',
         arguments=[Parameter('KILLS', 'kills', 1_000)], variables=[NEW_SEED], reports='cluster-administration-kill.txt'),
+    JavaTests(
+        'simulate-endurance', 'Growth of three nodes while names come and go, in virtual time',
+        Smallest('endurance', '18', minutes=4),
+        module='distribution', tests='EnduranceTest',
+        arguments=[Parameter('MINUTES', 'minutes', 30), Parameter('SEED', 'seed', 1)], reports='endurance-virtual.txt', details=ENDURANCE),
+    JavaTests(
+        'endurance', 'The same rounds on packaged nodes, with resident memory, threads and descriptors',
+        Smallest('endurance', '18', minutes=22),
+        module='distribution', tests='EnduranceIT',
+        arguments=[Parameter('MINUTES', 'minutes', 30)], reports='endurance-packaged.txt', details=ENDURANCE),
     Script(
         'scripts/bad_week.py', 'Five nodes through a series of failures (needs root)',
         CoveredBy('suite-network')),

@@ -28,8 +28,8 @@ RELEASED_SUITES = {
 }
 # Otherwise each suite would replace the reports of the one before it.
 KEEP_REPORTS = 'STARLING_E2E_RESULTS="$PWD/{work}"'
-# JUnit's tag expressions. The churn test alone keeps one core busy for ten minutes.
-JAVA_TAGS = {'volumes': "'long & !churn'", 'churn': 'churn', 'sweeps': 'sweep'}
+# JUnit's tag expressions. The churn test alone keeps one core busy for ten minutes, and the endurance tests are tools of the catalog.
+JAVA_TAGS = {'volumes': "'long & !churn & !endurance'", 'churn': 'churn', 'sweeps': 'sweep'}
 # The reports decide, because Maven would skip all modules that depend on one with a failed test.
 # The step's empty folder is older than its reports, and newer than those of earlier runs.
 CHECK_REPORTS = "find . -name 'TEST-*-long.xml' -newer {work} -exec dev/e2e/report.py {} +"

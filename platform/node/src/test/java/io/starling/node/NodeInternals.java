@@ -6,6 +6,7 @@ import io.starling.administration.AdminProcedures;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.kit.Condition;
 import io.starling.node.admin.AdminRoutes;
+import io.starling.node.admin.MonitoringInternals;
 import io.starling.node.features.NodeContext;
 import io.starling.node.storage.Administration;
 import io.starling.router.Router;
@@ -110,6 +111,11 @@ public final class NodeInternals {
 
   public static long count(Node node, ClusterCounter counter) {
     return node.cluster.node().counters().get(counter);
+  }
+
+  /** Returns the page for Prometheus. */
+  public static String metrics(Node node) {
+    return MonitoringInternals.metrics(node.admin.monitoring());
   }
 
   public static boolean isFenced(Node node) {
