@@ -40,7 +40,7 @@ class DeletedRealmsTest {
 
   @BeforeEach
   void startNode() throws Exception {
-    host = new Host(folder, "single", 0, 1, false).configure("security.pbkdf-iterations=5000");
+    host = new Host(folder, "single", 9, 1, false).configure("security.pbkdf-iterations=5000");
     host.start();
     cluster = new Cluster(List.of(host), new Random(1));
   }
@@ -63,6 +63,32 @@ class DeletedRealmsTest {
         });
 
     assertThat(liveObjects(type)).isLessThanOrEqualTo(before);
+  }
+
+  /** Another node deletes the realm while a report waits for the owner's slow disk. */
+  @Test
+  void aReportDoesNotOutliveItsRealm() throws Exception {
+    Fleet fleet = new Fleet(folder, 2, new Random(1));
+    cluster = fleet.cluster;
+    for (int millis = 150; millis < 1_000; millis += 250) {
+      fleet.hosts.getLast().process().setSyncDelay(Duration.ofMillis(millis));
+      String suffix = "_" + millis;
+      inRealmsThatAreDeleted(
+          realm -> {
+            for (int i = 0; i < 3; i++) {
+              String name = "idle" + i + suffix;
+              cluster.change(
+                  "consumer.create",
+                  realm,
+                  Map.of("name", name, "topic", Deployment.ORDERS, "procedure", "com." + name));
+            }
+          });
+      fleet.hosts.getLast().process().setSyncDelay(Duration.ZERO);
+      Thread.sleep(REST.multipliedBy(2));
+
+      assertThat(NodeInternals.store(fleet.hosts.getLast().node()).view().entries())
+          .noneMatch(entry -> entry.key().type().equals("consumer-report"));
+    }
   }
 
   @Test

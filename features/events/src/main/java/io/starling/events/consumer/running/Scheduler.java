@@ -357,10 +357,19 @@ public final class Scheduler implements AutoCloseable {
                 .map(all::get)
                 .filter(Objects::nonNull)
                 .forEach(changed::add);
+            updates.forEach(this::withdrawIfDeleted);
           } finally {
             later(() -> isWriting = false, 0);
           }
         });
+  }
+
+  /** A report that was saved just after its consumer's deletion is removed by the next write. */
+  private void withdrawIfDeleted(Update saved) {
+    DurableConsumer consumer = all.get(saved.consumer());
+    if (saved.report() != null && consumer != null && consumer.definition() == null) {
+      changed.add(consumer);
+    }
   }
 
   // ---------------------------------------------------------------------------- ending
