@@ -122,6 +122,8 @@ def test_an_upgrade_with_reused_values_changes_nothing(tmp_path: pathlib.Path) -
     chart = shutil.copytree(CHART, tmp_path / 'starling')
     shutil.copy(CHART.parent / 'golden/released-defaults.yaml', chart / 'values.yaml')
 
-    reused, fresh = (helm('template', each, '--set=cluster.existingSecret=ours,realmsSecret=ours') for each in (chart, CHART))
+    secrets = '--set=cluster.existingSecret=ours,realmsSecret=ours'
+    reused = helm('template', chart, secrets)
+    fresh = helm('template', CHART, secrets, '--set=terminationGracePeriodSeconds=30')  # The only released default that has changed.
 
     assert (reused.returncode, reused.stdout) == (0, fresh.stdout), reused.stderr

@@ -33,7 +33,7 @@ stringData:
         file: /etc/starling/cluster/cluster-secret
     limits:
       drain-rate: 200
-      drain-timeout: 15s
+      drain-timeout: 60s
     security:
       realms-file: /etc/starling/realms/realms.yaml
 ---
@@ -153,12 +153,12 @@ spec:
         helm.sh/chart: starling-0.1.0
       annotations:
         # A changed configuration restarts the nodes, one by one.
-        starling/config: b4bf823253a35e0ad121e94f8e350d2ec3daf6fa6fa2531bf45ff99b50a379e7
+        starling/config: 12700010e40fce2bab2ff9a6fd40278969c060eda4d9f88768dfb9ac4410d51b
     spec:
       serviceAccountName: prod
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 75
       securityContext:
         fsGroup: 10001
         runAsGroup: 10001

@@ -66,9 +66,8 @@ persistence:
   storageClass: ""
 
 # Seconds that a pod has to end. All but 15 of them are for moving its clients and finishing their calls, unless
-# config.limits.drain-timeout says otherwise. With 30, up to 1,500 clients leave at the chart's rate of 200 per second, and more
-# leave faster. Add 10 for each further 1,000 clients of a node.
-terminationGracePeriodSeconds: 30
+# config.limits.drain-timeout says otherwise. With 75, up to 6,000 clients leave at the chart's rate of 200 per second, and more leave faster.
+terminationGracePeriodSeconds: 75
 podAnnotations: {}
 podLabels: {}
 # Changes to the defaults: the user and group 10001, a read-only root, and no capabilities. "" removes a key. On OpenShift,
