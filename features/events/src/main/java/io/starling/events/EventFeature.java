@@ -321,6 +321,12 @@ public final class EventFeature implements Feature, StoredData {
     storage.cancelHandOver();
   }
 
+  /** HTTP requests can still publish after this, while the node closes its links. */
+  @Override
+  public void close() {
+    storage.beforeLinksClose();
+  }
+
   @Override
   public void closeStorage() {
     eraser.close();

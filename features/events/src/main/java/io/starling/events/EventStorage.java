@@ -264,6 +264,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     }
   }
 
+  /** See {@link io.starling.kit.log.LogHost#beforeLinksClose}. */
+  void beforeLinksClose() {
+    work.logs().beforeLinksClose();
+  }
+
   void cancelHandOver() {
     work.logs().cancelHandOver();
   }

@@ -32,6 +32,7 @@ public final class LogHost {
   private CompletableFuture<?> lastTurn = CompletableFuture.completedFuture(null);
   private volatile boolean hasSpace = true;
   private volatile boolean isLeaving;
+  private volatile boolean isClosingLinks;
 
   /**
    * Creates a host, which starts nothing.
@@ -111,6 +112,18 @@ public final class LogHost {
   /** Returns whether the node is leaving its cluster, and so confirms no more entries. */
   public boolean isLeaving() {
     return isLeaving;
+  }
+
+  /**
+   * Called before a stopping node closes its links. Other nodes then only seem to be missing, so an
+   * entry without its replicas is still written, but no longer reported as confirmed.
+   */
+  public void beforeLinksClose() {
+    isClosingLinks = true;
+  }
+
+  boolean isClosingLinks() {
+    return isClosingLinks;
   }
 
   /** Sets whether the disk has room for more entries. */

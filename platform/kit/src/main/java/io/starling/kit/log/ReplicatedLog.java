@@ -110,7 +110,20 @@ public final class ReplicatedLog<T> {
    * @return false if there is nothing to wait for; {@code then} is not called in that case
    */
   public boolean whenReplicated(Consumer<@Nullable String> then) {
-    return writer.whenReplicated(then);
+    if (writer.whenReplicated(delay -> then.accept(delay == null ? delayAtStop() : delay))) {
+      return true;
+    }
+    String delay = delayAtStop();
+    if (delay != null) {
+      then.accept(delay);
+    }
+    return delay != null;
+  }
+
+  private @Nullable String delayAtStop() {
+    return host.isClosingLinks() && replicator.lacksReplicas()
+        ? "this node is stopping, and can no longer replicate it"
+        : null;
   }
 
   /**
