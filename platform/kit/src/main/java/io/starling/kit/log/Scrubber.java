@@ -103,7 +103,8 @@ final class Scrubber {
     List<ReplicationBatch> requests = new ArrayList<>();
     long count = 0;
     for (LocalLog log : logs) {
-      for (Range range : unreplaced(log, logs)) {
+      // The files of a log that was deleted during the scrub only seem to be damaged.
+      for (Range range : log.isClosed() ? List.<Range>of() : unreplaced(log, logs)) {
         requests.add(ReplicationBatch.ofDamage(log.sequence(), range));
         count += range.size();
       }
