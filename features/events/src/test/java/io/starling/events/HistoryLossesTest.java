@@ -61,7 +61,7 @@ class HistoryLossesTest {
       Place position = Place.START.with(7, 3).in(history);
       readers.add(
           new Backlog((_, _) -> () -> {}, MatchPolicy.EXACT, TOPIC, new Start.After(position))
-              .asReader("bridge centre", true, _ -> {}));
+              .asReader("bridge centre", _ -> {}));
       EventStorage storage =
           new EventStorage(folder, EventSettings.DEFAULT, JournalKeys.NONE, Clock.systemUTC());
       HistoryLosses losses = new HistoryLosses(node.context().realms(), node, storage);
@@ -74,7 +74,7 @@ class HistoryLossesTest {
 
       HistoryReader moved =
           new Backlog((_, _) -> () -> {}, MatchPolicy.EXACT, TOPIC, new Start.Now())
-              .asReader("bridge centre", true, _ -> {});
+              .asReader("bridge centre", _ -> {});
       assertThat(new AbandonedPositions(node.secrets()).startOf(SHOP, moved, history))
           .isEqualTo(new Start.After(position));
     }

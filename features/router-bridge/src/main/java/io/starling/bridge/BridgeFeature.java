@@ -139,8 +139,7 @@ public final class BridgeFeature implements Feature {
       if (entry.direction() == Direction.OUT && position != null) {
         all.add(
             Backlog.of(bridges::router, shared.realm(), entry.match(), entry.source(), position)
-                .asReader(
-                    "bridge " + bridge.id(), true, events -> ledger.deleted(entry.uri(), events)));
+                .asReader("bridge " + bridge.id(), events -> ledger.deleted(entry.uri(), events)));
       }
     }
   }

@@ -124,6 +124,12 @@ final class HistoryDependents {
     return effects;
   }
 
+  /** Returns a clause that names what deleting the realm would discard, or an empty string. */
+  String clauseOnDeletingRealm() {
+    List<String> losses = lossesOfKeeping(List.of());
+    return losses.isEmpty() ? "" : ", and deleting it " + wouldDiscard(losses);
+  }
+
   /**
    * Refuses an edit that removes durable histories, or makes them non-durable, while readers need
    * their events; waits for the disks.
@@ -195,16 +201,17 @@ final class HistoryDependents {
   private static void requireNoLoss(List<Effect> effects, String change, String remedy) {
     List<String> losses = losses(effects);
     if (!losses.isEmpty()) {
-      int named = Math.min(losses.size(), NAMED_READERS_MAX);
-      int others = losses.size() - named;
       throw AdminException.invalid(
-          change
-              + " would discard "
-              + String.join(" and ", losses.subList(0, named))
-              + (others == 0 ? "" : ", and unread events of " + others + " more readers")
-              + "; wait until they are read, or "
-              + remedy);
+          change + " " + wouldDiscard(losses) + "; wait until they are read, or " + remedy);
     }
+  }
+
+  private static String wouldDiscard(List<String> losses) {
+    int named = Math.min(losses.size(), NAMED_READERS_MAX);
+    int others = losses.size() - named;
+    return "would discard "
+        + String.join(" and ", losses.subList(0, named))
+        + (others == 0 ? "" : ", and unread events of " + others + " more readers");
   }
 
   private static List<HistorySettings> durableIn(Realm realm) {

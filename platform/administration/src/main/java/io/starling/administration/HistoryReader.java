@@ -60,8 +60,8 @@ public interface HistoryReader {
     return false;
   }
 
-  /** Returns whether its unread events keep its realm from being deleted without force. */
-  default boolean guardsRealm() {
+  /** Returns whether it counts its unread events as lost when its realm is deleted. */
+  default boolean countsRealmDeletion() {
     return false;
   }
 

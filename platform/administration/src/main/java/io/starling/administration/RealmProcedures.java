@@ -474,23 +474,38 @@ final class RealmProcedures {
       throw AdminException.invalid("the master realm cannot be deleted");
     }
     boolean force = call.flagKeyword("force");
-    List<HistoryReader> guards =
-        readers.apply(realm.uri()).stream().filter(HistoryReader::guardsRealm).toList();
+    List<HistoryReader> all = readers.apply(realm.uri());
     List<HistoryDependents.Effect> effects =
-        new HistoryDependents(realm, guards).ofDeletingRealm(force);
+        new HistoryDependents(
+                realm, all.stream().filter(HistoryReader::countsRealmDeletion).toList())
+            .ofDeletingRealm(force);
+    if (!force) { // Only then, because counting the events of many consumers takes seconds.
+      HistoryDependents others =
+          new HistoryDependents(
+              realm, all.stream().filter(reader -> !reader.countsRealmDeletion()).toList());
+      if (!realm.users().isEmpty()) {
+        throw hasUsers(realm, others.clauseOnDeletingRealm());
+      }
+      others.ofDeletingRealm(false);
+    }
     context
         .changes()
         .run(
             draft -> {
               if (!force && !existing(draft, realm.uri()).users().isEmpty()) {
-                throw new AdminException(
-                    "active_users", "the realm " + realm + " has users; delete it with force=true");
+                throw hasUsers(realm, "");
               }
               draft.remove(realm.uri());
               effects.forEach(HistoryDependents.Effect::countWithRealm);
             });
     effects.forEach(effect -> effect.report(call));
     return null;
+  }
+
+  private static AdminException hasUsers(Realm realm, String clause) {
+    return new AdminException(
+        "active_users",
+        "the realm " + realm + " has users" + clause + "; delete it with force=true");
   }
 
   private @Nullable Object secure(AdminCall call, boolean enabled) {

@@ -1,6 +1,7 @@
 package io.starling.events.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.starling.client.CallRequest;
@@ -119,6 +120,41 @@ class ConsumerHistoriesTest {
 
     publish(8, 8);
     awaitEachOnce(8);
+  }
+
+  @Test
+  void deletingARealmNamesTheWaitingEventsAndNeedsForce() {
+    WampClient root = node.administrator();
+    root.call(
+            "starling.realm.create",
+            Map.of(
+                "uri",
+                "tenant",
+                "security_enabled",
+                false,
+                "event_history",
+                List.of(Map.of("uri", TOPIC, "durable", true))))
+        .join();
+    root.call(
+            "starling.consumer.create",
+            "tenant",
+            Map.of("name", "billing", "topic", TOPIC, "procedure", PROCEDURE))
+        .join();
+    node.join("tenant", Authentication.anonymous())
+        .publish(PublishRequest.to(TOPIC).withAcknowledge())
+        .join();
+
+    assertThatThrownBy(() -> root.call("starling.realm.delete", "tenant").join())
+        .hasMessageContainingAll("would discard 1 ", "consumer billing", "force");
+    root.call("starling.user.add", "tenant", Map.of("username", "bob")).join();
+    assertThatThrownBy(() -> root.call("starling.realm.delete", "tenant").join())
+        .hasMessageContainingAll("active_users", "would discard 1 ", "consumer billing");
+
+    root.call(
+            CallRequest.to("starling.realm.delete")
+                .withArgs("tenant")
+                .withKwargs(Map.of("force", true)))
+        .join();
   }
 
   @Test

@@ -103,7 +103,9 @@ public final class RealmCommand {
       description = "Deletes a realm and everything in it, and closes its sessions.")
   int delete(
       @Mixin AdminOptions admin,
-      @Option(names = "--force", description = "Deletes the realm even if it has users.")
+      @Option(
+              names = "--force",
+              description = "Deletes the realm even if it has users or waiting events.")
           boolean force,
       @Parameters(paramLabel = "REALM") String uri) {
     try (AdminOptions.Session session = admin.session()) {

@@ -133,9 +133,8 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
    * @param name the reader's kind and name, such as {@code bridge centre}
    * @param deleted see {@link HistoryReader#countDeleted}
    */
-  public HistoryReader asReader(
-      String name, boolean guardsRealm, Consumer<HistoryReader.Deleted> deleted) {
-    return new Reader(name, match, topic, start, history, guardsRealm, deleted);
+  public HistoryReader asReader(String name, Consumer<HistoryReader.Deleted> deleted) {
+    return new Reader(name, match, topic, start, history, deleted);
   }
 
   private record Reader(
@@ -144,9 +143,13 @@ public record Backlog(History history, MatchPolicy match, Uri topic, Start start
       Uri topic,
       Start start,
       History history,
-      boolean guardsRealm,
       Consumer<Deleted> deleted)
       implements HistoryReader {
+
+    @Override
+    public boolean countsRealmDeletion() {
+      return true;
+    }
 
     @Override
     public Following follow(Start from, EventReader reader) {

@@ -111,7 +111,7 @@ public final class BrokerRuleFeature<R extends BrokerRule> implements Feature {
         all.add(
             rules
                 .backlog(rule.content(), entry, rules.runner().checkpoint(rule))
-                .asReader(kind + " " + rule.id(), true, deleted -> countDeleted(rule, deleted)));
+                .asReader(kind + " " + rule.id(), deleted -> countDeleted(rule, deleted)));
       }
     }
     return all;
