@@ -2,6 +2,7 @@ package io.starling.cli;
 
 import io.starling.client.auth.Authentication;
 import io.starling.client.transport.Endpoint;
+import io.starling.wamp.auth.DeviceSecret;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.ArrayList;
@@ -12,7 +13,10 @@ final class PasswordLogins {
 
   private PasswordLogins() {}
 
-  /** Returns the methods that only prove the password, followed by any that send it. */
+  /**
+   * Returns the methods that only prove the password, followed by any that send it. These come
+   * first for a device secret, because the router cannot verify a proof of it.
+   */
   static List<Authentication> offer(String authid, String password, boolean maySend) {
     List<Authentication> methods = new ArrayList<>();
     methods.add(Authentication.wampCra(authid, password));
@@ -22,8 +26,10 @@ final class PasswordLogins {
       // SCRAM forbids some characters that the other methods allow.
     }
     if (maySend) {
-      methods.add(Authentication.password(authid, password));
-      methods.add(Authentication.ticket(authid, password));
+      methods.addAll(
+          DeviceSecret.isOne(password) ? 0 : methods.size(),
+          List.of(
+              Authentication.password(authid, password), Authentication.ticket(authid, password)));
     }
     return methods;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.client.auth.Authentication;
+import io.starling.wamp.auth.DeviceSecret;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,13 @@ class PasswordLoginsTest {
       })
   void thePasswordItselfIsTheLastChoice(String options) {
     assertThat(offered(options)).containsExactly("wampcra", "wamp-scram", "password", "ticket");
+  }
+
+  @Test
+  void aDeviceSecretIsSentBecauseTheRouterCannotVerifyAProofOfIt() {
+    assertThat(PasswordLogins.offer("ann", DeviceSecret.generate(), true))
+        .extracting(Authentication::method)
+        .startsWith("password", "ticket");
   }
 
   @ParameterizedTest
