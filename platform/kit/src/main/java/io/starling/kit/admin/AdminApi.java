@@ -15,6 +15,7 @@ import io.starling.kit.session.RunningCall;
 import io.starling.kit.session.SessionPool;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.ValueMemory;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.transport.http.HttpExchange;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.message.CallOptions;
@@ -146,6 +147,11 @@ public final class AdminApi {
                 new ActingSession.Times(settings.sessionIdle(), settings.sessionLife()),
                 settings.sessionsMax()),
             values);
+  }
+
+  /** See {@link SessionPool#follow}. */
+  public void follow(SecurityDirectory directory) {
+    door.sessions().follow(directory);
   }
 
   /** Adds the paths of administration to those of a listener. */

@@ -144,6 +144,10 @@ public final class ActingSession {
     return credential.isAnonymous() ? "" : authid();
   }
 
+  boolean hasAccessToken() {
+    return credential.methods().contains("oauth2");
+  }
+
   /** Returns the client that acts for them, as their token says; empty for none. */
   public String clientId() {
     return clientId;

@@ -9,19 +9,24 @@ import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
 import io.starling.router.port.Origin;
 import io.starling.security.authentication.FairPool;
+import io.starling.security.directory.Change;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.auth.RandomBytes;
 import io.starling.wamp.uri.Uri;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
@@ -209,13 +214,29 @@ public final class SessionPool {
         .formatHex(mac.doFinal(credential.secret().getBytes(StandardCharsets.UTF_8)));
   }
 
+  /** Makes tokens be verified again when their realm changes, because an issuer may be gone. */
+  public void follow(SecurityDirectory directory) {
+    directory.onChange(
+        change -> {
+          if (change instanceof Change.DefinitionChanged(Uri realm)) {
+            Set<Uri> changed = new HashSet<>(Set.of(realm));
+            directory.inheriting(realm).forEach(heir -> changed.add(heir.uri()));
+            forgetIf(session -> session.hasAccessToken() && changed.contains(session.realm()));
+          }
+        });
+  }
+
   /** Forgets the sessions of a name, whose credentials may be others now. */
   public void forget(String authid) {
+    forgetIf(session -> session.authid().equals(authid));
+  }
+
+  private void forgetIf(Predicate<ActingSession> which) {
     sessions.forEach(
         (key, opening) -> {
           if (opening.isDone() && !opening.isCompletedExceptionally()) {
             ActingSession session = opening.join();
-            if (session.authid().equals(authid) && sessions.remove(key, opening)) {
+            if (which.test(session) && sessions.remove(key, opening)) {
               session.retire();
             }
           }

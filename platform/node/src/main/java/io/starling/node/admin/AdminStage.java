@@ -129,6 +129,7 @@ public record AdminStage(NodeParts node, NodeMonitoring monitoring, Reload reloa
             administration.values(),
             node.features().readiness()::isOpen);
     administration.onOtherCredentials(api::forget);
+    api.follow(administration.directory());
     return api;
   }
 }

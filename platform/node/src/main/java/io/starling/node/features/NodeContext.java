@@ -167,7 +167,9 @@ public record NodeContext(
 
   @Override
   public Door newDoor() {
-    return storage.configuration().features().doors().newDoor(this::connect, values());
+    Door door = storage.configuration().features().doors().newDoor(this::connect, values());
+    door.sessions().follow(storage.administration().directory());
+    return door;
   }
 
   @Override
