@@ -86,6 +86,26 @@ class AgentTasksTest extends TaskCluster {
   }
 
   @Test
+  void aResultStaysReadableWhenANewWorkerPromisesMore() throws InterruptedException {
+    BlockingQueue<Attempt> attempts = work("jobs.report", resultWith(List.of("sum")));
+    Map<String, ?> task = start("jobs_report", Map.of());
+    Attempt attempt = attempts.take();
+    attempt.result().complete(Map.of("sum", 1));
+    String completed = awaitStatus(task, "completed");
+
+    attempt.invocation().registration().unregister().join();
+    await().until(() -> !request(b, "ann", TASKS, "tools/list", Map.of()).contains("jobs_report"));
+    work("jobs.report", resultWith(List.of("sum", "pages")));
+    await().until(() -> request(b, "ann", TASKS, "tools/list", Map.of()).contains("pages"));
+
+    assertThat(awaitStatus(task, "completed")).isEqualTo(completed);
+  }
+
+  private static Map<String, Object> resultWith(List<String> fields) {
+    return Map.of("result", Map.of("type", "object", "required", fields));
+  }
+
+  @Test
   void onlyProtocolErrorsAreFailures() throws InterruptedException {
     BlockingQueue<Attempt> attempts = work("jobs.print");
     Map<String, ?> task = start("jobs_print", Map.of());

@@ -56,7 +56,7 @@ public final class Features {
     this.catalogs = catalogs;
     this.pageSize = pageSize;
     this.tools = new Tools(caller, checks, written);
-    this.tasks = new Tasks(caller, tools, catalogs, isDurable);
+    this.tasks = new Tasks(caller, catalogs, isDurable);
     this.prompts = new Prompts(caller, checks);
     this.resources = new Resources(caller);
   }

@@ -28,13 +28,11 @@ final class Tasks {
   private static final long POLL_MILLIS = 1000;
 
   private final Caller caller;
-  private final Tools tools;
   private final Catalogs catalogs;
   private final BiPredicate<Uri, Uri> isDurable;
 
-  Tasks(Caller caller, Tools tools, Catalogs catalogs, BiPredicate<Uri, Uri> isDurable) {
+  Tasks(Caller caller, Catalogs catalogs, BiPredicate<Uri, Uri> isDurable) {
     this.caller = caller;
-    this.tools = tools;
     this.catalogs = catalogs;
     this.isDurable = isDurable;
   }
@@ -103,7 +101,7 @@ final class Tasks {
     CallOutcome outcome = outcome(task);
     Offer tool = tool(Uri.of(RpcMessage.text(task, "procedure")), outcome, agent);
     if (!(outcome instanceof CallOutcome.Failure failure)) {
-      return completed(tools.storedResult(tool, outcome, agent));
+      return completed(Tools.storedResult(tool, outcome, agent));
     }
     try {
       return completed(Tools.failed(tool, failure));

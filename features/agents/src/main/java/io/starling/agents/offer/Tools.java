@@ -124,22 +124,21 @@ final class Tools {
 
   private Map<String, ?> result(Offer tool, CallOutcome.Result outcome, Conversation agent) {
     Object value = Contents.value(outcome);
-    return result(tool, value, faults(tool, value, agent), agent);
-  }
-
-  /** Converts a task's result. If it cannot be validated now, only this request fails. */
-  Map<String, ?> storedResult(Offer tool, CallOutcome outcome, Conversation agent) {
-    Object value = Contents.value(outcome);
-    return result(tool, value, checks.run(agent.realm(), () -> tool.resultFaults(value)), agent);
-  }
-
-  private static Map<String, ?> result(
-      Offer tool, @Nullable Object value, List<String> faults, Conversation agent) {
+    List<String> faults = faults(tool, value, agent);
     if (!faults.isEmpty()) { // Agents that do not know what is done do it again.
       return error(
           "the tool was executed, but its result does not match its schema: "
               + String.join("; ", faults));
     }
+    return unchecked(tool, value, agent);
+  }
+
+  /** Converts a task's result. It is not validated, because the schema may be newer than it. */
+  static Map<String, ?> storedResult(Offer tool, CallOutcome outcome, Conversation agent) {
+    return unchecked(tool, Contents.value(outcome), agent);
+  }
+
+  private static Map<String, ?> unchecked(Offer tool, @Nullable Object value, Conversation agent) {
     Map<String, @Nullable Object> result = new LinkedHashMap<>();
     result.put("content", List.of(Contents.block(value, tool)));
     boolean isPromised = tool.description.result() != null && agent.takesAnyValue();
