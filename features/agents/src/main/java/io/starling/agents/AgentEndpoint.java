@@ -11,6 +11,7 @@ import io.starling.agents.offer.Catalogs;
 import io.starling.agents.offer.Changes;
 import io.starling.agents.offer.Checks;
 import io.starling.agents.offer.Features;
+import io.starling.agents.offer.NameHolder;
 import io.starling.agents.offer.StateSeal;
 import io.starling.agents.rpc.Reply;
 import io.starling.agents.rpc.RpcException;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiPredicate;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +74,7 @@ public final class AgentEndpoint {
   /**
    * What it works with.
    *
+   * @param incarnation how often a realm was deleted
    * @param door by which requests come in
    * @param written what administrators have written of procedures and topics
    * @param offers another number when somebody in a realm may be offered something else
@@ -82,6 +85,7 @@ public final class AgentEndpoint {
    */
   public record Surroundings(
       SecurityDirectory directory,
+      ToIntFunction<Uri> incarnation,
       Door door,
       Descriptions written,
       ToLongFunction<Uri> offers,
@@ -203,12 +207,19 @@ public final class AgentEndpoint {
                         headers,
                         reply,
                         door.values().open(realm),
+                        holderOf(session),
                         () -> login(session, credential, origin));
                 Thread.startVirtualThread(() -> serve(agentRequest, method, body));
               });
     } catch (ApiError refusal) {
       reply.refuse(refusal.challenged(challenge));
     }
+  }
+
+  private NameHolder holderOf(ActingSession session) {
+    return new NameHolder(
+        surroundings.incarnation().applyAsInt(session.realm()),
+        surroundings.directory().createdMillis(session.realm(), session.user()));
   }
 
   /** Who has not said who they are is asked to, when the realm admits nobody without. */

@@ -85,6 +85,7 @@ public final class AgentFeature implements Feature {
         new AgentEndpoint(
             new AgentEndpoint.Surroundings(
                 node.realms().directory(),
+                node.realms().secrets()::incarnation,
                 door,
                 descriptions,
                 this::offers,

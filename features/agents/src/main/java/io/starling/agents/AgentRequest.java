@@ -1,6 +1,7 @@
 package io.starling.agents;
 
 import io.netty.handler.codec.http.HttpHeaders;
+import io.starling.agents.offer.NameHolder;
 import io.starling.agents.rpc.Reply;
 import io.starling.kit.session.ActingSession;
 import io.starling.router.port.ValueMemory;
@@ -20,6 +21,7 @@ record AgentRequest(
     HttpHeaders headers,
     Reply reply,
     ValueMemory.Share memory,
+    NameHolder holder,
     Supplier<ActingSession> login) {
 
   void onGone(Runnable action) {

@@ -1,5 +1,6 @@
 package io.starling.agents;
 
+import io.starling.agents.offer.NameHolder;
 import io.starling.agents.rpc.RpcMessage;
 import io.starling.documents.json.Json;
 import io.starling.wamp.message.Untyped;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -33,17 +35,20 @@ final class AgentSession {
    * @param user empty for all who do not say who they are
    * @param address of those; null for users, who may be anywhere
    */
-  record Owner(Uri realm, String user, @Nullable String address) {
+  record Owner(Uri realm, String user, NameHolder holder, @Nullable String address) {
 
     static Owner of(AgentRequest agentRequest) {
       String user = agentRequest.login().get().user();
       return new Owner(
-          agentRequest.realm(), user, user.isEmpty() ? agentRequest.exchange().address() : null);
+          agentRequest.realm(),
+          user,
+          agentRequest.holder(),
+          user.isEmpty() ? agentRequest.exchange().address() : null);
     }
 
     /** Returns whether it is the same user, wherever they are. */
     boolean isSameUser(Owner other) {
-      return realm.equals(other.realm) && user.equals(other.user);
+      return realm.equals(other.realm) && user.equals(other.user) && holder.equals(other.holder);
     }
   }
 
@@ -64,6 +69,9 @@ final class AgentSession {
 
   /** When it was used last; belongs to {@link AgentSessions}. */
   long used;
+
+  /** Whether this node has ended the stream of news, so that the agent may have missed some. */
+  final AtomicBoolean wasInterrupted = new AtomicBoolean();
 
   volatile String logLevel = "debug";
   volatile boolean hasEnded;

@@ -1,6 +1,7 @@
 package io.starling.agents;
 
 import io.starling.agents.offer.Conversation;
+import io.starling.agents.offer.NameHolder;
 import io.starling.agents.rpc.RpcMessage;
 import io.starling.kit.session.ActingSession;
 import io.starling.router.port.ValueMemory;
@@ -29,6 +30,11 @@ abstract class RequestingAgent implements Conversation {
   @Override
   public final Uri realm() {
     return agentRequest.realm();
+  }
+
+  @Override
+  public final NameHolder holder() {
+    return agentRequest.holder();
   }
 
   @Override

@@ -210,19 +210,24 @@ final class WithSessions {
       open(agentRequest, stream, last);
       return;
     }
-    changes.follow(
-        agentRequest.realm(),
-        agentRequest.login(),
-        LISTS,
-        session.watched.resources(),
-        () -> {
-          open(agentRequest, stream, last);
-          if (last != null) {
-            catchUp(session);
-          }
-        },
-        (method, params) -> tell(session, method, params),
-        () -> !session.hasEnded && streamKeepAlive.goesOn());
+    try {
+      changes.follow(
+          agentRequest.realm(),
+          agentRequest.login(),
+          LISTS,
+          session.watched.resources(),
+          () -> {
+            open(agentRequest, stream, last);
+            if (session.wasInterrupted.getAndSet(false) || last != null) {
+              catchUp(session);
+            }
+          },
+          (method, params) -> tell(session, method, params),
+          () -> !session.hasEnded && streamKeepAlive.goesOn());
+    } catch (RuntimeException failure) {
+      session.wasInterrupted.set(true); // Usually the token has expired. The client has a new one.
+      throw failure;
+    }
   }
 
   /** Tells a client that comes back all that may have changed: nobody has followed it meanwhile. */

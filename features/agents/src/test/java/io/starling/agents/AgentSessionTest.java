@@ -2,6 +2,7 @@ package io.starling.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.agents.offer.NameHolder;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +14,7 @@ class AgentSessionTest {
   private final AgentSession session =
       new AgentSession(
           "s",
-          new AgentSession.Owner(Uri.of("com.shop"), "ann", null),
+          new AgentSession.Owner(Uri.of("com.shop"), "ann", new NameHolder(0, 0), null),
           Map.of(),
           TestLimits.of(10, 1 << 20),
           kept);

@@ -2,6 +2,7 @@ package io.starling.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.agents.offer.NameHolder;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ class AgentSessionsTest {
     AgentSession session =
         new AgentSession(
             id,
-            new AgentSession.Owner(Uri.of("com.shop"), user, null),
+            new AgentSession.Owner(Uri.of("com.shop"), user, new NameHolder(0, 0), null),
             capabilities,
             TestLimits.of(10, 1 << 20),
             new KeptEvents(1 << 20));

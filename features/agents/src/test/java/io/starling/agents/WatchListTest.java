@@ -3,6 +3,7 @@ package io.starling.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.starling.agents.offer.NameHolder;
 import io.starling.agents.rpc.RpcException;
 import io.starling.wamp.uri.Uri;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,8 @@ class WatchListTest {
   private final WatchList ann = listOf("ann");
 
   private WatchList listOf(String user) {
-    return new WatchList(new AgentSession.Owner(Uri.of("com.shop"), user, null), limits);
+    return new WatchList(
+        new AgentSession.Owner(Uri.of("com.shop"), user, new NameHolder(0, 0), null), limits);
   }
 
   @Test

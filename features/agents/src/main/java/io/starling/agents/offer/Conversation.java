@@ -13,6 +13,9 @@ public interface Conversation {
   /** Returns the realm that it is about. */
   Uri realm();
 
+  /** Returns which holder of the user's name makes it. */
+  NameHolder holder();
+
   /** Makes its calls. */
   ActingSession session();
 

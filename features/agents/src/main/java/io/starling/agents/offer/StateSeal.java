@@ -34,7 +34,8 @@ public final class StateSeal {
   String seal(String state, Conversation agent, Offer of) {
     long ends = clock.millis() + LIFE.toMillis();
     byte[] sealed =
-        Json.write(List.of(state, ends, whose(agent, of))).getBytes(StandardCharsets.UTF_8);
+        Json.write(List.of(state, ends, whose(agent, of), agent.holder().text()))
+            .getBytes(StandardCharsets.UTF_8);
     Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
     return encoder.encodeToString(sealed) + "." + encoder.encodeToString(mac.apply(sealed));
   }
@@ -52,7 +53,9 @@ public final class StateSeal {
           && MessageDigest.isEqual(mac.apply(sealed), Base64.getUrlDecoder().decode(parts[1]))
           && Json.read(new String(sealed, StandardCharsets.UTF_8)) instanceof List<?> values
           && (Long) values.get(1) > clock.millis()
-          && whose(agent, of).equals(values.get(2))) {
+          && whose(agent, of).equals(values.get(2))
+          && (values.size() == 3 // An older node has sealed it.
+              || agent.holder().text().equals(values.get(3)))) {
         return String.valueOf(values.getFirst());
       }
     } catch (IllegalArgumentException malformed) {

@@ -81,9 +81,17 @@ public final class Reply {
     }
   }
 
-  /** Answers with an error. */
-  public void refuse(@Nullable Object id, RpcException error) {
-    finish(error.status(), RpcMessage.error(id, error));
+  /**
+   * Answers with an error. A stream that belongs to no request just ends, because the official
+   * client does not reopen a stream on which it has received a response.
+   */
+  public synchronized void refuse(@Nullable Object id, RpcException error) {
+    SentEvents present = events;
+    if (id == null && present != null) {
+      present.end();
+    } else {
+      finish(error.status(), RpcMessage.error(id, error));
+    }
   }
 
   /** Answers to who is not let in. */
