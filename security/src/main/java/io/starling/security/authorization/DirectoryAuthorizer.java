@@ -50,6 +50,8 @@ public final class DirectoryAuthorizer implements Authorizer {
       case Change.RealmRemoved(Uri realm) -> {
         outdate(realm);
         rights.remove(realm);
+        // A loop can still ask about a deleted realm, until the router has closed it.
+        rights.keySet().removeIf(other -> directory.realm(other) == null);
       }
       case Change.RealmAdded(Uri realm) -> outdate(realm);
       case Change.DefinitionChanged(Uri realm) -> outdateWithHeirs(realm);

@@ -253,6 +253,18 @@ class DirectoryAuthorizerTest {
     return new Question(Permission.CALL, X, MatchPolicy.EXACT);
   }
 
+  @Test
+  void aQuestionAboutADeletedRealmIsNotRememberedForever() {
+    defineRealm();
+    directory.remove(REALM);
+    RealmRights late = authorizer.in(REALM);
+
+    directory.merge(RealmContent.empty(RealmDefinition.of(PROTOTYPE)));
+    directory.remove(PROTOTYPE);
+
+    assertThat(authorizer.in(REALM)).isNotSameAs(late);
+  }
+
   private Explanation explain(Rights subject) {
     Realm realm = directory.realm(REALM);
     return Subjects.explain(realm, Subjects.policy(realm), subject, question());
