@@ -96,6 +96,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   private final Lock handOverLock = new ReentrantLock();
   private volatile @Nullable Copier copier;
   private volatile @Nullable Supplier<Collection<Name>> named;
+  private volatile boolean isClosing;
 
   /** Makes a storage without a node around it. */
   public EventStorage(Path folder, EventSettings settings, JournalKeys keys, Clock clock) {
@@ -179,6 +180,10 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Returns an open history, or null. */
   @Nullable DurableHistory find(Name history) {
     return open.get(history);
+  }
+
+  boolean isClosing() {
+    return isClosing;
   }
 
   /** See {@link RetainedFile#purge}. */
@@ -441,6 +446,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
   /** Ends when all events are on disk, or cannot be written. */
   @Override
   public void close() {
+    isClosing = true;
     retained.close();
     CompletableFuture<?>[] stored =
         logs().stream().map(ReplicatedLog::whenWritten).toArray(CompletableFuture[]::new);

@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the data report, backups and erasure access to the events of a running node.
@@ -111,8 +112,17 @@ final class StoredLogs implements EventSource, Eraser.Target {
   }
 
   @Override
+  public boolean isDeleted(Chunk.History history) {
+    return find(history) == null && !storage.isClosing(); // A node that stops closes them all.
+  }
+
+  private @Nullable DurableHistory find(Chunk.History history) {
+    return storage.find(new Name(history.realm(), history.match(), history.uri()));
+  }
+
+  @Override
   public Page read(Chunk.History wanted, Place after) throws IOException {
-    DurableHistory history = storage.find(new Name(wanted.realm(), wanted.match(), wanted.uri()));
+    DurableHistory history = find(wanted);
     if (history == null) {
       throw new IOException("history " + wanted.uri() + " was deleted");
     }

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Writes the events of a backup. It first notes where all histories end, and then copies them up to
@@ -20,6 +21,19 @@ import java.util.Map;
 public final class EventBackup implements EventArchive {
 
   private static final Place END = Place.at(Long.MAX_VALUE);
+
+  /** Ends the copy of one history, but not the backup. */
+  private static final class HistoryDeleted extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    HistoryDeleted(Chunk.History history, IOException cause) {
+      super("history " + history.uri() + " in realm " + history.realm(), cause);
+    }
+
+    String warning() {
+      return getMessage() + " was deleted during the backup, which may lack its events";
+    }
+  }
 
   private final EventSource source;
 
@@ -43,11 +57,15 @@ public final class EventBackup implements EventArchive {
   @Override
   public Outcome write(Collection<Uri> realms, Sink sink) throws IOException {
     Map<Chunk.History, LogBackup> copies = new LinkedHashMap<>();
+    List<String> deleted = new ArrayList<>();
     for (Uri realm : realms) {
       for (Chunk.History history : source.histories(realm)) {
-        LogBackup.Source pages = after -> source.read(history, new Place(0, after));
-        copies.put(
-            history, new LogBackup("history " + history.uri(), pages, source.read(history, END)));
+        LogBackup.Source pages = after -> read(history, new Place(0, after));
+        try {
+          copies.put(history, new LogBackup("history " + history.uri(), pages, read(history, END)));
+        } catch (HistoryDeleted gone) {
+          deleted.add(gone.warning());
+        }
       }
     }
     long retained = countRetained(realms);
@@ -55,15 +73,27 @@ public final class EventBackup implements EventArchive {
       source.readRetained(realm, batch -> sink.write(batch.encode()));
     }
     for (Map.Entry<Chunk.History, LogBackup> copy : copies.entrySet()) {
-      copy.getValue()
-          .writeTo(
-              (sequence, first, events) ->
-                  sink.write(new Chunk.Durable(copy.getKey(), sequence, first, events).encode()));
+      try {
+        copy.getValue()
+            .writeTo(
+                (sequence, first, events) ->
+                    sink.write(new Chunk.Durable(copy.getKey(), sequence, first, events).encode()));
+      } catch (HistoryDeleted gone) {
+        deleted.add(gone.warning());
+      }
     }
     long events = copies.values().stream().mapToLong(LogBackup::entries).sum();
     return new Outcome(
         List.of(new Count("durable_events", events), new Count("retained_events", retained)),
-        warnings(copies));
+        Stream.concat(warnings(copies).stream(), deleted.stream()).toList());
+  }
+
+  private LogBackup.Page read(Chunk.History history, Place after) throws IOException {
+    try {
+      return source.read(history, after);
+    } catch (IOException failure) {
+      throw source.isDeleted(history) ? new HistoryDeleted(history, failure) : failure;
+    }
   }
 
   private static List<String> warnings(Map<Chunk.History, LogBackup> copies) {

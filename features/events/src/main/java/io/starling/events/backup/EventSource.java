@@ -23,6 +23,9 @@ public interface EventSource {
   /** Returns the durable histories of a realm. */
   List<Chunk.History> histories(Uri realm);
 
+  /** Returns whether a history has been deleted since it was listed, alone or with its realm. */
+  boolean isDeleted(Chunk.History history);
+
   /** Reads a bounded number of events from each log. */
   LogBackup.Page read(Chunk.History history, Place after) throws IOException;
 
