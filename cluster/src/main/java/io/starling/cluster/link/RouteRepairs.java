@@ -38,9 +38,10 @@ final class RouteRepairs {
     }
     long routes = repaired.stream().mapToLong(RouteCorrection::size).sum();
     String text =
-        "the route check has repaired %d %s of %s, such as %s; report this as a bug"
-            .formatted(
-                routes, routes == 1 ? "route" : "routes", node, repaired.getFirst().example());
+        "the route check has repaired "
+            + (routes == 1 ? "1 route" : routes + " routes")
+            + (" of " + node + ", such as " + repaired.getFirst().example())
+            + "; report this as a bug";
     if (RouteRepairs.class.desiredAssertionStatus()) {
       System.setProperty(TEST_PROPERTY, text);
     }
