@@ -304,11 +304,15 @@ final class ApiRequest {
       attributes.put(NamedPublications.LONG_OPTION, true);
       options = options.withAttributes(attributes);
     }
-    return Objects.requireNonNull(session)
-        .publish(
-            Arguments.uri(publish.topic(), context),
-            encoded(Arguments.payload(publish.arguments(), context)),
-            trace == null ? options : options.withAttributes(trace.addedTo(options.attributes())));
+    if (trace != null) {
+      options = options.withAttributes(trace.addedTo(options.attributes()));
+    }
+    ActingSession publisher = Objects.requireNonNull(session);
+    Uri topic = Arguments.uri(publish.topic(), context);
+    Payload payload = encoded(Arguments.payload(publish.arguments(), context));
+    return deliveryId == null
+        ? publisher.publish(topic, payload, options)
+        : publisher.publishUnlessStored(topic, payload, options);
   }
 
   private CompletableFuture<CallOutcome> called(Action.Call call) {

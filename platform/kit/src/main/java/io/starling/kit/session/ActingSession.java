@@ -18,6 +18,7 @@ import io.starling.wamp.message.Challenge;
 import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Invocation;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Publish;
 import io.starling.wamp.message.PublishOptions;
 import io.starling.wamp.message.Revocation;
 import io.starling.wamp.message.WampUris;
@@ -25,9 +26,11 @@ import io.starling.wamp.message.Welcome;
 import io.starling.wamp.serializer.ValueBound;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -52,6 +55,9 @@ public final class ActingSession {
 
   /** The lifetime for a token that is accepted after its expiry, because clocks differ. */
   private static final Duration GRACE = Duration.ofSeconds(1);
+
+  /** How long a publication waits for a node that does not answer about its deduplication id. */
+  private static final Duration ID_LOOKUP = Duration.ofSeconds(2);
 
   /** Connects a client to the router. */
   @FunctionalInterface
@@ -225,6 +231,18 @@ public final class ActingSession {
         (acting, listener) ->
             acting.session.publish(options, topic, payload, listener.ofPublication()));
     return outcome;
+  }
+
+  /**
+   * Like {@link #publish}, but first asks the other nodes for the event's deduplication id. This
+   * node was not told the ids of the time when it was down.
+   */
+  public CompletableFuture<CallOutcome> publishUnlessStored(
+      Uri topic, Payload payload, PublishOptions options) {
+    return local
+        .lookUpIds(List.of(new Publish(1, options, topic, Payload.EMPTY)))
+        .completeOnTimeout(null, ID_LOOKUP.toMillis(), TimeUnit.MILLISECONDS)
+        .thenCompose(_ -> publish(topic, payload, options));
   }
 
   /**

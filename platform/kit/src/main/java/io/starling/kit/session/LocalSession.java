@@ -5,13 +5,18 @@ import io.starling.client.session.ClientSession;
 import io.starling.client.session.SessionObserver;
 import io.starling.kit.session.ActingSession.Connector;
 import io.starling.router.port.Origin;
+import io.starling.router.session.SessionHandle;
 import io.starling.transport.LocalClient;
 import io.starling.wamp.message.Hello;
 import io.starling.wamp.message.HelloDetails;
 import io.starling.wamp.message.Message;
+import io.starling.wamp.message.Publish;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +77,28 @@ final class LocalSession implements LocalClient.Receiver {
     } catch (RejectedExecutionException stopped) {
       return false;
     }
+  }
+
+  /** See {@link SessionHandle#lookUpIds}. From any thread. */
+  CompletableFuture<@Nullable Void> lookUpIds(List<Publish> planned) {
+    return withHandle(
+        (handle, end) -> {
+          var _ = handle.lookUpIds(planned).thenRun(end);
+        });
+  }
+
+  /** Starts work that reports its end. It ends at once if the session has ended. */
+  CompletableFuture<@Nullable Void> withHandle(BiConsumer<SessionHandle, Runnable> work) {
+    CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    Runnable end = () -> ended.complete(null);
+    if (!execute(() -> handle().ifPresentOrElse(it -> work.accept(it, end), end))) {
+      end.run();
+    }
+    return ended;
+  }
+
+  Optional<SessionHandle> handle() {
+    return Optional.ofNullable(client().handle());
   }
 
   @Override

@@ -30,10 +30,8 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -130,34 +128,17 @@ public final class UserSession implements AutoCloseable {
    * Makes the next publications wait for slow subscribers; see {@link SessionHandle#beginBatch}.
    */
   public void beginBatch(Duration patience) {
-    local.execute(() -> handle().ifPresent(it -> it.beginBatch(patience)));
+    local.execute(() -> local.handle().ifPresent(it -> it.beginBatch(patience)));
   }
 
   /** Ends a batch whose publications are answered, and completes when its subscribers have room. */
   public CompletableFuture<@Nullable Void> endBatch() {
-    return withHandle(SessionHandle::endBatch);
+    return local.withHandle(SessionHandle::endBatch);
   }
 
   /** See {@link SessionHandle#lookUpIds}. */
   public CompletableFuture<@Nullable Void> lookUpIds(List<Publish> planned) {
-    return withHandle(
-        (handle, end) -> {
-          var _ = handle.lookUpIds(planned).thenRun(end);
-        });
-  }
-
-  /** Starts work that reports its end. It ends at once if the session has ended. */
-  private CompletableFuture<@Nullable Void> withHandle(BiConsumer<SessionHandle, Runnable> work) {
-    CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-    Runnable end = () -> ended.complete(null);
-    if (!local.execute(() -> handle().ifPresentOrElse(it -> work.accept(it, end), end))) {
-      end.run();
-    }
-    return ended;
-  }
-
-  private Optional<SessionHandle> handle() {
-    return Optional.ofNullable(local.client().handle());
+    return local.lookUpIds(planned);
   }
 
   /** Calls a procedure. */
