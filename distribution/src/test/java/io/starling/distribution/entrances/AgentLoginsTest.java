@@ -29,12 +29,17 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an agent keeps when its login, its issuer or its realm ends. */
 @FullTier
@@ -56,18 +61,20 @@ class AgentLoginsTest {
   private TestNode node;
   private WampClient root;
   private String token;
+  private volatile Executor worker = Runnable::run;
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
     node = TestNode.start(folder, "");
     root = node.administrator();
-    long expires = Instant.now().plusSeconds(3600).getEpochSecond();
-    token =
-        keys.sign(
-            ISSUER,
-            "JWT",
-            Map.of("iss", ISSUER.text(), "aud", "shop", "sub", "ann", "exp", expires));
+    token = tokenUntil(Instant.now().plusSeconds(3600));
     createRealm();
+  }
+
+  private String tokenUntil(Instant expiry) {
+    long expires = expiry.getEpochSecond();
+    return keys.sign(
+        ISSUER, "JWT", Map.of("iss", ISSUER.text(), "aud", "shop", "sub", "ann", "exp", expires));
   }
 
   @AfterEach
@@ -110,6 +117,16 @@ class AgentLoginsTest {
     assertThat(ping(session)).isEqualTo(404);
   }
 
+  /** The negative case is a token that only the leeway for clocks still admits. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, -5})
+  void aCallThatWasAdmittedFinishesAfterItsTokenExpires(int secondsLeft) throws Exception {
+    worker = CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS);
+    token = tokenUntil(Instant.now().plusSeconds(secondsLeft));
+
+    assertThat(ask(Map.of())).contains("input_required");
+  }
+
   private boolean isError(String line) {
     return line.contains("\"error\"");
   }
@@ -146,10 +163,12 @@ class AgentLoginsTest {
                             "uri", "com.ask"))))
         .join();
     Map<String, Object> description = Map.of("description", "Asks the user.", "format", "mcp");
+    Payload question =
+        Payload.of(List.of(), Map.of("resultType", "input_required", "requestState", "7"));
     node.join("shop", Authentication.wampCra("ann", "open-sesame"))
         .register(
             RegisterRequest.of("com.ask").withAttributes(Map.of("x_description", description)),
-            _ -> Payload.of(List.of(), Map.of("resultType", "input_required", "requestState", "7")))
+            _ -> CompletableFuture.supplyAsync(() -> question, worker))
         .join();
   }
 

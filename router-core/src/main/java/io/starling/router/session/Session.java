@@ -133,6 +133,10 @@ public final class Session extends Peer {
     }
   }
 
+  void postponeExpiry(long nanos) {
+    endAt += nanos;
+  }
+
   /** Returns the remaining lifetime of the session's credential; empty if it does not expire. */
   OptionalLong expiresInMillis() {
     return ends

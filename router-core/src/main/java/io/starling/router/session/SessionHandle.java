@@ -81,6 +81,11 @@ public final class SessionHandle {
     return session.leftAt(now);
   }
 
+  /** Lets the session outlive its credential. The caller must then admit no new work with it. */
+  public void postponeExpiry(Duration time) {
+    session.postponeExpiry(time.toNanos());
+  }
+
   /** Returns what the grants say about an action on a client's URI. */
   public Access decide(Action action, Uri uri) {
     return rules().isOpenToClients(uri, MatchPolicy.EXACT)

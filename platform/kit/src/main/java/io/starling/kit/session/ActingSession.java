@@ -56,6 +56,9 @@ public final class ActingSession {
   /** The lifetime for a token that is accepted after its expiry, because clocks differ. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
+  /** How long the calls that a token has started can continue after it expires. */
+  private static final Duration FINISHING = Duration.ofMinutes(1);
+
   /** How long a publication waits for a node that does not answer about its deduplication id. */
   private static final Duration ID_LOOKUP = Duration.ofSeconds(2);
 
@@ -428,6 +431,9 @@ public final class ActingSession {
     long life = (needsGrace ? GRACE : credential.timeLeft(times.life())).toNanos();
     SessionHandle handle = local.client().handle();
     ends = used + (handle == null ? life : Math.min(life, handle.leftAt(used)));
+    if (handle != null) {
+      handle.postponeExpiry(FINISHING);
+    }
     lookLater(Math.min(times.idle().toNanos(), ends - used));
     opened.complete(this);
   }
