@@ -102,6 +102,7 @@ public final class AgentEndpoint {
   private final WithSessions withSessions;
   private final Changes changes;
   private final KeptEvents kept;
+  private volatile boolean isStopping;
 
   /** Makes it; {@link #addTo} follows. */
   public AgentEndpoint(Surroundings surroundings, AgentSettings settings) {
@@ -152,6 +153,11 @@ public final class AgentEndpoint {
     return kept.size();
   }
 
+  /** Refuses new requests. Without its links, the node would say that tools do not exist. */
+  public void stop() {
+    isStopping = true;
+  }
+
   /** Serves agents by a listener. */
   public HttpRoutes addTo(HttpRoutes routes) {
     if (!settings.path().isEmpty()) {
@@ -180,6 +186,10 @@ public final class AgentEndpoint {
     }
     Reply reply = new Reply(exchange);
     String challenge = challenge(exchange);
+    if (isStopping) {
+      reply.refuse(ApiError.busy("the node is stopping"));
+      return;
+    }
     try {
       Uri realm = realm(exchange, settings.path());
       String header = exchange.headers().get(HttpHeaderNames.AUTHORIZATION);

@@ -14,6 +14,7 @@ import io.starling.router.port.Descriptions;
 import io.starling.router.port.Tracer;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -185,6 +186,11 @@ public final class AgentFeature implements Feature {
   @Override
   public void stop() {
     servers.stop();
+  }
+
+  @Override
+  public void finish(Duration patience) {
+    endpoint.stop();
   }
 
   @Override

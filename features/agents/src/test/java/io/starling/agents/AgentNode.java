@@ -11,6 +11,7 @@ import io.starling.router.Router;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Tracer;
 import io.starling.transport.http.HttpRoutes;
+import java.time.Duration;
 import java.util.List;
 
 /** Starts small nodes that serve agents. */
@@ -78,6 +79,11 @@ public final class AgentNode {
     @Override
     public void stop() {
       agents.stop();
+    }
+
+    @Override
+    public void finish(Duration patience) {
+      agents.finish(patience);
     }
 
     @Override
