@@ -6,6 +6,8 @@ import io.starling.router.history.api.EventHistory.Entry;
 import io.starling.router.history.api.PageRequest;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.Place.Mark;
+import io.starling.router.memory.TopicMatch;
+import io.starling.router.port.TopicPattern;
 import io.starling.store.log.JournalEntry;
 import io.starling.store.log.KeyIndex.Numbered;
 import java.io.IOException;
@@ -84,6 +86,32 @@ record EventLog(LocalLog log) {
         List.of(),
         null,
         log.lineage());
+  }
+
+  /** Returns whether the log reaches a request's position without an event of its topics. */
+  boolean hasOnlyOtherTopicsBefore(PageRequest request, TopicKeys keys) throws IOException {
+    TopicPattern topics = request.topics();
+    if (topics == null) {
+      return false;
+    }
+    long end = request.place().of(log.sequence());
+    for (long checked = log.first() - 1; checked < end; ) {
+      Place from = request.place().with(log.sequence(), checked);
+      DiskRun run = after(new PageRequest(from, request.bytes(), topics), keys, false, 0);
+      List<@Nullable Entry> events = run.events();
+      if (events.isEmpty()) {
+        return false;
+      }
+      for (int i = 0; i < events.size() && run.number(i) <= end; i++) {
+        Entry entry = events.get(i);
+        if (entry == null
+            || TopicMatch.matches(topics.match(), topics.uri(), entry.event().topic())) {
+          return false;
+        }
+      }
+      checked = run.to();
+    }
+    return true;
   }
 
   private Source source(boolean isOwn, long from) {

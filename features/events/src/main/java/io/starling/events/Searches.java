@@ -55,7 +55,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
     List<DiskRun> runs = new ArrayList<>();
     for (LocalLog log : files.all()) {
       EventLog events = new EventLog(log);
-      Place start = rewound(place, log, log.equals(mine));
+      Place start = rewound(request, log, log.equals(mine));
       PageRequest from = new PageRequest(start, request.bytes(), request.topics());
       DiskRun run = events.after(from, keys, log.equals(mine) && !mayEndEarly(log, start), since);
       if (!place.hasHistory()) { // The reader may be a node of an older release.
@@ -89,7 +89,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
     for (LocalLog log : files.all()) {
       boolean isOwn = log.equals(files.own());
       long oldest = log.firstUnexpired(files.expiredBeforeMillis());
-      long next = new EventLog(log).next(rewound(request.place(), log, isOwn));
+      long next = new EventLog(log).next(rewound(request, log, isOwn));
       long from = Math.min(next - 1, log.latest());
       if (from < oldest) {
         continue;
@@ -113,7 +113,8 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
    * although the reader's number has not expired. Returns the position before the first event that
    * the reader may not have seen, or the unchanged position.
    */
-  private static Place rewound(Place place, LocalLog log, boolean isOwn) throws IOException {
+  private Place rewound(PageRequest request, LocalLog log, boolean isOwn) throws IOException {
+    Place place = request.place();
     Mark mark = place.marks().get(log.sequence());
     long number = place.of(log.sequence());
     boolean mayLag = !isOwn || log.isInDoubt();
@@ -121,12 +122,24 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
       return place;
     }
     if (mayBeMarked(log, number, mark)
-        || mayBeMarked(log, log.numberOf(mark.publication()), mark)) {
+        || mayBeMarked(log, log.numberOf(mark.publication()), mark)
+        || startsAfterLaggingMark(log, request, mark)) {
       return place;
     }
     // An older release records no starts, so the time is a second bound.
     long unseen = Math.min(log.divergence(mark.lineage()), log.firstSince(mark.unixMillis() + 1));
     return place.with(log.sequence(), Math.min(number, Math.max(unseen, log.first()) - 1));
+  }
+
+  /**
+   * A consumer's mark can lag behind its number by events of other topics. A log that starts among
+   * those events lacks the marked one, but has nothing to rewind the reader for.
+   */
+  private boolean startsAfterLaggingMark(LocalLog log, PageRequest request, Mark mark)
+      throws IOException {
+    return log.first() > 1
+        && log.firstSince(mark.unixMillis()) <= log.first()
+        && new EventLog(log).hasOnlyOtherTopicsBefore(request, keys);
   }
 
   /**

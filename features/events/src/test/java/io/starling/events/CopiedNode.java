@@ -359,19 +359,20 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
     }
   }
 
+  /** Publishes events with these ids to one topic of the history. */
+  void publish(Uri topic, long from, long to) {
+    for (long id = from; id <= to; id++) {
+      history.add(event(id, topic), clock().millis(), 0);
+    }
+  }
+
   private KeptEvent event(long id) {
+    return event(id, settings.uri());
+  }
+
+  private static KeptEvent event(long id, Uri topic) {
     return new KeptEvent(
-        id,
-        settings.uri(),
-        7,
-        true,
-        Receivers.ALL,
-        null,
-        0,
-        null,
-        Map.of(),
-        Payload.of(id).onHeap(),
-        null);
+        id, topic, 7, true, Receivers.ALL, null, 0, null, Map.of(), Payload.of(id).onHeap(), null);
   }
 
   /** Publishes an event that its publisher has given a name. */
