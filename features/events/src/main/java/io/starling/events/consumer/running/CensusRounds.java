@@ -92,7 +92,7 @@ final class CensusRounds implements AutoCloseable {
 
   private void visit(DurableConsumer consumer) {
     candidates.remove(consumer); // Before the checks, so that a concurrent change adds it again.
-    if (thread.isShutdown() || !consumer.local().isOwned() || !needsCount(consumer)) {
+    if (thread.isShutdown() || !isOurs(consumer) || !needsCount(consumer)) {
       counters.remove(consumer);
       return;
     }
@@ -129,6 +129,11 @@ final class CensusRounds implements AutoCloseable {
             candidates.add(consumer);
           }
         });
+  }
+
+  /** A deleted consumer can keep its last lease, because the scheduler no longer updates it. */
+  private static boolean isOurs(DurableConsumer consumer) {
+    return consumer.definition() != null && consumer.local().isOwned();
   }
 
   private static boolean needsCount(DurableConsumer consumer) {

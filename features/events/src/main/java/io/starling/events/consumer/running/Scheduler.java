@@ -265,22 +265,8 @@ public final class Scheduler implements AutoCloseable {
     if (ours != null && !waits) {
       begin(consumer, ours);
     } else {
-      removeIfGone(consumer.id());
+      all.computeIfPresent(consumer.id(), (_, known) -> known.isGone() ? null : known);
     }
-  }
-
-  /** Ends the lease too, because {@link #reconcile} no longer finds a removed consumer. */
-  private void removeIfGone(FullName id) {
-    all.computeIfPresent(
-        id,
-        (_, known) -> {
-          if (!known.isGone()) {
-            return known;
-          }
-          known.local().setLease(null);
-          census.consider(known);
-          return null;
-        });
   }
 
   private void begin(DurableConsumer consumer, Definition definition) {
