@@ -48,6 +48,7 @@ record Allowance(Kind kind, Pattern subjects, long perRound, long capacity, Stri
               2_048,
               "RealmApplication.RIGHTS_BYTES_MAX"),
           table("Repetitions\\$Said", 1_000, "Repetitions.KNOWN_MAX"),
+          table("kit\\.data\\.Holding", NODES * 12, "one answer from each node in DataSurvey"),
           table("message\\.Revocation", 64, "the client's DictCache"),
           table("report\\.(Losses\\$|LossCause|Subject)", 1_000, "QueueLosses.NAMES_MAX"),
           new Allowance(

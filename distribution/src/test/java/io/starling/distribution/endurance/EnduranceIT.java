@@ -39,11 +39,19 @@ import org.junit.jupiter.api.io.TempDir;
 class EnduranceIT {
 
   /**
-   * The heap is resident from the start, so that only native memory can grow. The optimizing JIT
-   * compiler would grow for the whole run.
+   * The heap is resident from the start, so that only native memory can grow. The JVM compiles code
+   * and method handles during the warm-up, instead of throughout the run. Netty keeps no spare
+   * buffers, among which a leaked one could hide.
    */
   private static final String JVM_OPTIONS =
-      "-Xms192m -Xmx192m -XX:+AlwaysPreTouch -XX:TieredStopAtLevel=1";
+      String.join(
+          " ",
+          "-Xms192m -Xmx192m -XX:+AlwaysPreTouch",
+          "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.02",
+          "-XX:ReservedCodeCacheSize=240m",
+          "-Djava.lang.invoke.MethodHandle.CUSTOMIZE_THRESHOLD=-1",
+          "-Dio.netty.recycler.maxCapacityPerThread=0",
+          "-Dio.netty.allocator.smallCacheSize=0 -Dio.netty.allocator.normalCacheSize=0");
 
   @Test
   @Timeout(value = 30, unit = TimeUnit.DAYS)
