@@ -18,6 +18,7 @@ import sys
 import tempfile
 import threading
 import time
+from typing import NamedTuple
 
 from harness.cpu import cpu_seconds
 from harness.node import COMMAND, Node
@@ -117,8 +118,13 @@ def warm_up(url, answers=100_000, seconds=60):
         answers -= wrk(url, seconds=2)[0]
 
 
+class RequestCost(NamedTuple):
+    cpu_micros: float
+    per_second: float
+
+
 def measure(cases):
-    """Microseconds of CPU per request for each case, a URL and a process."""
+    """Returns the median RequestCost of each case, which is a URL and a process."""
     results = {name: [] for name in cases}
     for url, _ in cases.values():
         warm_up(url)
@@ -128,8 +134,8 @@ def measure(cases):
             answers, failures, _ = wrk(url)
             if failures:
                 raise SystemExit(f"{name}: {failures} failures")
-            results[name].append((cpu_seconds([pid]) - before) / answers * 1e6)
-    return {name: statistics.median(measured) for name, measured in results.items()}
+            results[name].append(RequestCost((cpu_seconds([pid]) - before) / answers * 1e6, answers / DURATION))
+    return {name: RequestCost(*map(statistics.median, zip(*runs))) for name, runs in results.items()}
 
 
 def api(identifier, paths, **more):
@@ -170,11 +176,11 @@ def cost():
             "nginx, as a proxy": (f"{proxy}/body.json", proxy_pid),
             "`forward`": (f"{urls['http']}/bench/body.json", pid),
         })
-    print("| request | CPU, µs | beside nginx |")
-    print("|---|--:|--:|")
-    for name, micros in measured.items():
-        beside = measured["nginx, as a proxy" if name == "`forward`" else "nginx, a file"]
-        print(f"| {name} | {micros:.1f} | {'' if 'nginx' in name else f'{micros / beside:.2f}'} |")
+    print("| request | per second | CPU, µs | beside nginx |")
+    print("|---|--:|--:|--:|")
+    for name, (micros, per_second) in measured.items():
+        beside = measured["nginx, as a proxy" if name == "`forward`" else "nginx, a file"].cpu_micros
+        print(f"| {name} | {per_second:,.0f} | {micros:.1f} | {'' if 'nginx' in name else f'{micros / beside:.2f}'} |")
 
 
 def many(number, body=BODY):
@@ -202,7 +208,7 @@ def paths():
         loader.join()
     print("| paths | CPU per request, µs |")
     print("|---|--:|")
-    for name, micros in measured.items():
+    for name, (micros, _) in measured.items():
         print(f"| {name} | {micros:.1f} |")
     print(f"\n10,000 paths are loaded in {seconds:.1f} s. While they are replaced five times, {failures} of {answers} requests fail;")
     print(f"the 99th percentile is {replaced:.1f} ms, and {quiet:.1f} ms without.")

@@ -1,4 +1,4 @@
-"""Measures MQTT: CPU time per delivered message compared with Mosquitto, and heap per idle connection.
+"""Measures MQTT: deliveries per second and their CPU time compared with Mosquitto, and heap per idle connection.
 
     dev/run mqtt [SECONDS]
 
@@ -14,6 +14,7 @@ import resource
 import socket
 import subprocess
 import sys
+from typing import NamedTuple
 
 from harness.cpu import JAVA_OPTION, compiler_seconds, cpu_seconds
 from harness.memory import live_heap
@@ -24,12 +25,18 @@ IDLE_CONNECTIONS = 5000
 CASES = [(1, 1), (0, 1), (1, 100), (0, 100)]
 
 
-def cpu_ns(address: str, pid: int, case: tuple[int, int], seconds: int) -> int:
+class Deliveries(NamedTuple):
+    per_second: int
+    cpu_ns: int
+
+
+def deliver(address: str, pid: int, case: tuple[int, int], seconds: int) -> Deliveries:
     qos, subscribers = case
     measured = run_command(
         'bench', 'mqtt', '--json', '--url', f'mqtt://{address}', '--pid', pid, '--qos', qos, '--subscribers', subscribers,
         '--warmup', 'off', '--duration', f'{seconds}s', deadline=seconds + 60, check=True)
-    return int(json.loads(measured.stdout)['router_cpu_ns_per_message'])
+    figures = json.loads(measured.stdout)
+    return Deliveries(int(figures['delivered_per_second']), int(figures['router_cpu_ns_per_message']))
 
 
 def start_mosquitto(stack: contextlib.ExitStack, folder: pathlib.Path, more_settings: str = '') -> tuple[str, int]:
@@ -67,14 +74,16 @@ def main(seconds: int) -> None:
         address, pid = start_mosquitto(stack, node.directory)
         own_address = node.ready['listeners']['mqtt']
         for case in CASES:
-            cpu_ns(own_address, node.pid, case, seconds)
-        print('| QoS | subscribers | Starling, ns | JIT share | Mosquitto, ns | ratio |\n|---|--:|--:|--:|--:|--:|')
+            deliver(own_address, node.pid, case, seconds)
+        print('| QoS | subscribers | Starling, per second | ns | JIT share | Mosquitto, per second | ns | ratio of ns |')
+        print('|---|--:|--:|--:|--:|--:|--:|--:|')
         for case in CASES:
             compiled, used = compiler_seconds([node.pid]), cpu_seconds([node.pid])
-            ours = cpu_ns(own_address, node.pid, case, seconds)
+            ours = deliver(own_address, node.pid, case, seconds)
             jit = (compiler_seconds([node.pid]) - compiled) / (cpu_seconds([node.pid]) - used)
-            theirs = cpu_ns(address, pid, case, max(1, seconds // 2))
-            print(f'| {case[0]} | {case[1]} | {ours} | {jit:.0%} | {theirs} | {ours / theirs:.2f} |', flush=True)
+            theirs = deliver(address, pid, case, max(1, seconds // 2))
+            print(f'| {case[0]} | {case[1]} | {ours.per_second:,} | {ours.cpu_ns} | {jit:.0%} '
+                  f'| {theirs.per_second:,} | {theirs.cpu_ns} | {ours.cpu_ns / theirs.cpu_ns:.2f} |', flush=True)
         print(f'\nheap per idle connection: {heap_per_idle_connection(node)} bytes')
 
 
