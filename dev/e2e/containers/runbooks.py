@@ -12,5 +12,5 @@ def assert_runbooks_are_served(get: Callable[[str], str]) -> None:
     rules = (ROOT / 'docker/monitoring/rules/starling.yml').read_text(encoding='utf-8')
     links = [urllib.parse.urlsplit(link) for link in re.findall(r'runbook_url: (\S+)', rules)]
     pages = {path: get(path) for path in {link.path for link in links}}
-    assert len(links) > 90
+    assert len(links) == rules.count('- alert:') > 0
     assert [link.geturl() for link in links if link.fragment and f'id="{link.fragment}"' not in pages[link.path]] == []
