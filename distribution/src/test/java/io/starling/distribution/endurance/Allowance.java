@@ -49,6 +49,7 @@ record Allowance(Kind kind, Pattern subjects, long perRound, long capacity, Stri
               "RealmApplication.RIGHTS_BYTES_MAX"),
           table("Repetitions\\$Said", 1_000, "Repetitions.KNOWN_MAX"),
           table("kit\\.data\\.Holding", NODES * 12, "one answer from each node in DataSurvey"),
+          table("netty\\.buffer\\.PoolSubpage", 512, "the size classes of Netty's arenas"),
           table("message\\.Revocation", 64, "the client's DictCache"),
           table("report\\.(Losses\\$|LossCause|Subject)", 1_000, "QueueLosses.NAMES_MAX"),
           new Allowance(

@@ -57,11 +57,12 @@ final class Endurance {
     Files.deleteIfExists(readings);
     try (Clients clients = new Clients(layouts)) {
       Rounds definition = new Rounds(clients, partnerPort);
+      // A fixed schedule, because a drift against the nodes' periodic cleanups looks like growth.
+      long start = System.nanoTime();
       for (int round = 1; round <= rounds; round++) {
-        long start = System.nanoTime();
         definition.run(round);
         Readings.append(readings, measure(round));
-        Thread.sleep(ROUND.minusNanos(System.nanoTime() - start));
+        Thread.sleep(ROUND.multipliedBy(round).minusNanos(System.nanoTime() - start));
         Reading afterPause = measure(round);
         if (round % ROUNDS_PER_INSPECTION == 0) {
           nodes.inspect(afterPause);
