@@ -93,10 +93,12 @@ final class Probe {
           reading.add(FILES.of("backups"), 1);
           reading.add(STORED_BYTES.of("backups"), bytes);
         });
-    try (Stream<Path> backups = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(folder)) {
+      List<Path> backups = files.filter(it -> it.toString().endsWith(".backup")).sorted().toList();
+      // The first backup can have another id, from before the cluster formed. No node deletes it.
       LongSummaryStatistics times =
-          backups
-              .filter(backup -> backup.toString().endsWith(".backup"))
+          backups.stream()
+              .filter(backup -> clusterId(backup).equals(clusterId(backups.getLast())))
               .mapToLong(backup -> backup.toFile().lastModified())
               .filter(time -> time > 0) // Otherwise it was just deleted.
               .summaryStatistics();
@@ -105,6 +107,11 @@ final class Probe {
         reading.add(EVIDENCE.of(NEWEST_BACKUP), times.getMax());
       }
     }
+  }
+
+  private static String clusterId(Path backup) {
+    String name = backup.toString();
+    return name.substring(name.lastIndexOf('-'));
   }
 
   /** Visits files and folders with their sizes, while a node may delete some of them. */
