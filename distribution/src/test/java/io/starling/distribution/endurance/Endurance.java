@@ -95,7 +95,7 @@ final class Endurance {
     for (Quantity quantity : all.quantities()) {
       Trend trend = Trend.of(all.of(quantity), WARM_UP_ROUNDS, rounds);
       String line = quantity + ": " + trend;
-      if (trend.growthPerRound() > quantity.kind().noise) {
+      if (trend.exceeds(quantity.kind().noise)) {
         Allowance.ALL.stream()
             .filter(allowance -> allowance.isFor(quantity))
             .findFirst()
