@@ -1,10 +1,10 @@
 package io.starling.kafka;
 
 import io.starling.testing.FreePorts;
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
@@ -14,7 +14,7 @@ import java.net.Socket;
 final class LateBroker implements AutoCloseable {
 
   private final int port;
-  private ServerSocket server;
+  private SocketAcceptor acceptor;
 
   LateBroker() throws IOException {
     port = FreePorts.next();
@@ -28,24 +28,16 @@ final class LateBroker implements AutoCloseable {
     String broker = TestBroker.shared().address();
     int brokerPort = Integer.parseInt(broker.substring(broker.indexOf(':') + 1));
     try {
-      server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+      acceptor = SocketAcceptor.onLoopback(port, client -> connect(client, brokerPort));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    Thread.startVirtualThread(() -> accept(brokerPort));
   }
 
-  private void accept(int brokerPort) {
-    try {
-      while (true) {
-        Socket client = server.accept();
-        Socket broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort);
-        Thread.startVirtualThread(() -> pass(client, broker));
-        Thread.startVirtualThread(() -> pass(broker, client));
-      }
-    } catch (IOException _) {
-      // It is closed.
-    }
+  private static void connect(Socket client, int brokerPort) throws IOException {
+    Socket broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort);
+    Thread.startVirtualThread(() -> pass(client, broker));
+    Thread.startVirtualThread(() -> pass(broker, client));
   }
 
   private static void pass(Socket from, Socket to) {
@@ -59,8 +51,8 @@ final class LateBroker implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    if (server != null) {
-      server.close();
+    if (acceptor != null) {
+      acceptor.close();
     }
   }
 }

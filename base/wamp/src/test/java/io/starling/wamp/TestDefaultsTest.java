@@ -1,11 +1,18 @@
 package io.starling.wamp;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.starling.testing.FreePorts;
 import io.starling.testing.LeakCheck;
 import io.starling.testing.Seeds;
+import io.starling.testing.SocketAcceptor;
 import io.starling.testing.TierGuard;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -41,5 +48,20 @@ class TestDefaultsTest {
   @Test
   void aSweepRefusesATestThatNoLaterTierRepeats() {
     assertThatThrownBy(() -> Seeds.sweep(10, _ -> {})).hasMessageContaining("needs @Sweep");
+  }
+
+  @Test
+  void aClosedAcceptorRefusesTheNextConnection() throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    int port = FreePorts.next();
+    for (int round = 0; round < 300; round++) {
+      try (SocketAcceptor _ = SocketAcceptor.onLoopback(port, Socket::close);
+          Socket first = new Socket(loopback, port)) {
+        assertThat(first.getInputStream().read()).isEqualTo(-1);
+      }
+
+      assertThatThrownBy(() -> new Socket(loopback, port).close())
+          .isInstanceOf(ConnectException.class);
+    }
   }
 }

@@ -2,11 +2,11 @@ package io.starling.testkit;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,17 +16,17 @@ final class ConnectProxy implements AutoCloseable {
 
   private static final String LOGIN = "Basic cGxhbnQ6c2VjcmV0OjE="; // plant:secret:1
 
-  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final SocketAcceptor acceptor;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private volatile boolean isSilent;
 
   ConnectProxy() throws IOException {
-    Thread.ofVirtual().start(this::accept);
+    acceptor = SocketAcceptor.onLoopback(0, this::accepted);
   }
 
   String url(String login) {
-    return "http://" + login + "127.0.0.1:" + server.getLocalPort();
+    return "http://" + login + "127.0.0.1:" + acceptor.port();
   }
 
   /** Returns the first lines of what it was asked. */
@@ -39,16 +39,9 @@ final class ConnectProxy implements AutoCloseable {
     isSilent = true;
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket client = server.accept();
-        sockets.add(client);
-        Thread.ofVirtual().start(() -> serve(client));
-      }
-    } catch (IOException e) {
-      // Closed.
-    }
+  private void accepted(Socket client) {
+    sockets.add(client);
+    Thread.ofVirtual().start(() -> serve(client));
   }
 
   private void serve(Socket client) {
@@ -99,7 +92,7 @@ final class ConnectProxy implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    server.close();
+    acceptor.close();
     for (Socket socket : sockets) {
       socket.close();
     }

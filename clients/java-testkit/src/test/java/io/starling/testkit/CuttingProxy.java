@@ -1,11 +1,11 @@
 package io.starling.testkit;
 
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 /** A way to a router that breaks after a random number of bytes, wherever that is in a message. */
 final class CuttingProxy implements AutoCloseable {
 
-  private final ServerSocket server;
+  private final SocketAcceptor acceptor;
   private final InetSocketAddress target;
   private final RandomGenerator random;
   private final long bytesMax;
@@ -27,13 +27,11 @@ final class CuttingProxy implements AutoCloseable {
     this.target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     this.random = random;
     this.bytesMax = bytesMax;
-    this.server = new ServerSocket();
-    server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    Thread.ofVirtual().start(this::accept);
+    this.acceptor = SocketAcceptor.onLoopback(0, this::accepted);
   }
 
   int port() {
-    return server.getLocalPort();
+    return acceptor.port();
   }
 
   /** How many connections were cut. */
@@ -41,22 +39,15 @@ final class CuttingProxy implements AutoCloseable {
     return cuts.get();
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket client = server.accept();
-        Socket router = new Socket(target.getAddress(), target.getPort());
-        client.setTcpNoDelay(true);
-        router.setTcpNoDelay(true);
-        sockets.add(client);
-        sockets.add(router);
-        AtomicLong budget = new AtomicLong(1 + random.nextLong(bytesMax));
-        Thread.ofVirtual().start(() -> pump(client, router, budget));
-        Thread.ofVirtual().start(() -> pump(router, client, budget));
-      }
-    } catch (IOException e) {
-      // Closed.
-    }
+  private void accepted(Socket client) throws IOException {
+    Socket router = new Socket(target.getAddress(), target.getPort());
+    client.setTcpNoDelay(true);
+    router.setTcpNoDelay(true);
+    sockets.add(client);
+    sockets.add(router);
+    AtomicLong budget = new AtomicLong(1 + random.nextLong(bytesMax));
+    Thread.ofVirtual().start(() -> pump(client, router, budget));
+    Thread.ofVirtual().start(() -> pump(router, client, budget));
   }
 
   private void pump(Socket from, Socket to, AtomicLong budget) {
@@ -84,7 +75,7 @@ final class CuttingProxy implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    server.close();
+    acceptor.close();
     for (Socket socket : sockets) {
       socket.close();
     }

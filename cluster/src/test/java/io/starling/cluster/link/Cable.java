@@ -1,11 +1,11 @@
 package io.starling.cluster.link;
 
 import io.starling.testing.FreePorts;
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A way to a port of this host that can be cut, pulled out or made short. */
 final class Cable implements AutoCloseable {
 
-  private final ServerSocket entrance;
+  private final SocketAcceptor entrance;
   private final int target;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
@@ -44,33 +44,25 @@ final class Cable implements AutoCloseable {
   Cable(int port, int target, int connectionsMax) throws IOException {
     this.target = target;
     this.room = new AtomicInteger(connectionsMax);
-    this.entrance = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
-    Thread.startVirtualThread(this::accept);
+    this.entrance = SocketAcceptor.onLoopback(port, this::accepted);
   }
 
   int port() {
-    return entrance.getLocalPort();
+    return entrance.port();
   }
 
-  private void accept() {
-    while (!entrance.isClosed()) {
-      try {
-        Socket near = entrance.accept();
-        if (room.decrementAndGet() < 0) {
-          near.close();
-          continue;
-        }
-        sockets.add(near);
-        Socket far = new Socket(InetAddress.getLoopbackAddress(), target);
-        sockets.add(far);
-        near.setTcpNoDelay(true);
-        far.setTcpNoDelay(true);
-        Thread.startVirtualThread(() -> carry(near, far));
-        Thread.startVirtualThread(() -> carry(far, near));
-      } catch (IOException gone) {
-        // Nobody listens there, or this is the end.
-      }
+  private void accepted(Socket near) throws IOException {
+    if (room.decrementAndGet() < 0) {
+      near.close();
+      return;
     }
+    sockets.add(near);
+    Socket far = new Socket(InetAddress.getLoopbackAddress(), target);
+    sockets.add(far);
+    near.setTcpNoDelay(true);
+    far.setTcpNoDelay(true);
+    Thread.startVirtualThread(() -> carry(near, far));
+    Thread.startVirtualThread(() -> carry(far, near));
   }
 
   /** Whether more connections came than are taken. */

@@ -1,8 +1,8 @@
 package io.starling.postgres;
 
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The network between a node and a database, on loopback. */
 final class DatabaseProxy implements AutoCloseable {
 
-  private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final SocketAcceptor acceptor;
   private final AtomicLong received = new AtomicLong();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile long receivedMax = Long.MAX_VALUE;
@@ -18,11 +18,11 @@ final class DatabaseProxy implements AutoCloseable {
 
   DatabaseProxy(int target) throws IOException {
     this.target = target;
-    Thread.startVirtualThread(this::accept);
+    acceptor = SocketAcceptor.onLoopback(0, this::accepted);
   }
 
   String address() {
-    return "127.0.0.1:" + listener.getLocalPort();
+    return "127.0.0.1:" + acceptor.port();
   }
 
   String url(String user) {
@@ -48,17 +48,10 @@ final class DatabaseProxy implements AutoCloseable {
     return received() > receivedMax;
   }
 
-  private void accept() {
-    while (!listener.isClosed()) {
-      try {
-        Socket node = listener.accept();
-        Socket database = new Socket(InetAddress.getLoopbackAddress(), target);
-        Thread.startVirtualThread(() -> copy(node, database, new AtomicLong()));
-        Thread.startVirtualThread(() -> copy(database, node, received));
-      } catch (IOException _) {
-        // The listener is closed, or the database has stopped.
-      }
-    }
+  private void accepted(Socket node) throws IOException {
+    Socket database = new Socket(InetAddress.getLoopbackAddress(), target);
+    Thread.startVirtualThread(() -> copy(node, database, new AtomicLong()));
+    Thread.startVirtualThread(() -> copy(database, node, received));
   }
 
   private void copy(Socket from, Socket to, AtomicLong total) {
@@ -81,6 +74,6 @@ final class DatabaseProxy implements AutoCloseable {
   @Override
   public void close() throws IOException {
     closed.complete(null);
-    listener.close();
+    acceptor.close();
   }
 }

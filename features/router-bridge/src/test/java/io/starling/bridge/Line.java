@@ -1,8 +1,8 @@
 package io.starling.bridge;
 
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
 /** A line to a router that can be cut, and that can come back. */
 final class Line implements AutoCloseable {
 
-  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final SocketAcceptor acceptor;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final AtomicLong uplinkBytes = new AtomicLong();
   private final int port;
@@ -22,11 +22,11 @@ final class Line implements AutoCloseable {
   /** Makes a line to an address like {@code 127.0.0.1:80}. */
   Line(String router) throws IOException {
     port = Integer.parseInt(router.substring(router.indexOf(':') + 1));
-    Thread.startVirtualThread(this::accept);
+    acceptor = SocketAcceptor.onLoopback(0, this::accepted);
   }
 
   String url() {
-    return "ws://127.0.0.1:" + server.getLocalPort() + "/ws";
+    return "ws://127.0.0.1:" + acceptor.port() + "/ws";
   }
 
   /** Ends all connections, and those that come. */
@@ -54,22 +54,15 @@ final class Line implements AutoCloseable {
     return !isUplinkStalled;
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket client = server.accept();
-        sockets.add(client);
-        if (isCut) {
-          end(client);
-        } else {
-          Socket router = new Socket(InetAddress.getLoopbackAddress(), port);
-          sockets.add(router);
-          Thread.startVirtualThread(() -> pump(client, router, this::passesUplink));
-          Thread.startVirtualThread(() -> pump(router, client, _ -> true));
-        }
-      }
-    } catch (IOException closed) {
-      // The test is over.
+  private void accepted(Socket client) throws IOException {
+    sockets.add(client);
+    if (isCut) {
+      end(client);
+    } else {
+      Socket router = new Socket(InetAddress.getLoopbackAddress(), port);
+      sockets.add(router);
+      Thread.startVirtualThread(() -> pump(client, router, this::passesUplink));
+      Thread.startVirtualThread(() -> pump(router, client, _ -> true));
     }
   }
 
@@ -97,7 +90,7 @@ final class Line implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    server.close();
+    acceptor.close();
     cut();
   }
 }

@@ -2,6 +2,7 @@ package io.starling.bridge;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.starling.testing.SocketAcceptor;
 import io.starling.wamp.message.Goodbye;
 import io.starling.wamp.message.Hello;
 import io.starling.wamp.message.Message;
@@ -13,8 +14,6 @@ import io.starling.wamp.serializer.Serializers;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +33,7 @@ public final class StrangeRouter implements AutoCloseable {
   private static final Map<String, Object> ROLES =
       Map.of("broker", Map.of(), "dealer", Map.of("features", Map.of("call_canceling", true)));
 
-  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final SocketAcceptor acceptor;
   private final Map<String, Object> welcome =
       new HashMap<>(Map.of("authid", "plant", "roles", ROLES));
   private final Manners manners;
@@ -51,22 +50,12 @@ public final class StrangeRouter implements AutoCloseable {
   StrangeRouter(Map<String, Object> told, Manners manners) throws IOException {
     welcome.putAll(told);
     this.manners = manners;
-    Thread.startVirtualThread(this::accept);
+    acceptor =
+        SocketAcceptor.onLoopback(0, client -> Thread.startVirtualThread(() -> serve(client)));
   }
 
   public String url() {
-    return "rs://127.0.0.1:" + server.getLocalPort();
-  }
-
-  private void accept() {
-    try {
-      while (true) {
-        Socket client = server.accept();
-        Thread.startVirtualThread(() -> serve(client));
-      }
-    } catch (IOException closed) {
-      // The test is over.
-    }
+    return "rs://127.0.0.1:" + acceptor.port();
   }
 
   private void serve(Socket client) {
@@ -110,6 +99,6 @@ public final class StrangeRouter implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    server.close();
+    acceptor.close();
   }
 }

@@ -2,9 +2,9 @@ package io.starling.contract.partner;
 
 import io.starling.contract.wire.Wire;
 import io.starling.testing.FreePorts;
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +24,7 @@ final class Route implements AutoCloseable {
   private final Preamble preamble;
   private final int port = FreePorts.next();
   private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
-  private ServerSocket server;
+  private SocketAcceptor acceptor;
   private volatile Failure current = Failure.NONE;
 
   Route(Cell cell, int partnerPort) throws IOException {
@@ -57,7 +57,7 @@ final class Route implements AutoCloseable {
     current = failure;
     if (failure == Failure.UNREACHABLE) {
       close();
-    } else if (server.isClosed()) {
+    } else if (acceptor.isClosed()) {
       listen();
     } else if (hasLostBytes || failure == Failure.LOGIN_REVOKED) {
       disconnect();
@@ -65,16 +65,13 @@ final class Route implements AutoCloseable {
   }
 
   private void listen() throws IOException {
-    ServerSocket listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
-    server = listener;
-    inBackground(
-        () -> {
-          while (true) {
-            Socket client = listener.accept();
-            clients.add(client);
-            inBackground(() -> serve(client));
-          }
-        });
+    acceptor =
+        SocketAcceptor.onLoopback(
+            port,
+            client -> {
+              clients.add(client);
+              inBackground(() -> serve(client));
+            });
   }
 
   private void serve(Socket plain) throws IOException {
@@ -126,7 +123,7 @@ final class Route implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    server.close();
+    acceptor.close();
     disconnect();
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.contract.wire;
 
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -15,39 +16,32 @@ public final class Partner implements AutoCloseable {
     void hold(Wire wire) throws IOException;
   }
 
-  private final ServerSocket server;
+  private final SocketAcceptor acceptor;
 
   public Partner(Conversation conversation) {
     try {
-      server = new ServerSocket();
+      ServerSocket server = new ServerSocket();
       server.setReceiveBufferSize(Wire.RECEIVE_BUFFER);
       server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1000);
+      acceptor = new SocketAcceptor(server, socket -> start(conversation, new Wire(socket)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    Thread.startVirtualThread(() -> accept(conversation));
   }
 
-  private void accept(Conversation conversation) {
-    try {
-      while (true) {
-        Wire wire = new Wire(server.accept());
-        Thread.startVirtualThread(
-            () -> {
-              try (wire) {
-                conversation.hold(wire);
-              } catch (IOException _) {
-                // The node has closed the connection.
-              }
-            });
-      }
-    } catch (IOException _) {
-      // The partner is closed.
-    }
+  private static void start(Conversation conversation, Wire wire) {
+    Thread.startVirtualThread(
+        () -> {
+          try (wire) {
+            conversation.hold(wire);
+          } catch (IOException _) {
+            // The node has closed the connection.
+          }
+        });
   }
 
   public int port() {
-    return server.getLocalPort();
+    return acceptor.port();
   }
 
   public String address() {
@@ -57,7 +51,7 @@ public final class Partner implements AutoCloseable {
   @Override
   public void close() {
     try {
-      server.close();
+      acceptor.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

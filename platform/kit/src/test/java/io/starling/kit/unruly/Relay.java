@@ -1,5 +1,6 @@
 package io.starling.kit.unruly;
 
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,7 +22,7 @@ import javax.net.ssl.SSLContext;
 public final class Relay implements AutoCloseable {
 
   private final SocketFactory toRouter;
-  private final ServerSocket server;
+  private final SocketAcceptor acceptor;
   private final int routerPort;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> held = new CompletableFuture<>();
@@ -33,8 +34,8 @@ public final class Relay implements AutoCloseable {
       throws IOException {
     this.toRouter = toRouter;
     this.routerPort = routerPort;
-    server = toClients.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    Thread.startVirtualThread(this::accept);
+    ServerSocket server = toClients.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    acceptor = new SocketAcceptor(server, this::accepted);
   }
 
   /** One that cannot read TLS. */
@@ -53,26 +54,19 @@ public final class Relay implements AutoCloseable {
 
   /** Where clients connect. */
   public int port() {
-    return server.getLocalPort();
+    return acceptor.port();
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Socket client = server.accept();
-        if (isCut) {
-          client.close();
-          continue;
-        }
-        Socket router = toRouter.createSocket(InetAddress.getLoopbackAddress(), routerPort);
-        sockets.add(client);
-        sockets.add(router);
-        Thread.startVirtualThread(() -> pump(client, router, false));
-        Thread.startVirtualThread(() -> pump(router, client, true));
-      }
-    } catch (IOException _) {
-      // It is closed.
+  private void accepted(Socket client) throws IOException {
+    if (isCut) {
+      client.close();
+      return;
     }
+    Socket router = toRouter.createSocket(InetAddress.getLoopbackAddress(), routerPort);
+    sockets.add(client);
+    sockets.add(router);
+    Thread.startVirtualThread(() -> pump(client, router, false));
+    Thread.startVirtualThread(() -> pump(router, client, true));
   }
 
   private void pump(Socket from, Socket to, boolean isFromRouter) {
@@ -132,7 +126,7 @@ public final class Relay implements AutoCloseable {
   @Override
   public void close() throws IOException {
     release();
-    server.close();
+    acceptor.close();
     drop();
   }
 }

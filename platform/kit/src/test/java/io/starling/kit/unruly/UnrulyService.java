@@ -1,8 +1,8 @@
 package io.starling.kit.unruly;
 
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,7 +36,7 @@ public final class UnrulyService implements AutoCloseable {
     void serve(Line line) throws IOException;
   }
 
-  private final ServerSocket server;
+  private final SocketAcceptor acceptor;
   private final Script script;
   private final List<Line> lines = new CopyOnWriteArrayList<>();
   private final List<Asked> asked = new CopyOnWriteArrayList<>();
@@ -47,8 +47,7 @@ public final class UnrulyService implements AutoCloseable {
 
   private UnrulyService(Function<UnrulyService, Script> script) throws IOException {
     this.script = script.apply(this);
-    this.server = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress());
-    Thread.startVirtualThread(this::accept);
+    this.acceptor = SocketAcceptor.onLoopback(0, this::accepted);
   }
 
   /**
@@ -86,12 +85,12 @@ public final class UnrulyService implements AutoCloseable {
 
   /** Where it is, such as {@code http://127.0.0.1:4711}. */
   public String url() {
-    return "http://127.0.0.1:" + server.getLocalPort();
+    return "http://127.0.0.1:" + acceptor.port();
   }
 
   /** The port. */
   public int port() {
-    return server.getLocalPort();
+    return acceptor.port();
   }
 
   /** All requests that have come, the first one first. */
@@ -117,17 +116,11 @@ public final class UnrulyService implements AutoCloseable {
     return List.copyOf(lines);
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Line line = new Line(server.accept(), asked::add);
-        opened.incrementAndGet();
-        lines.add(line);
-        Thread.startVirtualThread(() -> serve(line));
-      }
-    } catch (IOException _) {
-      // It is closed.
-    }
+  private void accepted(Socket client) throws IOException {
+    Line line = new Line(client, asked::add);
+    opened.incrementAndGet();
+    lines.add(line);
+    Thread.startVirtualThread(() -> serve(line));
   }
 
   private void serve(Line line) {
@@ -151,7 +144,7 @@ public final class UnrulyService implements AutoCloseable {
    */
   @Override
   public void close() throws IOException {
-    server.close();
+    acceptor.close();
     for (Line line : lines) {
       line.close();
     }

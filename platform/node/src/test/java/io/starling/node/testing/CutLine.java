@@ -1,9 +1,9 @@
 package io.starling.node.testing;
 
+import io.starling.testing.SocketAcceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -11,32 +11,25 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /** A way to a port of this machine that can be cut. */
 public final class CutLine implements AutoCloseable {
 
-  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final SocketAcceptor acceptor;
   private final Queue<Socket> ends = new ConcurrentLinkedQueue<>();
   private final int port;
 
   public CutLine(int port) throws IOException {
     this.port = port;
-    Thread.startVirtualThread(this::accept);
+    acceptor = SocketAcceptor.onLoopback(0, this::accepted);
   }
 
   public int port() {
-    return server.getLocalPort();
+    return acceptor.port();
   }
 
-  private void accept() {
-    while (!server.isClosed()) {
-      try {
-        Socket client = server.accept();
-        ends.add(client);
-        Socket router = new Socket(InetAddress.getLoopbackAddress(), port);
-        ends.add(router);
-        Thread.startVirtualThread(() -> copy(client, router));
-        Thread.startVirtualThread(() -> copy(router, client));
-      } catch (IOException cut) {
-        return;
-      }
-    }
+  private void accepted(Socket client) throws IOException {
+    ends.add(client);
+    Socket router = new Socket(InetAddress.getLoopbackAddress(), port);
+    ends.add(router);
+    Thread.startVirtualThread(() -> copy(client, router));
+    Thread.startVirtualThread(() -> copy(router, client));
   }
 
   private static void copy(Socket from, Socket to) {
@@ -56,7 +49,7 @@ public final class CutLine implements AutoCloseable {
   /** Cuts all connections, and takes no more. */
   public void cut() {
     try {
-      server.close();
+      acceptor.close();
       for (Socket end : ends) {
         end.close();
       }
