@@ -12,6 +12,7 @@ import io.starling.kit.report.Losses;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Services;
 import io.starling.security.authentication.LoginSecret;
+import io.starling.settings.Secret;
 import io.starling.wamp.uri.Uri;
 import java.util.Collection;
 import java.util.HashMap;
@@ -64,9 +65,10 @@ final class ConnectorTable implements Services {
       if (change.after() != null) {
         CallCounts counts = before == null ? new CallCounts() : before.counts();
         RequestShare share = before == null ? newShare(connectors.values()) : before.share();
+        List<Secret> tokens = before == null ? List.of() : before.sentTokens();
         connectors.put(
             document.id(),
-            new RunningConnector(document, losses, loginSecret, messaging, counts, share));
+            new RunningConnector(document, losses, loginSecret, messaging, counts, share, tokens));
       } else if (before != null) {
         losses.forget(before.subject());
       }

@@ -36,10 +36,14 @@ final class ConnectorSecrets {
 
   private final Set<String> literalNames = new HashSet<>();
 
+  private final List<Secret> earlierTokens;
+
   /** Built on first use, because documents are started on the store's thread. */
   private volatile @Nullable Masks masks;
 
-  ConnectorSecrets(Connector connector) {
+  /** The tokens of the connector's earlier versions can still be valid, so they stay hidden. */
+  ConnectorSecrets(Connector connector, List<Secret> earlierTokens) {
+    this.earlierTokens = earlierTokens;
     this.configured = new HashSet<>(connector.secrets());
     if (connector.login() instanceof Login.Header header) {
       configured.add(header.value());
@@ -87,6 +91,12 @@ final class ConnectorSecrets {
                 .toList());
   }
 
+  /** Returns the hidden tokens, the newest first. */
+  List<Secret> tokens() {
+    Masks current = masks;
+    return current == null ? earlierTokens : current.tokens();
+  }
+
   SecretMask ofErrors() {
     return masks().ofErrors();
   }
@@ -117,7 +127,7 @@ final class ConnectorSecrets {
   }
 
   private synchronized Masks first() {
-    Masks current = Objects.requireNonNullElseGet(masks, () -> build(List.of()));
+    Masks current = Objects.requireNonNullElseGet(masks, () -> build(earlierTokens));
     masks = current;
     return current;
   }

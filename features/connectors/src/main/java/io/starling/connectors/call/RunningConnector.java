@@ -20,6 +20,7 @@ import io.starling.router.port.Reservation;
 import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services.Service;
 import io.starling.security.authentication.LoginSecret;
+import io.starling.settings.Secret;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
@@ -73,8 +74,8 @@ public final class RunningConnector implements AutoCloseable {
   private final @Nullable AccessTokens tokens;
 
   /**
-   * Prepares a connector, without connecting. The counts and the share continue those of its
-   * earlier versions.
+   * Prepares a connector, without connecting. The counts, the share and the sent tokens come from
+   * its earlier versions.
    */
   public RunningConnector(
       Document<Connector> document,
@@ -82,14 +83,15 @@ public final class RunningConnector implements AutoCloseable {
       LoginSecret loginSecret,
       Messaging messaging,
       CallCounts counts,
-      RequestShare share) {
+      RequestShare share,
+      List<Secret> sentTokens) {
     this.share = share;
     this.document = document;
     this.losses = losses;
     this.loginSecret = loginSecret;
     this.messaging = messaging;
     this.counts = counts;
-    this.secrets = new ConnectorSecrets(document());
+    this.secrets = new ConnectorSecrets(document(), sentTokens);
     this.client =
         new Upstreams(
             document().tls().apply(messaging.outbound()),
@@ -243,6 +245,11 @@ public final class RunningConnector implements AutoCloseable {
   /** Returns the memory of this node's requests. */
   public RequestShare share() {
     return share;
+  }
+
+  /** Returns the latest OAuth tokens that this node has sent. */
+  public List<Secret> sentTokens() {
+    return secrets.tokens();
   }
 
   /** Returns the parsed document. */

@@ -93,6 +93,26 @@ class ConnectorOAuthTest {
     assertThat(site.sent("posted").header("Authorization")).isEqualTo("Bearer t0k3n");
   }
 
+  /** A rotated secret replaces the running connector in the same way as an edit. */
+  @Test
+  void aTokenStaysHiddenAfterItsConnectorIsEdited() {
+    Function<String, Response> issue =
+        token -> Response.of(200, Json.write(Map.of("access_token", token)));
+    load("edited", "client_secret: {secret: key}", _ -> issue.apply("first-Qw7Lp2x"));
+    site.call("edited", Map.of());
+
+    for (String scope : List.of("read", "write")) {
+      load(
+          "edited",
+          "client_secret: {secret: key}, scope: " + scope,
+          _ -> issue.apply("second-Zr2Kd9w"));
+    }
+    site.service.on("edited", _ -> Response.of(200, Json.write(Map.of("old", "first-Qw7Lp2x"))));
+
+    assertThat(site.call("edited", Map.of())).isEqualTo(Map.of("old", "(hidden)"));
+    assertThat(site.sent("edited").header("Authorization")).isEqualTo("Bearer second-Zr2Kd9w");
+  }
+
   @Test
   void aPrivateKeySignsAnAssertion() throws GeneralSecurityException {
     load("signed", "private_key: {secret: pem}, key_id: k1", _ -> Response.of(200, TOKEN));
