@@ -31,9 +31,11 @@ record RouterCore(Router router, List<NettyLoop> loops) implements Core {
   }
 
   @Override
-  public void receive(int loop, RemoteNode from, NodeMessage message) {
+  public boolean receive(int loop, RemoteNode from, NodeMessage message) {
     NettyLoop here = loops.get(loop);
+    long excess = here.excessOutput();
     here.core().receive(from, message, here.now());
+    return here.excessOutput() == excess;
   }
 
   @Override

@@ -33,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * queues its messages until the link has {@linkplain Reconnector reopened} a channel.
  *
  * <p>While the loops have more work than they should, nothing is read here; then the other node
- * feels it, and refuses calls and drops events at their origin.
+ * feels it, and refuses calls and drops events at their origin. Reading also stops after a burst of
+ * output for the loop's clients, until that is flushed.
  *
  * <p>Threads: confined to its loop, but for {@link #output} and {@link #flushFrom}.
  */
@@ -100,6 +101,12 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private boolean isResting;
   private boolean hasEnded;
 
+  /** Whether this end has given up the connection, so that it discards further messages. */
+  private volatile boolean isClosing;
+
+  /** The channel that has closed while some of its frames were held. */
+  private @Nullable Channel closedEarly;
+
   /**
    * Makes the handler of a connection that both ends have agreed upon.
    *
@@ -144,6 +151,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   }
 
   private void closeNow() {
+    isClosing = true;
     if (state == State.PAUSED) {
       end();
     } else {
@@ -295,6 +303,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
         .setCause(bug)
         .addKeyValue("node", node.name())
         .log("a connection to another node failed; closing the link");
+    isClosing = true;
     channel.close();
     close();
   }
@@ -314,20 +323,27 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       ReferenceCountUtil.release(message);
       return;
     }
-    loop.readClock();
     node.counts().add(loopNumber, ClusterCounter.BYTES_RECEIVED, in.readableBytes());
     try {
-      input.read(in);
+      handleInput(() -> input.read(in));
+    } finally {
+      in.release();
+    }
+  }
+
+  private void handleInput(Runnable frames) {
+    loop.readClock();
+    try {
+      frames.run();
     } catch (WireViolation violation) {
       LOG.atWarn()
           .addKeyValue("node", node.name())
           .addKeyValue("error", violation.text())
           .log("another node violated the protocol; closing the link");
+      isClosing = true;
       channel.close();
     } catch (RuntimeException bug) {
       failed(bug);
-    } finally {
-      in.release();
     }
     if (!core.keepsUp()) {
       rest();
@@ -340,10 +356,28 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       return;
     }
     NodeMessage message = reader.read(in, index, length);
-    if (message != null && channel.isOpen()) {
+    if (message != null && !isClosing) {
       node.counts().received(loopNumber, message);
-      core.receive(loopNumber, node, message);
+      if (!core.receive(loopNumber, node, message)) {
+        input.hold();
+        updateReading();
+        loop.afterOutput(this::handleHeldFrames);
+      }
     }
+  }
+
+  private void handleHeldFrames() {
+    handleInput(input::proceed);
+    updateReading();
+    Channel gone = closedEarly;
+    if (gone != null && !input.isHeld()) {
+      closedEarly = null;
+      closed(gone);
+    }
+  }
+
+  private void updateReading() {
+    channel.config().setAutoRead(!isResting && !input.isHeld());
   }
 
   private void emptyFrame() {
@@ -362,7 +396,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private void rest() {
     if (!isResting) {
       isResting = true;
-      channel.config().setAutoRead(false);
+      updateReading();
       Future<?> _ = loop.eventLoop().schedule(this::wakeUp, REST_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
@@ -370,7 +404,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private void wakeUp() {
     isResting = false;
     if (core.keepsUp()) {
-      channel.config().setAutoRead(true);
+      updateReading();
     } else {
       rest();
     }
@@ -381,6 +415,14 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     Channel gone = context.channel();
+    if (gone.equals(channel) && input.isHeld()) {
+      closedEarly = gone; // Its last frame can say that another channel follows.
+    } else {
+      closed(gone);
+    }
+  }
+
+  private void closed(Channel gone) {
     if ((gone.equals(channel) && state != State.PAUSED) || output.leadsTo(gone)) {
       end();
     } else if (gone.equals(next)) {
@@ -391,6 +433,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private void end() {
     if (!hasEnded) {
       hasEnded = true;
+      isClosing = true;
       input.release();
       output.release();
       channel.close();

@@ -33,8 +33,9 @@ public interface Core {
    *
    * @param loop the number of the loop on whose thread this is called
    * @param message borrowed: its payload may be released when the method has returned
+   * @return false if the message has caused so much output that the next one must wait for a flush
    */
-  void receive(int loop, RemoteNode from, NodeMessage message);
+  boolean receive(int loop, RemoteNode from, NodeMessage message);
 
   /**
    * Returns whether the loops keep up: while not, no more is read from other nodes; from any

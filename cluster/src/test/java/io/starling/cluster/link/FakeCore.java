@@ -36,6 +36,7 @@ final class FakeCore implements Core, NodeListener {
   final Queue<String> mistakes = new ConcurrentLinkedQueue<>();
   volatile CompletableFuture<?> answered = CompletableFuture.completedFuture(null);
   volatile boolean keepsUp = true;
+  volatile boolean causesBursts;
   volatile boolean remembers = true;
 
   @Override
@@ -86,7 +87,7 @@ final class FakeCore implements Core, NodeListener {
   }
 
   @Override
-  public void receive(int loop, RemoteNode from, NodeMessage message) {
+  public boolean receive(int loop, RemoteNode from, NodeMessage message) {
     if (forgotten.contains(from)) {
       mistakes.add("a message after the end of " + from.name());
     }
@@ -98,6 +99,7 @@ final class FakeCore implements Core, NodeListener {
     } else {
       calls.add(message.toString());
     }
+    return !causesBursts;
   }
 
   @Override

@@ -28,6 +28,7 @@ class LaneTest {
   private final EmbeddedChannel lost = new EmbeddedChannel();
   private final EmbeddedChannel direct = new EmbeddedChannel();
   private final List<String> told = new ArrayList<>();
+  private final FakeCore core = new FakeCore();
   private final Lane lane = lane();
 
   private Lane lane() {
@@ -45,7 +46,7 @@ class LaneTest {
         0,
         carried,
         new LinkedNode(Hellos.of("b", 1), "", false, 1 << 20, new Counts(1, null)),
-        new FakeCore(),
+        core,
         new Told());
   }
 
@@ -110,6 +111,73 @@ class LaneTest {
     lane.close();
     carried.runPendingTasks();
     assertThat(told).endsWith("ended");
+  }
+
+  @Test
+  void messagesAfterABurstOfOutputWaitForTheFlushInOrder() {
+    core.causesBursts = true;
+
+    carried.pipeline().fireChannelRead(frames(1, 2)).fireChannelRead(frames(3));
+
+    assertThat(core.calls).containsExactly(accepted(1));
+    assertThat(carried.config().isAutoRead()).isFalse();
+    carried.runPendingTasks();
+    assertThat(core.calls).containsExactly(accepted(1), accepted(2), accepted(3));
+    assertThat(carried.config().isAutoRead()).isTrue();
+  }
+
+  @Test
+  void waitingMessagesOutlastTheConnectionThatAnotherOneReplaces() {
+    core.causesBursts = true;
+    lane.follow(direct);
+
+    carried.pipeline().fireChannelRead(frames(1, 2).writeInt(0));
+    carried.pipeline().fireChannelInactive();
+    carried.runPendingTasks();
+
+    assertThat(core.calls).containsExactly(accepted(1), accepted(2));
+    assertThat(told).containsExactly("begun", "moved");
+  }
+
+  @Test
+  void aBrokenConnectionEndsAfterItsWaitingMessages() {
+    core.causesBursts = true;
+
+    carried.pipeline().fireChannelRead(frames(1, 2));
+    carried.pipeline().fireChannelInactive();
+
+    assertThat(told).containsExactly("begun");
+    carried.runPendingTasks();
+    assertThat(core.calls).containsExactly(accepted(1), accepted(2));
+    assertThat(told).containsExactly("begun", "ended");
+  }
+
+  @Test
+  void closingTheLaneDiscardsWaitingMessages() {
+    core.causesBursts = true;
+    ByteBuf input = frames(1, 2);
+
+    carried.pipeline().fireChannelRead(input);
+    lane.close();
+    carried.runPendingTasks();
+
+    assertThat(core.calls).containsExactly(accepted(1));
+    assertThat(told).containsExactly("begun", "ended");
+    assertThat(input.refCnt()).isZero();
+  }
+
+  private static String accepted(long call) {
+    return new NodeMessage.Accepted(call).toString();
+  }
+
+  private static ByteBuf frames(long... calls) {
+    EmbeddedChannel wire = new EmbeddedChannel();
+    LaneOutput output = new LaneOutput(wire, 1 << 20, false);
+    for (long call : calls) {
+      output.append(new NodeMessage.Accepted(call));
+    }
+    output.flush();
+    return wire.readOutbound();
   }
 
   private final class Told implements Lane.Owner {

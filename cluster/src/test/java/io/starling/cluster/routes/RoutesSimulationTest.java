@@ -384,7 +384,7 @@ class RoutesSimulationTest {
     }
 
     @Override
-    public void receive(int loop, RemoteNode from, NodeMessage message) {
+    public boolean receive(int loop, RemoteNode from, NodeMessage message) {
       throw new AssertionError("there are no calls");
     }
   }

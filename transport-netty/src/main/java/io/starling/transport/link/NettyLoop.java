@@ -370,6 +370,31 @@ public final class NettyLoop {
     flush(links, from, to);
   }
 
+  /**
+   * Returns how much more than usual the loop has encoded since its last flush. Input that raises
+   * this number should pause until {@link #afterOutput}, because small events with many subscribers
+   * can otherwise fill the memory before any of them is written.
+   */
+  public long excessOutput() {
+    return slowReceivers.burst.excess();
+  }
+
+  /** Runs work once all output so far is flushed, and the sockets have been polled. */
+  public void afterOutput(Runnable work) {
+    markDirty(
+        new Flushable() {
+          @Override
+          public void flush() {
+            runAfterFlush(work);
+          }
+
+          @Override
+          public void failed(Throwable bug) {
+            // The event loop has ended, and refuses work.
+          }
+        });
+  }
+
   /** Runs work after the next poll of the sockets, once the responses to that input are sent. */
   void runAfterFlush(Runnable work) {
     runBehindIo(

@@ -30,6 +30,10 @@ final class OutputBatch {
   private final ChannelLink link;
   private @Nullable ByteBuf open;
   private int capacity = CAPACITY_MIN;
+
+  /** The bytes of the open buffer that the loop's {@link OutputBurst} has counted. */
+  private int counted;
+
   private boolean dirty;
   private boolean aboveSoft;
 
@@ -61,12 +65,14 @@ final class OutputBatch {
     if (present == null) {
       present = link.loop.allocator().directBuffer(Math.max(own, capacity));
       open = present;
+      counted = 0;
     }
     return present;
   }
 
   /** Called when a frame was appended to the buffer: hands it over when it is full. */
   void appended(ByteBuf buffer) {
+    countInBurst(buffer);
     if (buffer.readableBytes() >= FULL) {
       capacity = CAPACITY_MAX;
       handOver();
@@ -97,6 +103,11 @@ final class OutputBatch {
     link.channel.write(Unpooled.EMPTY_BUFFER).addListener(_ -> action.run());
   }
 
+  private void countInBurst(ByteBuf buffer) {
+    link.loop.slowReceivers().burst.copied(buffer.writerIndex() - counted);
+    counted = buffer.writerIndex();
+  }
+
   private void noteQueued() {
     if (!aboveSoft && isAbove(link.loop.settings().outboundSoft())) {
       aboveSoft = true;
@@ -107,6 +118,7 @@ final class OutputBatch {
     ByteBuf present = open;
     open = null;
     if (present != null) {
+      countInBurst(present);
       link.beforeHanding(present);
       hand(present);
     }

@@ -23,6 +23,9 @@ final class OutputBurst {
   /** Any client can have this much, so a burst spares the subscribers of small events. */
   private static final int SMALL = 8 << 10;
 
+  /** Enough to share one write among dozens of small events, and little for the smallest heap. */
+  static final int ORDINARY_MAX = 4 << 20;
+
   private final Executor afterFlush;
   private final SendBudget budget;
   private final Set<Receiver> refused = new HashSet<>();
@@ -45,6 +48,11 @@ final class OutputBurst {
       reported += unreported;
       unreported = 0;
     }
+  }
+
+  /** Returns by how many bytes the burst exceeds {@link #ORDINARY_MAX}. */
+  long excess() {
+    return Math.max(0, reported - ORDINARY_MAX);
   }
 
   /** Returns whether a message may be encoded. After a refusal, the receiver gets nothing more. */

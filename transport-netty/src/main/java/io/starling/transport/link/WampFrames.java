@@ -65,7 +65,6 @@ final class WampFrames {
       }
       return SendResult.TOO_LONG;
     }
-    link.loop.slowReceivers().burst.copied(size - length(end));
     if (end == null) {
       link.output.appended(out);
     } else {
@@ -137,7 +136,6 @@ final class WampFrames {
       ByteBuf out = link.output.buffer(0);
       link.beforeMessage(out);
       out.writeBytes(frame, frame.readerIndex(), size);
-      link.loop.slowReceivers().burst.copied(size);
       link.output.appended(out);
     } else {
       link.output.add(link.headOf(size), frame.retainedDuplicate());

@@ -261,6 +261,53 @@ class NettyLoopTest {
   }
 
   @Test
+  void excessOutputLastsUntilTheFlushAndWorkCanWaitForAllOfIt() {
+    int subscribers = 3 * NettyLoop.FLUSHES_AT_ONCE;
+    for (int i = 0; i < subscribers; i++) {
+      EmbeddedChannel channel = new EmbeddedChannel();
+      crowd.add(channel);
+      join(first, channel);
+      send(channel, "[32,1,{},\"com.example.topic\"]");
+    }
+    settle();
+    eventsByChannel();
+    String event = "[16,1,{},\"com.example.topic\",[\"%s\"]]".formatted("x".repeat(80));
+    List<Long> flushedBefore = new ArrayList<>();
+
+    publisher.pipeline().fireChannelRead(frame(event));
+    assertThat(first.excessOutput()).isZero();
+    for (int i = 0; i < OutputBurst.ORDINARY_MAX / subscribers / 80; i++) {
+      publisher.pipeline().fireChannelRead(frame(event));
+    }
+    assertThat(first.excessOutput()).isPositive();
+    first.afterOutput(
+        () -> flushedBefore.add(crowd.stream().filter(NettyLoopTest::hasOutput).count()));
+    publisher.runPendingTasks();
+
+    assertThat(flushedBefore).containsExactly((long) subscribers);
+    assertThat(first.excessOutput()).isZero();
+  }
+
+  /** Protocols such as MQTT append their packets themselves. */
+  @Test
+  void theOutputOfAnyProtocolCountsAsExcess() {
+    int packet = 16 << 10;
+    for (int bytes = 0; bytes < 2 * OutputBurst.ORDINARY_MAX; bytes += packet) {
+      crowd.add(new EmbeddedChannel());
+      join(first, crowd.getLast());
+    }
+    settle();
+
+    for (EmbeddedChannel channel : crowd) {
+      OutputBatch output = channel.pipeline().get(WebSocketLink.class).output;
+      output.appended(output.buffer(0).writeZero(packet));
+    }
+
+    assertThat(first.excessOutput()).isPositive();
+    settle();
+  }
+
+  @Test
   void responsesAreSentBeforeDeferredWorkRuns() {
     settle();
     textIn(publisher);
