@@ -25,6 +25,9 @@ final class DrainPace {
     /** Returns how many clients have to move, which is 0 if no other node is linked. */
     int count();
 
+    /** Returns the number of sessions with calls in flight. */
+    int inCall();
+
     /** Sends at most so many clients away, and returns their number. */
     int sendAway(int most);
 
@@ -65,11 +68,9 @@ final class DrainPace {
     }
     long begin = clock.getAsLong();
     long now = begin;
-    long lastDeparture = begin;
+    long giveUpAt = begin + Drain.RESTLESS_MAX.toNanos();
     double allowed = 0;
-    while (paced > 0
-        && now - begin < time.toNanos()
-        && now - lastDeparture < Drain.RESTLESS_MAX.toNanos()) {
+    while (paced > 0 && now - begin < time.toNanos() && now - giveUpAt < 0) {
       clients.awaitNobody(STEP);
       long before = now;
       now = clock.getAsLong();
@@ -78,7 +79,10 @@ final class DrainPace {
       int departed = clients.sendAway((int) allowed);
       allowed -= departed;
       paced -= departed;
-      lastDeparture = departed > 0 ? now : lastDeparture;
+      // Clients that wait for a slow service would otherwise all leave when it answers.
+      if (departed > 0 || clients.inCall() > rate) {
+        giveUpAt = now + Drain.RESTLESS_MAX.toNanos();
+      }
     }
   }
 }

@@ -17,6 +17,8 @@ class DrainPaceTest {
   private long now;
   private int idle;
   private int busy;
+  private int inCall;
+  private long answerAt = Long.MAX_VALUE;
   private long stallAt = -1;
 
   @ParameterizedTest
@@ -71,6 +73,28 @@ class DrainPaceTest {
     assertThat(now).isEqualTo(SECOND + Drain.RESTLESS_MAX.toNanos());
   }
 
+  @Test
+  void clientsThatWaitForASlowCallLeaveAtTheRateAfterwards() throws InterruptedException {
+    inCall = 2_000;
+    answerAt = 5 * SECOND;
+
+    pace(200, Duration.ofSeconds(30));
+
+    assertThat(inCall).isZero();
+    assertThat(busiestSecond()).isLessThanOrEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 3", "201, 30"})
+  void onlyManyEndlessCallsUseUpTheTime(int calls, int seconds) throws InterruptedException {
+    idle = 200;
+    inCall = calls;
+
+    pace(200, Duration.ofSeconds(30));
+
+    assertThat(now).isEqualTo(seconds * SECOND);
+  }
+
   /** The drain then ends the remaining idle sessions at once. */
   private void pace(int rate, Duration time) throws InterruptedException {
     new DrainPace(new Crowd(), rate, () -> now).run(time);
@@ -88,7 +112,12 @@ class DrainPaceTest {
   private final class Crowd implements DrainPace.Clients {
     @Override
     public int count() {
-      return idle + busy;
+      return idle + busy + inCall;
+    }
+
+    @Override
+    public int inCall() {
+      return inCall;
     }
 
     @Override
@@ -102,6 +131,10 @@ class DrainPaceTest {
     @Override
     public void awaitNobody(Duration most) {
       now += now == stallAt ? 5 * SECOND : most.toNanos();
+      if (now >= answerAt) {
+        idle += inCall;
+        inCall = 0;
+      }
     }
   }
 }
