@@ -108,8 +108,15 @@ public final class ConsumerFeature implements Feature {
                 owned()
                     .collect(
                         Collectors.toMap(Definition::id, consumers::snapshot, (one, _) -> one))));
+    consumers.traffic().keySet().removeIf(this::isGone);
     consumers.traffic().forEach((realm, traffic) -> measures.addAll(traffic.measures(realm)));
     return measures;
+  }
+
+  /** A consumer can still start, or count a loss, after {@link #realmRemoved}. */
+  private boolean isGone(Uri realm) {
+    return node.realms().directory().realm(realm) == null
+        && owned().noneMatch(consumer -> consumer.realm().equals(realm));
   }
 
   @Override

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.documents.json.Json;
 import io.starling.events.consumer.definition.Definition;
 import io.starling.events.consumer.progress.Missed;
@@ -40,6 +41,29 @@ class ConsumerEditsTest {
     changes.put("name", "billing");
     call(shop.root(), "create", changes);
     return shop.get("billing");
+  }
+
+  /** This node does not report the removal, which equals a count that arrives after it. */
+  @Test
+  void aDeletedRealmLeavesNoMetrics() {
+    Map<String, Object> realm =
+        Map.of(
+            "uri",
+            "trial",
+            "event_history",
+            List.of(Map.of("uri", "com.shop.sold", "durable", true)));
+    shop.root().call("starling.realm.create", realm).join();
+    shop.root().call("starling.consumer.create", "trial", billing()).join();
+    await().until(() -> shop.measuredRealms().contains("trial"));
+
+    shop.root()
+        .call(
+            CallRequest.to("starling.realm.delete")
+                .withArgs("trial")
+                .withKwargs(Map.of("force", true)))
+        .join();
+
+    await().until(() -> shop.measuredRealms().isEmpty());
   }
 
   @Test

@@ -120,6 +120,11 @@ public final class ConsumerNode implements AutoCloseable {
     return node;
   }
 
+  /** Returns the realms that the consumers' metrics name. */
+  List<String> measuredRealms() {
+    return feature.measures().stream().map(it -> it.tags().get("realm")).distinct().toList();
+  }
+
   WampClient root() {
     return root;
   }
