@@ -23,9 +23,6 @@ final class OutputBurst {
   /** Any client can have this much, so a burst spares the subscribers of small events. */
   private static final int SMALL = 8 << 10;
 
-  /** Enough to share one write among dozens of small events, and little for the smallest heap. */
-  static final int ORDINARY_MAX = 4 << 20;
-
   private final Executor afterFlush;
   private final SendBudget budget;
   private final Set<Receiver> refused = new HashSet<>();
@@ -50,9 +47,9 @@ final class OutputBurst {
     }
   }
 
-  /** Returns by how many bytes the burst exceeds {@link #ORDINARY_MAX}. */
+  /** Returns by how many bytes the burst exceeds {@link SendBudget#ordinaryBurst}. */
   long excess() {
-    return Math.max(0, reported - ORDINARY_MAX);
+    return reported == 0 ? 0 : Math.max(0, reported - budget.ordinaryBurst());
   }
 
   /** Returns whether a message may be encoded. After a refusal, the receiver gets nothing more. */

@@ -14,6 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class SendBudget {
 
+  /** Encoding this much takes a few hundredths of a second, like a round of clients' input. */
+  private static final long ORDINARY_BURST_MAX = 32 << 20;
+
   private final long size;
   private final long burstMax;
   private final AtomicLong burst = new AtomicLong();
@@ -39,6 +42,11 @@ public final class SendBudget {
   /** Returns whether all loops have encoded too much, and this one more than its part. */
   boolean isBurstTooLarge(long own) {
     return own > burstMax / loops.size() && burst.get() > burstMax;
+  }
+
+  /** Returns what a loop may encode before it should flush. Smaller batches need more writes. */
+  long ordinaryBurst() {
+    return Math.min(ORDINARY_BURST_MAX, burstMax / loops.size() / 8);
   }
 
   void add(SlowReceivers loop) {

@@ -19,6 +19,10 @@ import io.starling.router.port.Limits;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
+import io.starling.transport.limits.MessageLimits;
+import io.starling.transport.limits.ReceiveLimits;
+import io.starling.transport.limits.SendLimits;
+import io.starling.transport.limits.SilenceLimits;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.uri.Uri;
 import java.lang.reflect.InvocationTargetException;
@@ -38,6 +42,7 @@ import org.junit.jupiter.api.Test;
 class NettyLoopTest {
 
   private static final int EVENTS = 2000;
+  private static final int ORDINARY_BURST = 4 << 20;
 
   private final EmbeddedChannel publisher = new EmbeddedChannel();
   private final EmbeddedChannel subscriber = new EmbeddedChannel();
@@ -75,7 +80,14 @@ class NettyLoopTest {
   }
 
   private static LinkSettings settings() {
-    return new LinkSettings(UnpooledByteBufAllocator.DEFAULT, Limits.DEFAULT.outboundSoft());
+    return new LinkSettings(
+        UnpooledByteBufAllocator.DEFAULT,
+        MessageLimits.DEFAULT,
+        SilenceLimits.DEFAULT,
+        LinkSettings.CLOSE_TIMEOUT,
+        Limits.DEFAULT.outboundSoft(),
+        new ReceiveBudget(ReceiveLimits.DEFAULT),
+        new SendBudget(SendLimits.DEFAULT, 8 * ORDINARY_BURST));
   }
 
   private EventLoop counting(EventLoop counted) {
@@ -276,7 +288,7 @@ class NettyLoopTest {
 
     publisher.pipeline().fireChannelRead(frame(event));
     assertThat(first.excessOutput()).isZero();
-    for (int i = 0; i < OutputBurst.ORDINARY_MAX / subscribers / 80; i++) {
+    for (int i = 0; i < ORDINARY_BURST / subscribers / 80; i++) {
       publisher.pipeline().fireChannelRead(frame(event));
     }
     assertThat(first.excessOutput()).isPositive();
@@ -292,7 +304,7 @@ class NettyLoopTest {
   @Test
   void theOutputOfAnyProtocolCountsAsExcess() {
     int packet = 16 << 10;
-    for (int bytes = 0; bytes < 2 * OutputBurst.ORDINARY_MAX; bytes += packet) {
+    for (int bytes = 0; bytes < 2 * ORDINARY_BURST; bytes += packet) {
       crowd.add(new EmbeddedChannel());
       join(first, crowd.getLast());
     }
