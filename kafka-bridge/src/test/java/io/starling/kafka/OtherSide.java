@@ -46,7 +46,7 @@ final class OtherSide implements AutoCloseable {
   void writeInTransaction(ProducerRecord<byte[], byte[]> written, boolean isCommitted) {
     try (KafkaProducer<byte[], byte[]> transactional =
         new KafkaProducer<>(
-            Map.of("bootstrap.servers", address, "transactional.id", "other side"),
+            Map.of("bootstrap.servers", address, "transactional.id", written.topic()),
             new ByteArraySerializer(),
             new ByteArraySerializer())) {
       transactional.initTransactions();

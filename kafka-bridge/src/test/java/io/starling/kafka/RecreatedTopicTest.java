@@ -1,5 +1,6 @@
 package io.starling.kafka;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -151,6 +153,31 @@ class RecreatedTopicTest {
     try (BridgedRouter router = reading("expiring", "classic")) {
       await().atMost(SOON).until(() -> offsets("expiring").get(partition).offset() == 9);
       assertThat(router.lost("expiring")).isEqualTo(Map.of("expired", 7L));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"committed, classic, true", "aborted, classic, false", "marked, consumer, true"})
+  void deletedMarkersOfTransactionsAreNoLoss(String topic, String protocol, boolean commitsLast)
+      throws Exception {
+    TopicPartition partition = new TopicPartition(topic, 0);
+    create(topic, 1);
+    try (BridgedRouter router = reading(topic, protocol);
+        OtherSide kafka = new OtherSide(broker.address())) {
+      await().atMost(SOON).until(() -> !offsets(topic).isEmpty());
+      kafka.writeInTransaction(new ProducerRecord<>(topic, "0".getBytes(UTF_8)), true);
+      kafka.writeInTransaction(new ProducerRecord<>(topic, "1".getBytes(UTF_8)), commitsLast);
+      expect(router, 0, commitsLast ? 2 : 1);
+      await() // Each transaction has a record and a marker.
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(offsets(topic).get(partition).offset()).isEqualTo(4));
+    }
+    admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(4))).all().get();
+    write(topic, 2, 3);
+
+    try (BridgedRouter router = reading(topic, protocol)) {
+      expect(router, 2, 3);
+      assertThat(router.lost(topic)).isEmpty();
     }
   }
 

@@ -42,6 +42,10 @@ final class Batch {
   private final IncomingRule rule;
   private final TopicPartition partition;
   private final List<ConsumerRecord<byte[], byte[]>> records;
+
+  /** The offset after the records, and after the transaction markers that follow them. */
+  private final long end;
+
   private final EventMaker maker;
   private final DeadLetters deadLetters;
   private final Traffic traffic;
@@ -76,12 +80,14 @@ final class Batch {
       IncomingRule rule,
       TopicPartition partition,
       List<ConsumerRecord<byte[], byte[]>> records,
+      long end,
       EventMaker maker,
       DeadLetters deadLetters,
       Traffic traffic) {
     this.rule = rule;
     this.partition = partition;
     this.records = records;
+    this.end = end;
     this.maker = maker;
     this.deadLetters = deadLetters;
     this.traffic = traffic;
@@ -110,7 +116,7 @@ final class Batch {
    */
   long offset() {
     int done = places.isEmpty() ? next : places.getFirst();
-    return done == records.size() ? records.getLast().offset() + 1 : records.get(done).offset();
+    return done == records.size() ? end : records.get(done).offset();
   }
 
   /** Returns why a record that violates its contract holds up the partition; null if none does. */

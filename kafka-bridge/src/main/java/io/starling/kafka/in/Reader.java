@@ -240,9 +240,11 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     measure(consumer);
     ready.addAll(refused);
     refused.clear();
-    for (TopicPartition partition : found.partitions()) {
+    for (var reached : reachedBy(found).entrySet()) {
+      TopicPartition partition = reached.getKey();
+      long end = reached.getValue();
       Batch batch =
-          new Batch(rule, partition, found.records(partition), events, deadLetters, traffic);
+          new Batch(rule, partition, found.records(partition), end, events, deadLetters, traffic);
       open.put(partition, batch);
       ready.add(batch);
     }
@@ -255,6 +257,17 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
       stalledSince = System.nanoTime();
     }
     return Duration.ZERO;
+  }
+
+  /**
+   * Returns the position that a poll has reached in each partition. A partition can advance without
+   * records, past transaction markers. An older interceptor passes on only the records.
+   */
+  private static Map<TopicPartition, Long> reachedBy(ConsumerRecords<byte[], byte[]> found) {
+    Map<TopicPartition, Long> reached = new HashMap<>();
+    found.partitions().forEach(it -> reached.put(it, found.records(it).getLast().offset() + 1));
+    found.nextOffsets().forEach((partition, next) -> reached.put(partition, next.offset()));
+    return reached;
   }
 
   private ConsumerRecords<byte[], byte[]> poll(KafkaConsumer<byte[], byte[]> consumer) {
