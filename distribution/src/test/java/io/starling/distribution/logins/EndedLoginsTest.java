@@ -449,7 +449,7 @@ class EndedLoginsTest {
     assertThat(ask(here, realm, "/oauth/revoke", "token=" + token).statusCode()).isEqualTo(200);
   }
 
-  private static Authentication bearer(String token) {
+  static Authentication bearer(String token) {
     return new Authentication() {
       @Override
       public String method() {

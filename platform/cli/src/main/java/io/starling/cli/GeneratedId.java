@@ -27,7 +27,7 @@ public enum GeneratedId {
       pages.accept((List<?>) requireNonNull(session.call(procedure, args.subList(0, 1), Map.of())));
     }
   },
-  TICKET("ticket.list", "id", 22) {
+  TICKET("ticket.list", "id", 36) {
     @Override
     void list(AdminOptions.Session session, List<?> args, Consumer<List<?>> pages) {
       Listing all = session.list(procedure, List.of(args.getFirst(), "all"), Map.of(), field);

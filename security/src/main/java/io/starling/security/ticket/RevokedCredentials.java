@@ -188,6 +188,7 @@ public final class RevokedCredentials {
                       present.containsKey(LOGOUT + id)
                           ? Stream.of(TICKET + id)
                           : Stream.of(TICKET + id, REMOVED + id));
+      names = Stream.concat(names, TicketMarks.keysIn(ticket).map(mark -> KEY + mark));
       if (TicketRevocations.isEndedBy(
           present.getOrDefault(user, 0L), ticket, () -> valid.of(realm, who.authid()))) {
         names = Stream.concat(names, Stream.of(user));

@@ -60,10 +60,10 @@ final class TicketIssuer {
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     TicketParent parent = parentOf(request);
     Instant wanted = now.plus(lifeOf(request));
-    String id = drawId() + idSuffix;
+    String id = parent == null ? drawId() : parent.childId(drawId());
     Ticket ticket =
         new Ticket(
-            parent == null ? id : parent.childId(id),
+            TicketMarks.addTo(id, request, key.id()) + idSuffix,
             issuer,
             request.realm(),
             request.authid(),

@@ -14,6 +14,7 @@ import io.starling.store.Insistence;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,10 +54,20 @@ final class TicketRevocations {
    */
   private static final String ALL_REVOKED = SecretStore.UNARCHIVED + "ticket_generation";
 
+  /**
+   * Tells all nodes that a ticket's removal is a revocation, even if the ticket has expired, or its
+   * successor arrives together with the removal.
+   */
+  private static final String REVOKED = SecretStore.UNARCHIVED + "revoked_ticket";
+
+  /** Covers a partition. Applications may revoke a ticket at each logout, so it is not longer. */
+  private static final Duration REVOKED_KEPT = Duration.ofHours(1);
+
   private static final Pattern ID_SUFFIX = Pattern.compile("\\.([0-9a-z]{1,12})$");
 
   private final TicketTable table;
   private final ValidTickets valid;
+  private final TicketClients clients;
   private final RevokedCredentials records;
   private final SecurityDirectory directory;
   private final TicketSettings settings;
@@ -75,6 +86,7 @@ final class TicketRevocations {
       Clock clock) {
     this.table = table;
     this.valid = valid;
+    this.clients = new TicketClients(directory);
     this.records = records;
     this.directory = directory;
     this.settings = settings;
@@ -103,6 +115,7 @@ final class TicketRevocations {
     secrets.alongWith(this::follow);
     secrets.alongWith((change, writing) -> followReset(change, writing, keys));
     keys.onRevoked(this::keyRevoked);
+    directory.onChange(this::followClients);
   }
 
   void onRevoked(Consumer<Ticket> listener) {
@@ -118,6 +131,13 @@ final class TicketRevocations {
         writing -> {
           boolean isGood = valid.find(ticket.issuer(), ticket.authid(), ticket.id()) != null;
           end(writing, ticket);
+          writing.putUnmetered(
+              new SecretStore.Entry(
+                  ticket.realm(),
+                  REVOKED,
+                  ticket.id(),
+                  "true",
+                  clock.instant().plus(REVOKED_KEPT)));
           return isGood;
         });
   }
@@ -197,12 +217,14 @@ final class TicketRevocations {
         gone.add(TicketForm.read(before.value()));
       }
     }
+    come.forEach(clients::note);
     List<Ticket> lost = new ArrayList<>(table.change(gone, come));
     Instant now = clock.instant();
     lost.removeIf(
         ticket ->
-            !ticket.expires().isAfter(now)
-                || come.stream().anyMatch(other -> TicketTable.haveOneOwner(ticket, other)));
+            (!ticket.expires().isAfter(now)
+                    || come.stream().anyMatch(other -> TicketTable.haveOneOwner(ticket, other)))
+                && secrets.find(ticket.realm(), REVOKED, ticket.id()) == null);
     tellRevoked(lost, recorder);
     for (Ticket ticket : come) {
       Stream.of(ticket.realm(), ticket.issuer())
@@ -332,6 +354,40 @@ final class TicketRevocations {
         table.removeIf(ticket -> ticket.issuer().equals(issuer) && ticket.keyId().equals(keyId)),
         (realm, ids) ->
             records.addLater(realm, ids.stream().map(id -> RevokedCredentials.TICKET + id), 0));
+    String mark = TicketMarks.ofKey(keyId);
+    for (Uri realm : valid.withSignOnPartners(issuer)) {
+      records.addLater(realm, Stream.of(RevokedCredentials.KEY + mark), 0);
+      // An older node's ticket has no mark. Once it is gone, any key of its issuer can be its key.
+      boolean acceptsKey = issuer.equals(realm) || issuer.equals(valid.ssoOf(realm));
+      closeSessions(
+          realm,
+          (user, ticket) ->
+              ticket.contains(mark)
+                  || (acceptsKey
+                      && !TicketMarks.hasKey(ticket)
+                      && !valid.isStored(realm, user, ticket)));
+    }
+    endLater(() -> table.all().filter(ticket -> ticket.id().contains(mark)), _ -> true);
+  }
+
+  /** Ends what a client's replaced and expired tickets have left: sessions and descendants. */
+  private void followClients(Change change) {
+    if (change instanceof Change.RealmRemoved(Uri realm)) {
+      clients.removeRealm(realm);
+    } else if (change instanceof Change.UserChanged user && user.locksOut()) {
+      for (Uri issuedIn : clients.removeUser(user.realm(), user.username())) {
+        String mark = TicketMarks.ofClient(issuedIn, user.username());
+        for (Uri realm : valid.withSignOnPartners(issuedIn)) {
+          closeSessions(realm, (_, ticket) -> ticket.contains(mark));
+        }
+        List<Ticket> descendants =
+            table
+                .all()
+                .filter(it -> it.id().contains(mark) && !user.username().equals(it.clientId()))
+                .toList();
+        endLater(descendants::stream, _ -> false);
+      }
+    }
   }
 
   /** Revokes a ticket with those that were issued in its sessions. */
@@ -432,7 +488,7 @@ final class TicketRevocations {
       table.of(user.realm(), user.username()).forEach(remove);
       if (isOut) {
         table.ofClient(user.username()).stream()
-            .filter(ticket -> isClient(user.realm(), user.username(), ticket))
+            .filter(ticket -> clients.isClientIn(ticket.realm(), user.realm(), user.username()))
             .forEach(ticket -> end(writing, ticket));
       }
       if (before != null) {
@@ -460,17 +516,6 @@ final class TicketRevocations {
             .anyMatch(realm -> !keys.of(realm.uri()).isEmpty())) {
       addNotice(writing, user.realm(), user.username());
     }
-  }
-
-  /** Returns whether a user is the client of that name in the realm of a ticket. */
-  private boolean isClient(Uri realm, String username, Ticket ticket) {
-    if (ticket.realm().equals(realm)) {
-      return true;
-    }
-    Realm in = directory.realm(ticket.realm());
-    User namesake = in == null ? null : in.user(username);
-    return Objects.equals(realm, ValidTickets.ssoUri(in))
-        && (namesake == null || Objects.equals(realm, namesake.ssoRealmUri()));
   }
 
   private static boolean isAsTrustworthy(Change.UserChanged change) {

@@ -159,6 +159,9 @@ public final class Tickets {
               && issued.toInstant().isAfter(clock.instant().minus(YOUNG));
       throw isYoung ? TokenException.early(why) : TokenException.outdated(why);
     }
+    if (!ticket.keyId().equals(verified.keyId())) {
+      throw new TokenException("it was issued with another key");
+    }
     return ticket;
   }
 

@@ -55,6 +55,27 @@ final class ValidTickets {
     return ssoUri(directory.realm(realm));
   }
 
+  /** Returns a realm, and all that share single sign-on tickets with it. */
+  List<Uri> withSignOnPartners(Uri uri) {
+    Realm realm = directory.realm(uri);
+    if (realm == null) {
+      return List.of();
+    }
+    Uri sso = realm.definition().ssoRealm() ? uri : ssoUri(realm);
+    return sso == null
+        ? List.of(uri)
+        : directory.realms().stream()
+            .filter(each -> sso.equals(each.uri()) || sso.equals(ssoUri(each)))
+            .map(Realm::uri)
+            .toList();
+  }
+
+  /** Returns whether a ticket of a realm or its single sign-on realm is stored, even if expired. */
+  boolean isStored(Uri realm, String authid, String id) {
+    Uri sso = ssoOf(realm);
+    return find(realm, authid, id) != null || (sso != null && find(sso, authid, id) != null);
+  }
+
   @Nullable Ticket find(Uri issuer, @Nullable String authid, @Nullable String id) {
     Ticket ticket = authid == null || id == null ? null : table.find(issuer, authid, id);
     return ticket != null && isGood(ticket) ? ticket : null;

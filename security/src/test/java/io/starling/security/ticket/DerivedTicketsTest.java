@@ -110,7 +110,8 @@ class DerivedTicketsTest extends TicketsFixture {
       current = issueIn(current, "app");
     }
     Tickets.Issued last = current;
-    assertThat(last.ticket().id()).hasSizeLessThan(200);
+    // Eight generations, which share the marks of one key and one client.
+    assertThat(last.ticket().id()).hasSizeLessThan(200 + 2 * 14);
     assertThatThrownBy(() -> issueIn(last, "other")).hasMessageContaining("limited to 8");
 
     tickets.revoke(root.ticket());

@@ -1,0 +1,63 @@
+package io.starling.security.ticket;
+
+import io.starling.wamp.auth.Hashes;
+import io.starling.wamp.uri.Uri;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The parts of a ticket's id that stand for its signing key and its client application.
+ *
+ * <p>Sessions and tasks keep only the id, and outlive the stored ticket. The marks let a revocation
+ * find them after the ticket has expired or been replaced. A derived ticket's id starts with its
+ * parent's, so it has the marks of its ancestors too.
+ */
+final class TicketMarks {
+
+  // The capital letters keep older nodes from reading a mark as a generation.
+  private static final String KEY = ".K";
+  private static final String CLIENT = ".C";
+
+  /** Twelve characters, and too many bits to find a name with another tenant's mark. */
+  private static final int DIGEST_BYTES = 9;
+
+  private static final Pattern KEY_MARK = Pattern.compile(Pattern.quote(KEY) + "[\\w-]+");
+
+  private TicketMarks() {}
+
+  /** Appends those marks to a new ticket's id that it has not inherited. */
+  static String addTo(String id, TicketRequest request, String keyId) {
+    return Stream.concat(
+            Stream.of(ofKey(keyId)),
+            Stream.ofNullable(request.clientId()).map(client -> ofClient(request.realm(), client)))
+        .filter(mark -> !id.contains(mark))
+        .collect(Collectors.joining("", id, ""));
+  }
+
+  static String ofKey(String keyId) {
+    return KEY + digest(keyId);
+  }
+
+  /** Returns the mark of the tickets that were issued for a client in a realm. */
+  static String ofClient(Uri realm, String client) {
+    return CLIENT + digest(realm + " " + client);
+  }
+
+  /** Returns the marks of the keys that have signed a ticket and its ancestors. */
+  static Stream<String> keysIn(String ticket) {
+    return KEY_MARK.matcher(ticket).results().map(MatchResult::group);
+  }
+
+  /** Returns false for a ticket that an older node has issued. */
+  static boolean hasKey(String ticket) {
+    return ticket.contains(KEY);
+  }
+
+  private static String digest(String name) {
+    return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(Hashes.sha256(name), DIGEST_BYTES));
+  }
+}
