@@ -24,12 +24,12 @@ import java.util.regex.Pattern;
 record Allowance(Kind kind, Pattern subjects, long perRound, long capacity, String reason) {
 
   /**
-   * The store entries that a round leaves in each node: the deleted user (for 30 days), three for
-   * the deleted history (until its realm is deleted), the lost message of the device (up to 100
-   * names), and two that keep the deleted realm's rules from a new realm of its name. See "Store
-   * quota" in docs/limits.md.
+   * The store entries that a round leaves in each node: the deleted user (for 30 days), two for the
+   * deleted history (until its realm is deleted), the lost message of the device (up to 100 names),
+   * and one for each of the deleted realm's two broker rules, which keeps it from a new realm of
+   * its name. See "Store quota" in docs/limits.md.
    */
-  private static final int RECORDS = 7;
+  private static final int RECORDS = 6;
 
   private static final String OF_RECORDS = "records of deleted names";
   private static final String OF_ALL = "parts of the tables and records that are listed here";
@@ -65,7 +65,7 @@ record Allowance(Kind kind, Pattern subjects, long perRound, long capacity, Stri
           rate(OBJECTS, "DeletedSequences\\$Key", 4, OF_RECORDS),
           rate(
               OBJECTS,
-              "EventStorage\\$Name|AbandonedLetters\\$Key|history\\.api\\.(DeletedEvents|Place)"
+              "EventStorage\\$Name|history\\.api\\.(DeletedEvents|Place)"
                   + "|durable\\.History(Generation|Removals)",
               1,
               OF_RECORDS),

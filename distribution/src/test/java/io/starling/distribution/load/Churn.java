@@ -29,8 +29,7 @@ public final class Churn implements Callable<Void> {
   private static final int SLACK = 4;
 
   /** The entries that a realm keeps for each deleted user and history, and the counts of losses. */
-  private static final String RECORDS =
-      "deleted_user|history_generation|history_removal|consumer-letters-end|losses";
+  private static final String RECORDS = "deleted_user|history_generation|history_removal|losses";
 
   /** What both nodes may keep of a cycle: those records, and the name of a deleted realm. */
   private static final long RECORD_BYTES = 4 << 10;
@@ -51,7 +50,6 @@ public final class Churn implements Callable<Void> {
           "wamp.uri.Uri",
           "events.DeletedSequences$",
           "events.EventStorage$Name",
-          "events.consumer.deadletter.AbandonedLetters$",
           "router.history.api.",
           "security.durable.History",
           // Tables of recent things, which have limits of their own.

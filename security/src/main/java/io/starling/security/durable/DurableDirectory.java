@@ -403,7 +403,10 @@ public final class DurableDirectory implements Changes {
     call(
         (_, proposal) -> {
           proposal.markAsDeletion();
-          proposal.put(HistoryGeneration.next(store, realm, match, history, counted, end));
+          SecretStore.Entry next =
+              HistoryGeneration.next(store, realm, match, history, counted, end);
+          proposal.put(next);
+          proposal.remove(realm, HistoryGeneration.ABANDONED_LETTERS, next.id());
           return true;
         });
   }

@@ -29,6 +29,9 @@ public record HistoryGeneration(
   /** The kind of store entry with the position up to which a history was last cleared. */
   public static final String CLEARING = "history_clearing";
 
+  /** The kind of store entry with the position after a history's abandoned dead letters. */
+  public static final String ABANDONED_LETTERS = "consumer-letters-end";
+
   private static final String KIND = "history_generation";
   private static final int ENDS_MAX = 16;
 

@@ -8,6 +8,7 @@ import io.starling.client.PublishRequest;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
+import io.starling.node.NodeInternals;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
@@ -38,17 +39,37 @@ class DeclaredConsumerLettersTest {
   void itInheritsNoneFromADeletedNamesake(@TempDir Path directory) throws IOException {
     try (TestNode node = TestNode.start(directory, REALMS)) {
       assertThat(lettersAfterFailing(node, "old order")).hasSize(1);
-      node.administrator()
-          .call(
-              CallRequest.to("starling.consumer.delete")
-                  .withArgs("shop", "billing")
-                  .withKwargs(Map.of("force", true)))
-          .join();
+      force(node, "starling.consumer.delete", "shop", "billing");
     }
 
     try (TestNode node = TestNode.start(directory, REALMS)) {
       assertThat(lettersAfterFailing(node, "new order")).hasSize(1);
     }
+  }
+
+  @Test
+  void aDeletedHistoryKeepsNoPositionOfDeadLetters(@TempDir Path directory) throws IOException {
+    try (TestNode node = TestNode.start(directory, REALMS)) {
+      assertThat(lettersAfterFailing(node, "old order")).hasSize(1);
+      force(node, "starling.consumer.delete", "shop", "billing");
+
+      force(node, "starling.history.delete", "shop", "com.", "prefix");
+
+      assertThat(NodeInternals.store(node.node()).view().entries("shop", "consumer-letters-end"))
+          .isEmpty();
+      Map<String, ?> history = Map.of("uri", "com.", "match", "prefix", "durable", true);
+      node.administrator().call("starling.history.set", "shop", history).join();
+    }
+
+    try (TestNode node = TestNode.start(directory, REALMS)) {
+      assertThat(lettersAfterFailing(node, "new order")).hasSize(1);
+    }
+  }
+
+  private static void force(TestNode node, String procedure, Object... args) {
+    node.administrator()
+        .call(CallRequest.to(procedure).withArgs(args).withKwargs(Map.of("force", true)))
+        .join();
   }
 
   private static List<?> lettersAfterFailing(TestNode node, String order) {

@@ -3,6 +3,7 @@ package io.starling.rabbitmq.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.client.WampClient;
+import io.starling.node.NodeInternals;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.FullTier;
 import java.io.IOException;
@@ -44,5 +45,36 @@ class RabbitRuleFilesTest {
       root.call("starling.rabbitmq.load", RULE).join();
       assertThat(rules(root)).hasSize(1);
     }
+  }
+
+  /** An operator adds a file to the configuration, and loads it by hand to avoid a restart. */
+  @Test
+  void aRuleThatNoFileHasLoadedYetKeepsOneEntryAfterItsRealm(@TempDir Path directory)
+      throws IOException {
+    try (TestNode node = TestNode.start(directory, "realms: [{uri: shop}]\n")) {
+      WampClient root = node.administrator();
+      root.call("starling.rabbitmq.load", RULE).join();
+      root.call("starling.rabbitmq.delete", "orders").join();
+      assertThat(entriesOfRule(node)).isEmpty();
+
+      root.call("starling.rabbitmq.load", RULE).join();
+      root.call("starling.realm.delete", "shop").join();
+      assertThat(entriesOfRule(node)).containsExactly("rabbitmq-realm");
+      root.call("starling.realm.create", Map.of("uri", "shop")).join();
+    }
+
+    Path file = Files.writeString(directory.resolve("rule.yaml"), RULE);
+    try (TestNode node = TestNode.start(directory, "rabbitmq: {rules: ['" + file + "']}\n")) {
+      assertThat(rules(node.administrator())).isEmpty();
+    }
+  }
+
+  private static List<String> entriesOfRule(TestNode node) {
+    return NodeInternals.store(node.node())
+        .view()
+        .entries()
+        .filter(entry -> entry.key().id().contains("orders"))
+        .map(entry -> entry.key().type())
+        .toList();
   }
 }

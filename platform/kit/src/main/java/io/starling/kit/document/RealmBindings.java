@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * <p>A binding has two store entries. The one in the master realm records that the document was
  * bound. The one in the bound realm is deleted, backed up and restored with that realm.
  *
+ * <p>If the document is deleted with its realm, the first entry stays for good. Any node can start
+ * with a file that names the document, even if no file has loaded it so far.
+ *
  * <p>Threads: safe for all.
  */
 public final class RealmBindings<T> {

@@ -3,6 +3,7 @@ package io.starling.events.consumer.deadletter;
 import io.starling.documents.json.Json;
 import io.starling.router.history.api.Place;
 import io.starling.router.port.HistorySettings;
+import io.starling.security.durable.HistoryGeneration;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.security.token.SecretStore.Kept;
@@ -18,13 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>It cannot start at the history's current end: a node that has not yet heard of the consumer
  * declares it again, and would hide the dead letters that it already has. One position per history,
- * instead of one per name, keeps the stored entries few.
+ * instead of one per name, keeps the stored entries few. The transaction that deletes a history's
+ * events removes its position.
  *
  * <p>Threads: safe for all.
  */
 public final class AbandonedLetters {
 
-  private static final String KIND = "consumer-letters-end";
+  private static final String KIND = HistoryGeneration.ABANDONED_LETTERS;
 
   private record Key(Uri realm, String history) {
 
@@ -35,7 +37,10 @@ public final class AbandonedLetters {
 
   private final SecretStore store;
 
-  /** The positions as strings, which are smaller, because they outlast their histories. */
+  /**
+   * The positions as strings, which are smaller, because they outlast a history that a file
+   * removes.
+   */
   private final Map<Key, String> ends = new ConcurrentHashMap<>();
 
   public AbandonedLetters(SecretStore store) {
