@@ -358,7 +358,7 @@ final class TicketRevocations {
     for (Uri realm : valid.withSignOnPartners(issuer)) {
       records.addLater(realm, Stream.of(RevokedCredentials.KEY + mark), 0);
       // An older node's ticket has no mark. Once it is gone, any key of its issuer can be its key.
-      boolean acceptsKey = issuer.equals(realm) || issuer.equals(valid.ssoOf(realm));
+      boolean acceptsKey = issuer.equals(realm) || Objects.equals(issuer, valid.ssoOf(realm));
       closeSessions(
           realm,
           (user, ticket) ->

@@ -65,7 +65,7 @@ final class ValidTickets {
     return sso == null
         ? List.of(uri)
         : directory.realms().stream()
-            .filter(each -> sso.equals(each.uri()) || sso.equals(ssoUri(each)))
+            .filter(each -> sso.equals(each.uri()) || Objects.equals(sso, ssoUri(each)))
             .map(Realm::uri)
             .toList();
   }
