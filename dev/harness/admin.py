@@ -39,3 +39,6 @@ class AdministeredNode(Node):
     def call(self, procedure: str, /, *args: object, **kwargs: object) -> Any:
         with administrator(self) as session:
             return administer(session, procedure, *args, **kwargs)
+
+    def is_safe_to_stop(self) -> bool:
+        return any(node['self'] and node['safe_to_stop'] for node in self.call('data.status')['nodes'])

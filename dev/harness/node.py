@@ -70,25 +70,31 @@ class Node:
             arguments += ['--set', f'{key}={value}']
         return arguments + self.options
 
-    def start(self) -> Self:
-        """Starts the node, or restarts it with its data, and waits until it is ready."""
+    def launch(self) -> subprocess.Popen[bytes]:
+        """Starts the node's process, and does not wait until it is ready."""
         self.ready_file.unlink(missing_ok=True)
         environment = {**(self.environment or os.environ), 'STARLING_JAVA_OPTS': self.java_options}
         with open(self.log_file, 'ab') as log:
             self.process = subprocess.Popen(
                 self.arguments(), cwd=self.home, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
+        return self.process
+
+    def start(self) -> Self:
+        """Starts the node, or restarts it with its data, and waits until it is ready."""
+        process = self.launch()
         deadline = time.monotonic() + self.startup_deadline
-        while not self._is_ready():
-            if self.process.poll() is not None:
-                raise AssertionError(f'the daemon ended with {self.process.returncode}:\n{self.log()}')
+        while not self.read_ready_file():
+            if process.poll() is not None:
+                raise AssertionError(f'the daemon ended with {process.returncode}:\n{self.log()}')
             if time.monotonic() > deadline:
                 self.kill()
                 raise AssertionError(f'no ready-file within {self.startup_deadline} s:\n{self.log()}')
             with contextlib.suppress(subprocess.TimeoutExpired):
-                self.process.wait(self.poll_seconds)
+                process.wait(self.poll_seconds)
         return self
 
-    def _is_ready(self) -> bool:
+    def read_ready_file(self) -> bool:
+        """Sets `ready`, and returns whether the file exists."""
         try:
             self.ready = json.loads(self.ready_file.read_text(encoding='utf-8'))
         except (FileNotFoundError, json.JSONDecodeError):

@@ -86,7 +86,7 @@ def _skip_properties(body: bytes, level: int) -> bytes:
     return body[size + length:]
 
 
-def _decode(first_byte: int, body: bytes, level: int) -> Reply:
+def decode(first_byte: int, body: bytes, level: int) -> Reply:
     kind = first_byte >> 4
     if kind == PUBLISH:
         qos = first_byte >> 1 & 3
@@ -120,7 +120,7 @@ class Connection:
         while more:
             octet = self._input.read(1)[0]
             length, shift, more = length | (octet & 0x7F) << shift, shift + 7, octet >= 0x80
-        return _decode(first[0], self._input.read(length), self._level)
+        return decode(first[0], self._input.read(length), self._level)
 
     def end_output(self) -> None:
         self._socket.shutdown(socket.SHUT_WR)
