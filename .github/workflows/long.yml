@@ -66,6 +66,7 @@ jobs:
             target/long/*.txt
             target/long/suite-*
             target/compatibility/*-reports
+            target/combined-trial
             target/fresh-machine
             **/target/surefire-reports
             **/target/failsafe-reports

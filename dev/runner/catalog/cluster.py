@@ -1,7 +1,7 @@
 """Clusters."""
 
 from runner.java_tests import NEW_SEED, OPTIMIZING_JIT, JavaTests, Parameter
-from runner.long.needs import CPU_LIMITS, GENERATOR, LIBRARIES, NAMESPACES, NATS, NODE, NPM, PYTHON_CLIENT, SUPERUSER
+from runner.long.needs import COMBINED_TRIAL, CPU_LIMITS, GENERATOR, LIBRARIES, NAMESPACES, NATS, NODE, NPM, PYTHON_CLIENT, SUPERUSER
 from runner.long.step import IN_FULL_TIER, CoveredBy, Smallest
 from runner.script import Script
 from runner.tool import Tool
@@ -54,6 +54,9 @@ TOOLS: list[Tool] = [
         Smallest('endurance', '18', minutes=22),
         module='distribution', tests='EnduranceIT',
         arguments=[Parameter('MINUTES', 'minutes', 30)], reports='endurance-packaged.txt', details=ENDURANCE),
+    Script(
+        'scripts/combined-trial', 'Load, operations and the shipped settings together, judged by general rules',
+        Smallest('combined-trial-1', '--list 1/2', minutes=20, needs=COMBINED_TRIAL), has_help=True),
     Script(
         'scripts/bad_week.py', 'Five nodes through a series of failures (needs root)',
         CoveredBy('suite-network')),

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from runner.catalog import TOOLS
-from runner.long.needs import LAST_RELEASE, NODE, RELEASE
+from runner.long.needs import COMBINED_TRIAL, LAST_RELEASE, NODE, RELEASE
 from runner.long.step import Smallest, Step
 
 # Both tables map a part to suites of dev/e2e/run.sh, with their expected minutes.
@@ -54,6 +54,7 @@ def _parts() -> dict[str, list[Step]]:
     for tool in TOOLS.values():
         if isinstance(tool.smallest, Smallest):
             parts.setdefault(tool.smallest.part, []).append(tool.smallest.step(tool.name))
+    parts['combined-trial-2'] = [Step('combined-trial-2', 'dev/run combined-trial --list 2/2', 20, COMBINED_TRIAL)]  # The catalog has the first half.
     for part, tag in JAVA_TAGS.items():
         parts[part] = [Step(part, f'./mvnw -B -Plong verify -Dmaven.test.failure.ignore -Dgroups={tag} && {CHECK_REPORTS}', 25)]
     return {part: with_providers(steps) for part, steps in parts.items()}

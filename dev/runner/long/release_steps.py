@@ -2,7 +2,7 @@
 
 import pathlib
 
-from runner.long.needs import LIBRARIES, NAMESPACES, PYTHON_CLIENT, RELEASE, RELEASED_TREE, TREE, program
+from runner.long.needs import HELM, LIBRARIES, NAMESPACES, PYTHON_CLIENT, RELEASE, RELEASED_TREE, TREE, program
 from runner.long.parts import KEEP_REPORTS, with_providers
 from runner.long.step import Prerequisite, Step
 from runner.tool import ROOT
@@ -22,6 +22,7 @@ USE_BUILD = f'STARLING_HOME="$PWD/{SOURCES}/{TREE}" STARLING_E2E_BUILD="$PWD/{SO
 # For steps that use fixed ports, or restart nodes on the same ports.
 OWN_NETWORK = '''unshare --net sh -c 'ip link set lo up && exec "$@"' sh'''
 SIMULATIONS = '*SimulationTest,PowerCut*Test,AdministrationUnderLoadTest,IncidentTest#anySequence*,ReplacementTest#automation*'
+EPISODES = 'large-event-after-small paced-drain-with-hand-over overlapping-replacements large-results-on-slow-link'
 
 
 def record(step: Step) -> pathlib.Path:
@@ -72,6 +73,7 @@ def _steps() -> list[Step]:
         _suite('starter', 8, passed(node), NAMESPACES, prefix=OWN_NETWORK),
         samples,
         _java_tests('fresh-seeds', f"-Dgroups=sweep -Dseeds=3 -Dtest='{SIMULATIONS}'", 5, passed(node), ended(maven), ended(samples)),
+        Step('combined-trial', f'{USE_BUILD} dev/run combined-trial --case {EPISODES}', 4, [passed(node), PYTHON_CLIENT, HELM]),
         _suite('kubernetes', 5, passed(image), only='test_kubernetes.py'),
         _suite('docker', 5, passed(image), only='test_one_command or test_named_volumes'),
         _suite('shipped', 3, passed(image), only='not backlog'),

@@ -1,0 +1,134 @@
+"""Runs one combination on packaged nodes, and returns its ledger."""
+
+import contextlib
+import pathlib
+import shutil
+import time
+
+from e2e.cluster.combined import addresses, loads, quiet
+from e2e.cluster.combined.apart import Apart
+from e2e.cluster.combined.dimensions import MB, Combination
+from e2e.cluster.combined.ledger import Action, Ledger, Realm, Request, Visit
+from e2e.cluster.combined.loads import NoisyRealm
+from e2e.cluster.combined.operations import Operator
+from e2e.cluster.combined.quiet import QuietRealm
+from e2e.cluster.combined.shipped import Version
+from e2e.cluster.combined.site import Site
+from e2e.cluster.combined.throttle import Throttle
+from harness.polling import until
+from harness.wire import Closed
+
+CALM_SECONDS = 2
+"""How long the quiet realm works before the first burst, and after the last operation."""
+REST_SECONDS = 60
+OBSTACLES = (AssertionError, OSError, Closed)
+"""How the harness reports a refusal, a timeout, or a node that is gone."""
+
+
+def run(combination: Combination, version: Version, logs: pathlib.Path) -> Ledger:
+    """Copies the nodes' logs to the folder `logs`."""
+    with contextlib.ExitStack() as opened:
+        episode = _Episode(combination, version, opened)
+        for phase in (episode.play, episode.audit, episode.rest):
+            try:
+                phase()
+            except OBSTACLES as obstacle:
+                episode.ledger.obstacles.append(str(obstacle)[:600] or repr(obstacle))
+        episode.inspect(logs)
+    return episode.ledger
+
+
+class _Episode:
+    def __init__(self, combination: Combination, version: Version, opened: contextlib.ExitStack) -> None:
+        self.ledger = Ledger()
+        self._combination = combination
+        hosts = addresses.hosts(combination.nodes + 2 * len(combination.operations))
+        self._site = opened.enter_context(Site(combination, version, hosts, [quiet.REALM, loads.REALM], self.ledger))
+        if combination.link:
+            opened.enter_context(contextlib.closing(Apart(Throttle(combination.link * MB)))).run(Throttle.open, hosts)
+        has_mqtt = combination.nodes > 1 or not self._site.is_cluster  # A cluster's only member refuses persistent sessions.
+        self._quiet = opened.enter_context(contextlib.closing(Apart(QuietRealm(hosts, has_mqtt=has_mqtt))))
+        self._noisy = opened.enter_context(contextlib.closing(Apart(NoisyRealm(combination))))
+        self._users: list[Request] = []
+        self._usual_alarms: set[str] = set()
+
+    def play(self) -> None:
+        combination, site = self._combination, self._site
+        self._start_nodes()
+        self._quiet.run(QuietRealm.open, site.serving[0].endpoint)
+        operator = Operator(site, has_accidents=combination.accident)
+        self._load(is_first=True)
+        for number, operation in enumerate(combination.operations):
+            if number > 0:
+                self._load(is_first=False)
+            time.sleep(combination.delay)
+            operator.perform(operation, combination.target + number)
+            self._quiet.run(QuietRealm.attach, site.endpoints())
+        operator.finish()
+        self._noisy.run(NoisyRealm.settle)
+        site.note('the load has ended')
+        time.sleep(CALM_SECONDS)
+
+    def audit(self) -> None:
+        survivors = [member for member in self._site.serving if member.is_running()]
+        audited = self._quiet.run(QuietRealm.finish, survivors[-1].endpoint if survivors else None)
+        self.ledger.quiet, self.ledger.missing, self.ledger.unfollowed = audited.quiet, audited.missing, audited.unfollowed
+        self.ledger.quiet.requests += self._users
+        if survivors:
+            users = {user['username'] for user in survivors[-1].call('user.list', Realm.QUIET)}
+            self.ledger.missing += (request for request in self._users if request.item not in users)
+        self._site.note('the audit has ended')
+
+    def rest(self) -> None:
+        def is_at_rest() -> bool:
+            self.ledger.unrest = self._incomplete_replicas() + (sorted(self._alarms() - self._usual_alarms) if self._combination.alarms else [])
+            return not self.ledger.unrest
+
+        if not self.ledger.obstacles:
+            with contextlib.suppress(AssertionError):  # The rules judge what remains.
+                until(is_at_rest, 'the cluster comes to rest', REST_SECONDS, pause=1)
+
+    def inspect(self, logs: pathlib.Path) -> None:
+        self.ledger.noisy = self._noisy.run(NoisyRealm.traffic)
+        self._site.inspect()
+        shutil.rmtree(logs, ignore_errors=True)
+        logs.mkdir(parents=True)
+        for number, member in enumerate(self._site.members):
+            if member.process:
+                shutil.copy(member.log_file, logs / f'{number}-{member.name}.txt')
+
+    def _start_nodes(self) -> None:
+        first, *others = [self._site.create() for _ in range(self._combination.nodes)]
+        self._site.start(first, 0)
+        for member in others:
+            self._site.launch(member)
+        for position, member in enumerate(others, 1):
+            self._site.await_ready(member, position)
+        self._usual_alarms = self._alarms()
+
+    def _load(self, *, is_first: bool) -> None:
+        """A paced drain sends clients away in some order, so quiet clients connect both before and after the crowd."""
+        nodes = self._site.endpoints()
+        if is_first:
+            self._quiet.run(QuietRealm.attach, nodes)
+        self._noisy.run(NoisyRealm.gather, nodes)
+        if is_first:
+            self._quiet.run(QuietRealm.attach, nodes)
+            time.sleep(CALM_SECONDS)
+        self._add_user()
+        self._site.note('burst')
+        self._noisy.run(NoisyRealm.burst)
+
+    def _add_user(self) -> None:
+        member = self._site.serving[0]
+        request = Request(Action.USER, Visit(Realm.QUIET, member.name), time.monotonic(), item=f'user{len(self._users)}')
+        member.call('user.add', Realm.QUIET, {'username': request.item})
+        request.answered = time.monotonic()
+        self._users.append(request)
+
+    def _incomplete_replicas(self) -> list[str]:
+        return [f'{member.name} reports {subject}' for member in self._site.serving for subject in member.call('data.status')['subjects']
+                if subject['under_replicated'] or subject['unreachable']]
+
+    def _alarms(self) -> set[str]:
+        return {f'alarm {alarm["name"]} {alarm["subject"]}' for member in self._site.serving for alarm in member.call('alarm.list')}

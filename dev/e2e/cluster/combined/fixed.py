@@ -1,0 +1,56 @@
+"""The fixed list: every combination that has ever failed, and episodes that cover all pairs."""
+
+import functools
+import itertools
+import re
+
+from e2e.cluster.combined.dimensions import MB, Combination, Load, Operation, Placement, Settings, Transport, draw
+
+CASES = {
+    'large-event-after-small': Combination(nodes=1, heap=512, crowd=8_000, sizes=(16, 61_440)),
+    'large-event-for-browsers': Combination(nodes=1, heap=128, crowd=8_000, transport=Transport.BROWSER, sizes=(16, 40_000)),
+    'stop-after-burst': Combination(crowd=8_000, burst=3_000, operations=(Operation.RESTART,)),
+    'overlapping-replacements': Combination(
+        settings=Settings.CHART, placement=Placement.SPREAD, loads=(Load.SLOW_CALLS,), burst=5, operations=(Operation.OVERLAP, Operation.OVERLAP)),
+    'paced-drain-with-hand-over': Combination(settings=Settings.COMPOSE, crowd=1_500, placement=Placement.FIRST, operations=(Operation.RESTART,)),
+    'paced-leave': Combination(nodes=3, settings=Settings.SYSTEMD, crowd=1_500, placement=Placement.FIRST, operations=(Operation.LEAVE,)),
+    'restart-during-leave': Combination(
+        nodes=3, settings=Settings.CHART, crowd=1_500, operations=(Operation.LEAVE, Operation.RESTART), target=2),
+    'lone-restart-with-open-calls': Combination(nodes=1, settings=Settings.SYSTEMD, loads=(Load.SLOW_CALLS,), operations=(Operation.RESTART,)),
+    'first-replacement-dies': Combination(operations=(Operation.LOSE_DISK,), accident=True, alarms=True),
+    'every-node-replaced': Combination(nodes=3, operations=(Operation.REPLACE, Operation.LOSE_DISK, Operation.REPLACE, Operation.ADD, Operation.REMOVE)),
+    'disk-lost-behind-backlog': Combination(link=1, sizes=(MB,), burst=12, operations=(Operation.LOSE_DISK,), delay=6),
+    'large-results-on-slow-link': Combination(heap=512, link=12, crowd=150, loads=(Load.RESULTS,), sizes=(MB,), burst=150),
+}
+"""Add each combination that finds a fault, under a name that describes the combination."""
+
+CANDIDATES = 3_000
+Pair = tuple[Load | Settings, Operation]
+
+
+def pairs(combination: Combination) -> set[Pair]:
+    conditions: list[Load | Settings] = [*combination.loads, combination.settings]
+    return set(itertools.product(conditions, combination.operations))
+
+
+@functools.cache
+def episodes() -> dict[str, Combination]:
+    """Returns the cases, followed by the drawn combinations that add the most pairs. Among equals, it takes one with a long burst."""
+    chosen = dict(CASES)
+    covered = set().union(*map(pairs, CASES.values()))
+    drawn = {seed: draw(seed) for seed in range(CANDIDATES)}
+    candidates = {seed: pairs(combination) for seed, combination in drawn.items()}
+    while True:
+        seed = max(candidates, key=lambda each: (len(candidates[each] - covered), drawn[each].burst > 2))
+        if candidates[seed] <= covered:
+            return chosen
+        chosen[f'seed-{seed}'] = drawn[seed]
+        covered |= candidates[seed]
+
+
+def part(fraction: str) -> dict[str, Combination]:
+    """Returns every second episode for `1/2`, and the others for `2/2`."""
+    match = re.fullmatch(r'(\d+)/(\d+)', fraction)
+    if not match or not 1 <= int(match[1]) <= int(match[2]):
+        raise ValueError(f'{fraction} is no part of the list; write for example 1/2')
+    return dict(list(episodes().items())[int(match[1]) - 1::int(match[2])])

@@ -1,0 +1,119 @@
+"""What the clients and the operator saw in an episode. All times are from `time.monotonic`, which the trial's processes share."""
+
+import dataclasses
+import enum
+import math
+
+NEVER = math.inf
+
+
+class Realm(enum.StrEnum):
+    QUIET = 'quiet'
+    NOISY = 'noisy'
+
+
+class Action(enum.StrEnum):
+    LOGIN = 'login'
+    CALL = 'call'
+    EVENT = 'event'
+    DURABLE_EVENT = 'durable event'
+    RETAINED_EVENT = 'retained event'
+    TASK = 'task'
+    MQTT_MESSAGE = 'MQTT message'
+    USER = 'user'
+
+
+@dataclasses.dataclass
+class Visit:
+    """One session of a client."""
+
+    realm: Realm
+    node: str | None
+    """None for the shipped client, which chooses its nodes itself."""
+    subscribed: float = NEVER
+    ended: float = NEVER
+    """When the node closed the connection."""
+    farewell: str = ''
+    """The reason in the node's GOODBYE or ABORT."""
+    received: dict[str, list[list[int]]] = dataclasses.field(default_factory=dict)
+    """For each stream, the first and last numbers of its runs of consecutive events."""
+    gap_notices: int = 0
+    violations: list[str] = dataclasses.field(default_factory=list)
+    """Frames that were not whole, and responses without an open request."""
+
+    def receive(self, stream: str, number: int) -> None:
+        runs = self.received.setdefault(stream, [])
+        if runs and runs[-1][1] == number - 1:
+            runs[-1][1] = number
+        else:
+            runs.append([number, number])
+
+
+@dataclasses.dataclass
+class Request:
+    action: Action
+    visit: Visit
+    sent: float
+    size: int = 0
+    answered: float = NEVER
+    error: str | None = None
+    callee: Visit | None = None
+    item: str | None = None
+    """The name under which the cluster must keep it, once it is acknowledged."""
+
+    @property
+    def is_acknowledged(self) -> bool:
+        return self.answered < NEVER and self.error is None
+
+
+@dataclasses.dataclass
+class Traffic:
+    """What the clients of one realm saw."""
+
+    visits: list[Visit] = dataclasses.field(default_factory=list)
+    requests: list[Request] = dataclasses.field(default_factory=list)
+    streams: dict[str, list[Request]] = dataclasses.field(default_factory=dict)
+    """Each publisher's events for the realm's subscribers. An event's number is its index."""
+
+
+class Cause(enum.StrEnum):
+    STOP = 'stop'
+    KILL = 'kill'
+    PAUSE = 'pause'
+
+
+@dataclasses.dataclass
+class Absence:
+    """A time in which the operator has taken a node away."""
+
+    node: str
+    cause: Cause
+    start: float
+    end: float = NEVER
+    """When the process exited, or continued after a pause."""
+    others: int = 0
+    """How many other nodes were serving at the start."""
+    exit_code: int | None = None
+
+
+@dataclasses.dataclass
+class Ledger:
+    """Everything that the rules judge."""
+
+    quiet: Traffic = dataclasses.field(default_factory=Traffic)
+    noisy: Traffic = dataclasses.field(default_factory=Traffic)
+    absences: list[Absence] = dataclasses.field(default_factory=list)
+    serving: list[tuple[float, int]] = dataclasses.field(default_factory=list)
+    """Each change in the number of serving nodes."""
+    grace_seconds: float | None = None
+    missing: list[Request] = dataclasses.field(default_factory=list)
+    """Acknowledged requests whose items the cluster did not have at the end."""
+    unfollowed: list[Request] = dataclasses.field(default_factory=list)
+    """Durable events that the cluster has, but that the shipped client's subscription did not get."""
+    logged_errors: list[str] = dataclasses.field(default_factory=list)
+    crashes: list[str] = dataclasses.field(default_factory=list)
+    unrest: list[str] = dataclasses.field(default_factory=list)
+    """Missing replicas and alarms at the end."""
+    obstacles: list[str] = dataclasses.field(default_factory=list)
+    """Why a step of the episode could not be completed."""
+    timeline: list[tuple[float, str]] = dataclasses.field(default_factory=list)

@@ -1,0 +1,160 @@
+"""The quiet realm: a few clients that make every kind of request, with pauses, on every node."""
+
+import asyncio
+import contextlib
+import logging
+import random
+import time
+from collections.abc import Awaitable, Coroutine, Sequence
+from typing import Any
+
+import starling_wamp
+
+from e2e.cluster.combined import audit, devices
+from e2e.cluster.combined.addresses import Endpoint, Port
+from e2e.cluster.combined.client import PlainClient, Response
+from e2e.cluster.combined.framing import RawFraming
+from e2e.cluster.combined.ledger import Action, Ledger, Realm, Request, Traffic, Visit
+from harness import wire
+
+LIVE, ECHO, WORK, SERVICE = 'quiet.live.', 'quiet.echo.', 'quiet.work', 'quiet.service'
+REALM = {
+    'uri': Realm.QUIET,
+    'security_enabled': False,
+    'event_history': [{'uri': audit.DURABLE, 'durable': True}],
+    'policies': [{'name': 'work', 'uri': WORK, 'durable': True}],
+}
+PAUSE_SECONDS = 0.5
+"""A draining node sends a client away only after it has been silent for 250 ms."""
+ROUND_SECONDS = 1
+ROUTE_SECONDS = 1
+RESPONSE_SECONDS = 15
+
+
+class QuietRealm:
+    def __init__(self, hosts: Sequence[str], *, has_mqtt: bool) -> None:
+        self._hosts, self._has_mqtt = hosts, has_mqtt
+        self._traffic = Traffic()
+        self._callees: dict[str, PlainClient] = {}
+        self._items = 0
+        self._followed: set[str] = set()
+        self._responses: list[Response] = []
+        self._tasks: list[asyncio.Task[None]] = []
+        self._is_working = True
+        self._shipped: starling_wamp.Client
+
+    async def open(self, node: Endpoint) -> None:
+        """Creates the sleeping MQTT session, and starts the shipped client. It runs the tasks, and follows the durable events."""
+        if self._has_mqtt:
+            await devices.create_session(node)
+        logging.getLogger('starling_wamp').setLevel(logging.CRITICAL)
+        self._shipped = starling_wamp.connect([f'ws://{host}:{Port.HTTP}/ws' for host in self._hosts], realm=Realm.QUIET, proxy=False, connect_timeout=60)
+        await self._shipped.__aenter__()
+        for procedure in (WORK, SERVICE):
+            await self._shipped.register(procedure, _echo, invoke='roundrobin')
+        await self._shipped.subscribe(audit.DURABLE, lambda event: self._followed.add(event.args[0]), after='earliest')
+        self._start(self._work_as_shipped_client())
+
+    async def attach(self, nodes: Sequence[Endpoint]) -> None:
+        """Adds a plain client to each node. It works until the node closes its connection."""
+        for node in nodes:
+            name = f'client{len(self._traffic.visits)}'
+            client = PlainClient(self._traffic, Realm.QUIET, node, RawFraming())
+            if await client.join(LIVE, ECHO + name):
+                self._callees[ECHO + name] = client
+                self._start(self._work_as_plain_client(name, client))
+
+    async def finish(self, node: Endpoint | None) -> Ledger:
+        """Stops the requests, and looks for every acknowledged item on a node. Returns the quiet realm's part of the ledger."""
+        self._is_working = False
+        unfinished: list[asyncio.Future[Any]] = [*self._tasks, *self._responses]
+        await asyncio.wait(unfinished, timeout=RESPONSE_SECONDS)
+        for task in self._tasks:
+            if task.done():
+                task.result()
+        ledger = Ledger(quiet=self._traffic)
+        if node:
+            stored = [request for request in self._traffic.requests if request.item and request.is_acknowledged]
+            ledger.missing = await audit.missing(node, stored)
+            lost = {request.item for request in ledger.missing}
+            kept = [request for request in stored if request.action is Action.DURABLE_EVENT and request.item not in lost]
+            ledger.unfollowed = await audit.await_items(kept, self._followed)
+        return ledger
+
+    def _start(self, work: Coroutine[Any, Any, None]) -> None:
+        self._tasks.append(asyncio.create_task(work))
+
+    def _new_item(self) -> str:
+        self._items += 1
+        return f'item{self._items}'
+
+    async def _work_as_plain_client(self, name: str, client: PlainClient) -> None:
+        if self._has_mqtt:
+            self._start(self._work_as_device(name, client))
+        while self._is_working and client.is_connected:
+            durable, retained = (client.record(action, item=self._new_item()) for action in (Action.DURABLE_EVENT, Action.RETAINED_EVENT))
+            responses = [
+                client.publish_next(Action.EVENT, name, LIVE + name),
+                client.ask(wire.PUBLISH, {'acknowledge': True}, audit.DURABLE, [durable.item], request=durable),
+                client.ask(wire.PUBLISH, {'acknowledge': True, 'retain': True}, f'{audit.RETAINED}{retained.item}', [retained.item], request=retained),
+                self._start_task(client),
+                *self._call_another_client(client),
+            ]
+            self._responses += (await asyncio.wait(responses, timeout=ROUND_SECONDS))[1]
+            await asyncio.sleep(PAUSE_SECONDS)
+
+    @staticmethod
+    def _start_task(client: PlainClient) -> Response:
+        def keep_id(response: Response) -> None:
+            if (result := response.result()) and request.is_acknowledged:
+                request.item = result[3][0]['id']
+
+        request = client.record(Action.TASK)
+        response = client.ask(wire.CALL, {}, 'starling.task.start', [WORK, [0], {}], request=request)
+        response.add_done_callback(keep_id)
+        return response
+
+    def _call_another_client(self, caller: PlainClient) -> list[Response]:
+        """Prefers the clients of other nodes."""
+        known = {procedure: callee for procedure, callee in self._callees.items()
+                 if callee.is_connected and callee.visit.subscribed < time.monotonic() - ROUTE_SECONDS}
+        procedures = [procedure for procedure, callee in known.items() if callee.node != caller.node] or list(known)
+        if not procedures:
+            return []
+        procedure = random.choice(procedures)
+        return [caller.ask(wire.CALL, {}, procedure, [0], request=caller.record(Action.CALL, callee=known[procedure].visit))]
+
+    async def _work_as_device(self, name: str, companion: PlainClient) -> None:
+        """Publishes for the sleeping MQTT session, on the node of a plain client."""
+        visit = Visit(Realm.QUIET, companion.node.name)
+        with contextlib.suppress(OSError):
+            async with devices.publisher(companion.node, name) as publish:
+                while self._is_working:
+                    request = Request(Action.MQTT_MESSAGE, visit, time.monotonic(), item=(item := self._new_item()))
+                    self._traffic.requests.append(request)
+                    request.error = await publish(item)
+                    request.answered = time.monotonic()
+                    await asyncio.sleep(2 * PAUSE_SECONDS)
+                return
+        visit.ended = time.monotonic()
+        self._traffic.visits.append(visit)
+
+    async def _work_as_shipped_client(self) -> None:
+        visit, topic = Visit(Realm.QUIET, None), starling_wamp.Topic(audit.DURABLE, exclude_me=False)
+        while self._is_working:
+            item = self._new_item()
+            await self._record(Request(Action.DURABLE_EVENT, visit, time.monotonic(), item=item), self._shipped.publish(topic, item))
+            await self._record(Request(Action.CALL, visit, time.monotonic()), self._shipped.call(SERVICE, 0))
+            await asyncio.sleep(PAUSE_SECONDS)
+
+    async def _record(self, request: Request, response: Awaitable[object]) -> None:
+        self._traffic.requests.append(request)
+        try:
+            await response
+        except starling_wamp.WampError as failure:
+            request.error = str(failure)
+        request.answered = time.monotonic()
+
+
+async def _echo(value: int) -> int:
+    return value

@@ -1,0 +1,53 @@
+"""Describes the outcome of an episode."""
+
+import dataclasses
+from collections.abc import Iterator
+
+from e2e.cluster.combined import known
+from e2e.cluster.combined.dimensions import Combination
+from e2e.cluster.combined.ledger import Ledger
+from e2e.cluster.combined.rules import Finding, judge
+
+FINDINGS_SHOWN = 20
+
+
+@dataclasses.dataclass
+class Outcome:
+    name: str
+    combination: Combination
+    ledger: Ledger
+    findings: list[Finding] = dataclasses.field(init=False)
+
+    def __post_init__(self) -> None:
+        self.findings = judge(self.ledger)
+
+    @property
+    def unknown(self) -> list[Finding]:
+        return [finding for finding in self.findings if not known.name_of(finding, self.combination)]
+
+    @property
+    def verdict(self) -> str:
+        return 'FAILED' if self.unknown else 'known' if self.findings else 'passed'
+
+    def lines(self) -> Iterator[str]:
+        """Yields a summary, followed by the details."""
+        timeline = sorted(self.ledger.timeline)
+        start = timeline[0][0]
+        acknowledged = sum(request.is_acknowledged for request in self.ledger.quiet.requests)
+        delivered = sum(last - first + 1 for visit in self.ledger.noisy.visits for runs in visit.received.values() for first, last in runs)
+        yield f'{self.verdict:6} {self.name}: {timeline[-1][0] - start:.0f} s, {acknowledged} quiet requests succeeded, {delivered} noisy events arrived'
+        for finding in sorted(self.findings, key=lambda each: each not in self.unknown)[:FINDINGS_SHOWN]:
+            times = f' at {finding.times[0] - start:.1f} to {finding.times[1] - start:.1f} s' if finding.times else ''
+            name = known.name_of(finding, self.combination)
+            yield f'    {finding.rule}: {finding.what} ({finding.count} times{times})' + (f' [known: {name}]' if name else '')
+        if len(self.findings) > FINDINGS_SHOWN:
+            yield f'    and {len(self.findings) - FINDINGS_SHOWN} more findings'
+        yield '  timeline:'
+        yield from (f'    {time - start:6.1f} s  {text}' for time, text in timeline)
+        yield f'  to repeat it: dev/run combined-trial {self.combination.options()}'
+
+    def compare(self, released: 'Outcome') -> Iterator[str]:
+        """Says for each broken rule whether the release breaks it too."""
+        broken_before = {finding.rule for finding in released.findings}
+        for name in dict.fromkeys(finding.rule for finding in self.findings):
+            yield f'  {name}: ' + ('the release breaks this rule too' if name in broken_before else 'NEW, the release kept this rule in one replay')

@@ -1,0 +1,220 @@
+"""The rules that judge every episode. A rule sees only the ledger, and knows neither the combination nor any particular fault."""
+
+import bisect
+import collections
+import dataclasses
+import itertools
+import re
+from collections.abc import Callable, Iterator, Sequence
+
+from e2e.cluster.combined.ledger import NEVER, Action, Cause, Ledger, Realm, Request, Traffic, Visit
+
+RECOVERY_SECONDS = 7
+"""After a kill or a pause, requests can fail for this long."""
+EDGE_SECONDS = 3
+"""A session is owed nothing in its last seconds, and no events from other nodes in its first ones."""
+WAIT_SECONDS_MAX = 10
+LONE_STOP_SECONDS_MAX = 15
+QUEUE_BYTES = 8 * 2**20
+"""`limits.outbound-soft`, the smallest limit at which the manual lets a node drop events."""
+MESSAGE_OVERHEAD_BYTES = 100
+
+
+@dataclasses.dataclass(frozen=True)
+class Breach:
+    what: str
+    """Equal breaches are reported once, so it has no numbers that vary."""
+    time: float | None = None
+    count: int = 1
+
+
+@dataclasses.dataclass(frozen=True)
+class Finding:
+    rule: str
+    what: str
+    count: int
+    times: tuple[float, float] | None
+    """The first and the last."""
+
+
+Rule = Callable[[Ledger], Iterator[Breach]]
+RULES: dict[str, Rule] = {}
+
+
+def rule(check: Rule) -> Rule:
+    RULES[check.__name__.replace('_', '-')] = check
+    return check
+
+
+def judge(ledger: Ledger) -> list[Finding]:
+    findings = []
+    for name, check in RULES.items():
+        equal: dict[str, list[Breach]] = collections.defaultdict(list)
+        for breach in check(ledger):
+            equal[breach.what].append(breach)
+        for what, breaches in equal.items():
+            times = [breach.time for breach in breaches if breach.time is not None]
+            findings.append(Finding(name, what, sum(breach.count for breach in breaches), (min(times), max(times)) if times else None))
+    return findings
+
+
+@rule
+def acknowledged_data_survives(ledger: Ledger) -> Iterator[Breach]:
+    for request in ledger.missing:
+        # A retained event is acknowledged before it is stored or replicated.
+        if not (request.action is Action.RETAINED_EVENT and _is_disturbed(ledger, request.sent, request.sent + EDGE_SECONDS, request.visit.node)):
+            yield Breach(f'an acknowledged {request.action} of {request.visit.node or "the shipped client"} is missing', request.sent)
+    for request in ledger.unfollowed:
+        yield Breach('the shipped client did not get a stored durable event', request.sent)
+
+
+@rule
+def events_arrive(ledger: Ledger) -> Iterator[Breach]:
+    """A loss needs a gap notice. It also needs a reason: a failed node, or a limit that the subscriber's own realm has reached."""
+    for traffic in (ledger.quiet, ledger.noisy):
+        overload = _overload_time(traffic)
+        for stream, events in traffic.streams.items():
+            sent = [event.sent for event in events]
+            for visit in traffic.visits:
+                for first, last in _holes(visit, stream, sent):
+                    if lost := [event for event in events[first:last] if event.is_acknowledged]:
+                        yield from _judge_loss(ledger, visit, lost, overload)
+
+
+def _judge_loss(ledger: Ledger, visit: Visit, lost: list[Request], overload: float) -> Iterator[Breach]:
+    # The noisy realm's events can wait in its own backlog for any time, and are lost with a connection or a node.
+    if visit.realm is Realm.NOISY and visit.ended < NEVER:
+        return
+    in_flight = NEVER if visit.realm is Realm.NOISY else EDGE_SECONDS
+    if not visit.gap_notices:
+        yield Breach(f'a {visit.realm} subscriber missed an event without a gap notice', lost[0].sent, len(lost))
+    elif overload == NEVER:
+        publisher = lost[0].visit.node
+        if unexplained := [event for event in lost if not _is_disturbed(ledger, event.sent, event.sent + in_flight, publisher, visit.node)]:
+            yield Breach(f'a {visit.realm} subscriber missed an event, although its realm reached no limit', unexplained[0].sent, len(unexplained))
+
+
+@rule
+def events_keep_their_order(ledger: Ledger) -> Iterator[Breach]:
+    for visit in _visits(ledger):
+        for runs in visit.received.values():
+            if any(later[0] <= earlier[1] for earlier, later in itertools.pairwise(runs)):
+                yield Breach(f'a {visit.realm} subscriber got an event twice, or after a later one')
+
+
+@rule
+def readers_stay_connected(ledger: Ledger) -> Iterator[Breach]:
+    """A client that keeps reading is not slow, unless its own realm has sent more than a queue holds."""
+    for traffic in (ledger.quiet, ledger.noisy):
+        overload = _overload_time(traffic)
+        for visit in traffic.visits:
+            is_taken_away = any(absence.node == visit.node and absence.start <= visit.ended <= absence.end + RECOVERY_SECONDS for absence in ledger.absences)
+            if visit.ended < overload and not is_taken_away:
+                yield Breach(f'a node disconnected a {visit.realm} client that kept reading {visit.farewell}'.strip(), visit.ended)
+
+
+@rule
+def frames_are_whole(ledger: Ledger) -> Iterator[Breach]:
+    for visit in _visits(ledger):
+        yield from map(Breach, visit.violations)
+
+
+@rule
+def requests_are_answered(ledger: Ledger) -> Iterator[Breach]:
+    for request in ledger.quiet.requests + ledger.noisy.requests:
+        if request.answered == request.visit.ended == NEVER:
+            yield Breach(f'a {request.visit.realm} {request.action} got no response', request.sent)
+
+
+@rule
+def quiet_requests_succeed(ledger: Ledger) -> Iterator[Breach]:
+    for request in ledger.quiet.requests:
+        end = min(request.answered, request.visit.ended)
+        if end < NEVER and not _is_excused(ledger, request, end):
+            client = 'a plain client' if request.visit.node else 'the shipped client'
+            if request.error:
+                yield Breach(f'the {request.action} of {client} failed: {_without_numbers(request.error)[:200]}', request.sent)
+            elif request.answered == NEVER:
+                yield Breach(f'the {request.action} of {client} was still open when its session ended', request.sent)
+            elif end - request.sent > WAIT_SECONDS_MAX:
+                yield Breach(f'the {request.action} of {client} took more than {WAIT_SECONDS_MAX} s', request.sent)
+
+
+def _is_excused(ledger: Ledger, request: Request, end: float) -> bool:
+    sessions = [request.visit, *([request.callee] if request.callee else [])]
+    # The shipped client waits for a node, and a cluster stores MQTT messages only while it has two.
+    nodes_needed = 1 if request.visit.node is None else 2 if request.action is Action.MQTT_MESSAGE and ledger.absences else 0
+    return (any(request.sent > session.ended - EDGE_SECONDS for session in sessions)
+            or _is_disturbed(ledger, request.sent, end)
+            or _fewest_nodes(ledger, request.sent - RECOVERY_SECONDS, end) < nodes_needed)
+
+
+@rule
+def nodes_stay_healthy(ledger: Ledger) -> Iterator[Breach]:
+    yield from (Breach(f'a node ended by itself: {crash}') for crash in ledger.crashes)
+    yield from (Breach(f'a node logged an error: {error}') for error in ledger.logged_errors)
+
+
+@rule
+def stops_end_in_time(ledger: Ledger) -> Iterator[Breach]:
+    for stop in ledger.absences:
+        if stop.cause is Cause.STOP:
+            if stop.others == 0 and stop.end - stop.start > LONE_STOP_SECONDS_MAX:
+                yield Breach(f'a lone node needed more than {LONE_STOP_SECONDS_MAX} s to stop', stop.start)
+            elif stop.end - stop.start > (ledger.grace_seconds or NEVER):
+                yield Breach('a node needed longer to stop than its supervisor waits', stop.start)
+            elif stop.exit_code:
+                yield Breach(f'a stopping node exited with {stop.exit_code}', stop.start)
+
+
+@rule
+def procedures_work(ledger: Ledger) -> Iterator[Breach]:
+    yield from map(Breach, ledger.obstacles)
+    if not ledger.obstacles and not (_has_published(ledger.quiet) and _has_published(ledger.noisy)):
+        yield Breach('a realm had no acknowledged event, so the episode shows nothing')
+
+
+@rule
+def cluster_comes_to_rest(ledger: Ledger) -> Iterator[Breach]:
+    yield from map(Breach, ledger.unrest)
+
+
+def _without_numbers(text: str) -> str:
+    return re.sub(r'\d+', 'N', text)
+
+
+def _has_published(traffic: Traffic) -> bool:
+    return any(event.is_acknowledged for events in traffic.streams.values() for event in events)
+
+
+def _visits(ledger: Ledger) -> list[Visit]:
+    return ledger.quiet.visits + ledger.noisy.visits
+
+
+def _holes(visit: Visit, stream: str, sent: Sequence[float]) -> Iterator[tuple[int, int]]:
+    """Yields the ranges of events that a subscriber is owed, and has not received."""
+    runs = sorted(visit.received.get(stream, []))
+    owed = min([bisect.bisect(sent, visit.subscribed + EDGE_SECONDS), *(first for first, _ in runs[:1])])
+    end = bisect.bisect(sent, visit.ended - EDGE_SECONDS)
+    for first, last in [*runs, [end, end]]:
+        if owed < min(first, end):
+            yield owed, min(first, end)
+        owed = max(owed, last + 1)
+
+
+def _overload_time(traffic: Traffic) -> float:
+    """Returns when a realm had sent enough to fill a queue, if it ever had."""
+    messages = [request for request in traffic.requests if request.action is not Action.LOGIN]
+    totals = itertools.accumulate(message.size + MESSAGE_OVERHEAD_BYTES for message in messages)
+    return next((message.sent for message, total in zip(messages, totals, strict=True) if total > QUEUE_BYTES), NEVER)
+
+
+def _is_disturbed(ledger: Ledger, start: float, end: float, *nodes: str | None) -> bool:
+    """Returns whether the time touches a kill or a pause, or its recovery. Without `nodes`, any node counts."""
+    failures = (absence for absence in ledger.absences if absence.cause is not Cause.STOP)
+    return any(failure.start <= end and start <= failure.end + RECOVERY_SECONDS and (not nodes or failure.node in nodes) for failure in failures)
+
+
+def _fewest_nodes(ledger: Ledger, start: float, end: float) -> int:
+    before = [count for time, count in ledger.serving if time <= start][-1:]
+    return min(before + [count for time, count in ledger.serving if start < time <= end], default=0)

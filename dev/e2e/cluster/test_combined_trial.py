@@ -1,0 +1,243 @@
+"""The parts of dev/run combined-trial that need no node: each rule can fail, and the fixed list covers the pairs."""
+
+import dataclasses
+import itertools
+import json
+import re
+import shutil
+import subprocess
+import zlib
+
+import pytest
+
+from e2e.cluster.combined import fixed, known, rules, shipped
+from e2e.cluster.combined.dimensions import Combination, Load, Operation, Settings, draw
+from e2e.cluster.combined.framing import BrokenFrameError, BrowserFraming, RawFraming
+from e2e.cluster.combined.ledger import NEVER, Absence, Action, Cause, Ledger, Realm, Request, Visit
+from e2e.cluster.combined.report import Outcome
+from harness import wire
+
+SECONDS = 60
+LOST_AT = 30
+
+
+def healthy():
+    """In each realm, a client of node a publishes an event every second, and a client of node b gets them all."""
+    ledger = Ledger(serving=[(-10, 2)], grace_seconds=70, timeline=[(0, 'start a')])
+    for realm, traffic in ((Realm.QUIET, ledger.quiet), (Realm.NOISY, ledger.noisy)):
+        publisher = Visit(realm, 'a')
+        traffic.visits = [publisher, Visit(realm, 'b', subscribed=-5, received={'stream': [[0, SECONDS - 1]]})]
+        traffic.streams['stream'] = [Request(Action.EVENT, publisher, second, answered=second + 0.1) for second in range(SECONDS)]
+        traffic.requests = list(traffic.streams['stream'])
+    return ledger
+
+
+def subscriber(realm, **values):
+    def change(ledger):
+        vars(getattr(ledger, realm).visits[1]).update(values)
+    return change
+
+
+def loss(realm, gap_notices=1):
+    return subscriber(realm, received={'stream': [[0, LOST_AT - 1], [LOST_AT + 1, SECONDS - 1]]}, gap_notices=gap_notices)
+
+
+def request(realm=Realm.QUIET, action=Action.CALL, node='a', ended=NEVER, **values):
+    return lambda ledger: getattr(ledger, realm).requests.append(Request(action, Visit(realm, node, ended=ended), LOST_AT, **values))
+
+
+def failed(**values):
+    return request(answered=LOST_AT + 1, error='wamp.error.unavailable', **values)
+
+
+def overload(realm):
+    return request(realm, answered=LOST_AT, size=rules.QUEUE_BYTES)
+
+
+def absence(cause, node='a', start=LOST_AT - 1, seconds=1, **values):
+    return lambda ledger: ledger.absences.append(Absence(node, cause, start, start + seconds, **{'others': 1, **values}))
+
+
+def entry(field, value):
+    return lambda ledger: getattr(ledger, field).append(value)
+
+
+def stored(action):
+    return Request(action, Visit(Realm.QUIET, 'a'), LOST_AT - 2, answered=LOST_AT - 2, item='item')
+
+
+BREACHES = {
+    'acknowledged-data-survives': {
+        'a durable event, in spite of a kill': [entry('missing', stored(Action.DURABLE_EVENT)), absence(Cause.KILL)],
+        'a retained event after a stop': [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.STOP)],
+        "the shipped client's subscription": [entry('unfollowed', stored(Action.DURABLE_EVENT))],
+    },
+    'events-arrive': {
+        'no limit': [loss(Realm.NOISY)],
+        'the last events': [subscriber(Realm.NOISY, received={'stream': [[0, LOST_AT]]})],
+        'all events': [subscriber(Realm.QUIET, received={})],
+        "another realm's limit": [loss(Realm.QUIET), overload(Realm.NOISY)],
+        'a limit without a gap notice': [loss(Realm.NOISY, gap_notices=0), overload(Realm.NOISY)],
+        'a kill without a gap notice': [loss(Realm.QUIET, gap_notices=0), absence(Cause.KILL)],
+        'a graceful stop': [loss(Realm.NOISY), absence(Cause.STOP)],
+        'a kill of a third node': [loss(Realm.QUIET), absence(Cause.KILL, node='c')],
+        'a much later kill': [loss(Realm.QUIET), absence(Cause.KILL, start=LOST_AT + 5)],
+    },
+    'events-keep-their-order': {
+        'twice': [subscriber(Realm.NOISY, received={'stream': [[0, 5], [5, SECONDS - 1]]})],
+        'overtaken': [subscriber(Realm.QUIET, received={'stream': [[0, 4], [6, 6], [5, 5], [7, SECONDS - 1]]})],
+    },
+    'readers-stay-connected': {
+        'a small burst': [subscriber(Realm.NOISY, ended=SECONDS)],
+        "another realm's limit": [subscriber(Realm.QUIET, ended=SECONDS), overload(Realm.NOISY)],
+        "another node's stop": [subscriber(Realm.NOISY, ended=LOST_AT), absence(Cause.STOP)],
+    },
+    'frames-are-whole': {'a broken frame': [subscriber(Realm.NOISY, violations=['a frame starts with 0x7b'])]},
+    'requests-are-answered': {'an open call': [request(Realm.NOISY)]},
+    'quiet-requests-succeed': {
+        'an error': [failed()],
+        'on a draining node': [failed(ended=LOST_AT + 4), absence(Cause.STOP, seconds=30)],
+        'long after a kill': [failed(), absence(Cause.KILL, start=LOST_AT - 9)],
+        'a long wait': [request(answered=LOST_AT + 11)],
+        'no response until the end of the session': [request(ended=LOST_AT + 4)],
+        'MQTT with two nodes left': [failed(action=Action.MQTT_MESSAGE), absence(Cause.STOP)],
+        'the shipped client with a node left': [failed(node=None), entry('serving', (LOST_AT, 1))],
+    },
+    'nodes-stay-healthy': {'an error': [entry('logged_errors', 'a: failed')], 'a crash': [entry('crashes', 'a exited with 3')]},
+    'stops-end-in-time': {
+        'alone': [absence(Cause.STOP, seconds=16, others=0)],
+        'the grace period': [absence(Cause.STOP, seconds=71)],
+        'the exit code': [absence(Cause.STOP, exit_code=1)],
+    },
+    'procedures-work': {
+        'a timeout': [entry('obstacles', 'not within 120 s: c is ready')],
+        'no load': [lambda ledger: ledger.noisy.streams.clear()],
+    },
+    'cluster-comes-to-rest': {'an alarm': [entry('unrest', 'alarm data_unreachable')]},
+}
+EXCUSED = {
+    'nothing happens': [],
+    'a retained event just before a kill': [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.KILL)],
+    "a loss at the realm's own limit": [loss(Realm.NOISY), overload(Realm.NOISY)],
+    'a loss at a kill': [loss(Realm.QUIET), absence(Cause.KILL)],
+    "a loss of the noisy realm's backlog at a later kill": [loss(Realm.NOISY), absence(Cause.KILL, start=LOST_AT + 20)],
+    "a disconnect at the realm's own limit": [subscriber(Realm.NOISY, ended=SECONDS), overload(Realm.NOISY)],
+    "a session's last events": [subscriber(Realm.QUIET, received={'stream': [[0, LOST_AT - 3]]}, ended=LOST_AT), absence(Cause.STOP, node='b')],
+    'an error after a pause': [failed(), absence(Cause.PAUSE, start=LOST_AT - 12, seconds=6)],
+    "an error in a session's last seconds": [failed(ended=LOST_AT + 2)],
+    "an error in the callee's last seconds": [failed(callee=Visit(Realm.QUIET, 'b', ended=LOST_AT + 2))],
+    'an error of the noisy realm': [failed(realm=Realm.NOISY)],
+    'MQTT with one node left': [failed(action=Action.MQTT_MESSAGE), absence(Cause.STOP), entry('serving', (LOST_AT - 1, 1))],
+    'the shipped client without a node': [failed(node=None), entry('serving', (LOST_AT, 0))],
+    'a long stop in a cluster': [absence(Cause.STOP, seconds=60)],
+}
+
+
+def changed(changes):
+    ledger = healthy()
+    for change in changes:
+        change(ledger)
+    return ledger
+
+
+def test_every_rule_has_a_breach_here_and_a_row_in_the_manual():
+    page = (shipped.ROOT / 'docs/internals/combined-trial.md').read_text(encoding='utf-8').partition('## Rules')[2]
+    assert list(BREACHES) == list(rules.RULES) == re.findall(r'(?m)^\| `(\S+)` \|', page)
+
+
+@pytest.mark.parametrize('rule,case', [(rule, case) for rule, cases in BREACHES.items() for case in cases])
+def test_a_breach_fails_exactly_its_rule(rule, case):
+    assert {finding.rule for finding in rules.judge(changed(BREACHES[rule][case]))} == {rule}
+
+
+@pytest.mark.parametrize('case', EXCUSED)
+def test_an_excused_failure_breaks_no_rule(case):
+    assert rules.judge(changed(EXCUSED[case])) == []
+
+
+def test_the_limit_that_excuses_a_loss_is_the_documented_one():
+    assert f'| `limits.outbound-soft` | `{rules.QUEUE_BYTES >> 20}MiB` |' in (shipped.ROOT / 'docs/configuration.md').read_text(encoding='utf-8')
+
+
+def test_the_fixed_list_covers_every_pair():
+    covered = {(condition, operation) for each in fixed.episodes().values() for condition in (*each.loads, each.settings) for operation in each.operations}
+    assert covered == set(itertools.product([*Load, *Settings], Operation))
+    assert [name for name, combination in fixed.episodes().items() if combination.impossibility()] == []
+    assert len(fixed.episodes()) <= 40, 'the list must run in 40 minutes'
+
+
+def test_the_parts_of_the_list_contain_each_episode_once():
+    assert sorted([*fixed.part('1/2'), *fixed.part('2/2')]) == sorted(fixed.episodes())
+
+
+def test_seeds_vary_every_dimension():
+    drawn = [dataclasses.astuple(draw(seed)) for seed in range(100)]
+    assert all(len(set(values)) > 1 for values in zip(*drawn, strict=True))
+
+
+def trial(*arguments):
+    return subprocess.run([shipped.ROOT / 'dev/run', 'combined-trial', *arguments], capture_output=True, text=True, timeout=120)
+
+
+@pytest.mark.parametrize('combination', [draw(1), Combination(accident=True)])
+def test_the_printed_options_repeat_a_combination(combination):
+    assert trial('--seed=2', '--show', *combination.options().split()).stdout == f'seed-2: {combination.options()}\n'
+
+
+@pytest.mark.parametrize('arguments,message', [('--nodes=1 --operations=leave', 'needs at least two nodes'), ('--list=3/2', 'no part of the list')])
+def test_an_impossible_episode_is_refused(arguments, message):
+    refused = trial(*arguments.split())
+    assert refused.returncode == 2
+    assert message in refused.stderr
+
+
+def test_a_known_failure_hides_no_other_finding_and_no_other_combination(monkeypatch):
+    monkeypatch.setattr(known, 'KNOWN_FAILURES', [known.KnownFailure('late alarm', lambda each: each.accident, 'comes-to-rest: alarm')])
+    alarm, crash = entry('unrest', 'alarm data_unreachable'), entry('crashes', 'a exited with 3')
+    assert Outcome('x', Combination(accident=True), changed([alarm])).verdict == 'known'
+    assert Outcome('x', Combination(accident=True), changed([alarm, crash])).verdict == 'FAILED'
+    assert Outcome('x', Combination(), changed([alarm])).verdict == 'FAILED'
+
+
+def test_a_comparison_says_which_failures_are_new():
+    today, released = (Outcome('x', Combination(), changed(changes)) for changes in ([failed(), loss(Realm.QUIET)], [failed()]))
+    assert ['NEW' in line for line in today.compare(released)] == [True, False]
+
+
+@pytest.mark.parametrize('settings,file,old,new', [
+    (Settings.SYSTEMD, 'distribution/packages/starling.service', 'SUPERVISOR=systemd', 'SUPERVISOR=edited'),
+    (Settings.CHART, 'distribution/helm/starling/values.yaml', 'config: {}', 'config: {node: {instance: edited}}'),
+    (Settings.COMPOSE, 'docker/compose-node.yaml', 'hand-over-on-stop: 10m', 'hand-over-on-stop: edited'),
+    (Settings.COMPOSE_PERSISTENT, 'docker/compose-persistent.yaml', 'HAND_OVER_ON_STOP: 0s', 'HAND_OVER_ON_STOP: edited'),
+])
+def test_settings_come_from_the_shipped_files(tmp_path, settings, file, old, new):
+    for folder in ('docker', 'distribution/helm', 'distribution/packages'):
+        shutil.copytree(shipped.ROOT / folder, tmp_path / folder)
+    (tmp_path / file).write_text((tmp_path / file).read_text(encoding='utf-8').replace(old, new), encoding='utf-8')
+    assert 'edited' in repr(shipped.read(settings, tmp_path, nodes=3))
+
+
+EVENTS = [[wire.EVENT, 1, 2, {}, ['x' * size]] for size in (0, 200, 70_000)]
+UPGRADED = b'HTTP/1.1 101 Switching Protocols\r\n\r\n'
+
+
+def compressed_frame(message):
+    deflater = zlib.compressobj(wbits=-zlib.MAX_WBITS)
+    return wire.WebSocket.frame((deflater.compress(json.dumps(message).encode()) + deflater.flush(zlib.Z_SYNC_FLUSH))[:-4], masked=False, reserved=0x40)
+
+
+@pytest.mark.parametrize('chunk', [1, 7, 1 << 20])
+@pytest.mark.parametrize('framing,greeting,encode', [
+    (RawFraming, b'\x7f\xf1\0\0', RawFraming().encode),
+    (BrowserFraming, UPGRADED, lambda message: wire.WebSocket.frame(json.dumps(message).encode(), masked=False)),
+    (BrowserFraming, UPGRADED, compressed_frame),
+])
+def test_frames_are_read_in_any_pieces_and_a_cut_one_is_noticed(framing, greeting, encode, chunk):
+    def read(data):
+        reader = framing()
+        return [message for at in range(0, len(data), chunk) for message in reader.feed(data[at:at + chunk])]
+
+    frames = [encode(event) for event in EVENTS]
+    assert read(greeting + b''.join(frames)) == EVENTS
+    with pytest.raises(BrokenFrameError):
+        read(greeting + frames[1][:-5] + frames[2])
