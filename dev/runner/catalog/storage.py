@@ -41,8 +41,8 @@ TOOLS: list[Tool] = [
         seeds_per_jvm=50,
         details='It prints each failing seed. To replay one with its log: dev/run simulate-incidents 1 SEED'),
     Script(
-        'scripts/replacement_trial.py', 'Replacement of packaged nodes and disks, with every kind of stored data',
-        Smallest('node-trials', '10 --steps spool', minutes=4, needs=[NODE, LIBRARIES, KAFKA, program('kcat')]), needs_jdk=True, has_help=True),
+        'scripts/spool_trial.py', 'Whether safe-to-stop waits for the events in a Kafka spool',
+        Smallest('node-trials', '', minutes=2, needs=[NODE, LIBRARIES, KAFKA, program('kcat')]), needs_jdk=True),
     Script(
         'bench/rebuild.py', 'Replacement of every disk on real nodes: speed compared with cp, and call latency',
         Smallest('cluster-benchmarks', '--megabytes 10 --disks 1', minutes=1, needs=[NODE, LIBRARIES])),

@@ -30,7 +30,7 @@ public final class Incident implements Callable<Void> {
   private static final int ACTIONS = 30;
   private static final Duration QUIET = Duration.ofSeconds(6);
 
-  /** Kafka's client needs real time. {@code dev/run replacement-trial} covers its spools. */
+  /** Kafka's client needs real time. {@code dev/run spool-trial} covers its spools. */
   private static final String NOT_SIMULATED = "kafka";
 
   private static final String SMALL = "SMALL";
