@@ -5,9 +5,11 @@ import io.starling.settings.Key;
 import io.starling.settings.Secret;
 import io.starling.settings.binding.SecretFile;
 import io.starling.wamp.uri.Uri;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One entry of the section {@code secrets}. */
@@ -49,6 +51,18 @@ public record SecretSettings(
       return SecretFile.read(file);
     } catch (IllegalArgumentException e) {
       throw ConfigException.of(key + ".file", String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Returns the content of the file, if it is readable now. A pipe is left alone, because it can be
+   * read only once.
+   */
+  public Optional<Secret> peek() {
+    try {
+      return Optional.ofNullable(file).filter(Files::isRegularFile).map(SecretFile::read);
+    } catch (IllegalArgumentException _) {
+      return Optional.empty(); // A starting node reports it.
     }
   }
 

@@ -6,6 +6,7 @@ import io.starling.kit.Periodic;
 import io.starling.kit.http.ClientTls;
 import io.starling.node.config.Configuration;
 import io.starling.node.config.EffectiveConfiguration;
+import io.starling.node.config.SecretWarnings;
 import io.starling.node.features.FeatureStage;
 import io.starling.node.monitoring.CertificateConditions;
 import io.starling.settings.ConfigException;
@@ -85,6 +86,7 @@ final class CredentialWatch {
     if (changed.isEmpty()) {
       return;
     }
+    warnOfNewPadding(before, next);
     // Operators revoke the old credentials after the first message, so it must be true for all.
     Set<String> rejected = rejectedOutgoing().keySet();
     if (rejected.isEmpty()) {
@@ -95,6 +97,20 @@ final class CredentialWatch {
           .addKeyValue("rejected", rejected)
           .log("credentials were rotated, but some earlier values stay in use");
     }
+  }
+
+  private static void warnOfNewPadding(LoadedCredentials before, LoadedCredentials next) {
+    Map<String, String> known = SecretWarnings.of(before.configuration(), before.named().values());
+    SecretWarnings.of(next.configuration(), next.named().values())
+        .forEach(
+            (key, warning) -> {
+              if (!warning.equals(known.get(key))) {
+                LOG.atWarn()
+                    .addKeyValue("key", key)
+                    .addKeyValue("warning", warning)
+                    .log("a rotated secret ends in white space");
+              }
+            });
   }
 
   /**

@@ -7,12 +7,14 @@ import io.starling.security.model.RealmDefinition;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import io.starling.settings.Origin;
+import io.starling.settings.Secret;
 import io.starling.settings.binding.Bound;
 import io.starling.transport.ProxySettings.Header;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,7 @@ public final class EffectiveConfiguration {
     warnOfUninheritedKeys(all);
     warnOfUnnamedPages(all);
     warnOfGuessedProxies(all);
+    warnOfPaddedSecrets(all);
     if (developmentMode()) {
       warnOfOpenListeners(all);
     } else if (bound.value().realms().isEmpty()) {
@@ -224,6 +227,15 @@ public final class EffectiveConfiguration {
                     + " security_enabled: false to allow everything"));
       }
     }
+  }
+
+  private void warnOfPaddedSecrets(List<ConfigProblem> warnings) {
+    Map<String, Secret> named = new TreeMap<>();
+    configuration()
+        .secrets()
+        .forEach((name, source) -> source.peek().ifPresent(it -> named.put(name, it)));
+    SecretWarnings.of(configuration(), named)
+        .forEach((key, warning) -> warnings.add(new ConfigProblem(origin(key), key, warning)));
   }
 
   private void warnOfGuessedProxies(List<ConfigProblem> warnings) {

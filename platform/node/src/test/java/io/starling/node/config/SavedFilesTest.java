@@ -3,6 +3,7 @@ package io.starling.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.settings.ByteSize;
+import io.starling.settings.ConfigProblem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -10,11 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Configurations as editors and people write them mean the same. */
@@ -62,6 +65,28 @@ class SavedFilesTest {
         .isEqualTo("a long enough secret");
     assertThat(read.realms().getFirst().document().get("description")).isEqualTo("gr\u00fc\u00dfe");
     assertThat(read.realms().getFirst().isOpen()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'_', a space",
+    "'_|', a space",
+    "'||', a blank line",
+    "'|_|', a space",
+    "'|',",
+    "'',"
+  })
+  void whiteSpaceAtTheEndOfASecretFileGetsAWarning(String end, String found) throws IOException {
+    String text = "a long enough secret" + end.replace('_', ' ').replace("|", "\r\n");
+    Path secret = Files.writeString(folder.resolve("secret"), text);
+    String yaml = YAML.formatted(secret) + "secrets: {partner: {file: '" + secret + "'}}\n";
+
+    assertThat(Configurations.parse("c", yaml).warnings())
+        .filteredOn(warning -> warning.message().contains("part of the secret"))
+        .allMatch(warning -> warning.message().contains("ends in " + found))
+        .noneMatch(warning -> warning.message().contains("long enough"))
+        .map(ConfigProblem::key)
+        .isEqualTo(found == null ? List.of() : List.of("cluster.secret", "secrets.partner.file"));
   }
 
   @Test
