@@ -6,6 +6,7 @@ import io.starling.kit.rule.OutgoingEntry.OnFailure;
 import io.starling.mqtt.packet.Version;
 import io.starling.mqtt.topic.Topic;
 import io.starling.router.port.UriPatterns;
+import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -101,6 +102,12 @@ final class MqttRuleReader {
         !keys.remote().startsWith("$share/"),
         "remote",
         "cannot be a shared subscription; only one node runs the rule, so it needs none");
+    if (keys.match() == MqttRuleKeys.Match.EXACT && keys.remote().endsWith("/")) {
+      at.report(
+          Severity.WARNING,
+          "remote",
+          "ends with a slash, and matches only that topic; for those below it, add match: prefix");
+    }
     Uri deadLetter = deadLetter(at, keys.deadLetter());
     TopicMapping mapping = mapping(at, keys.match(), keys.topic(), keys.remote());
     return mapping == null ? null : new MqttRule.In(mapping, keys.qos(), keys.retain(), deadLetter);
@@ -155,11 +162,8 @@ final class MqttRuleReader {
     if (!Topic.isName(remote)) {
       return "cannot have wildcards; write '" + remote.split("[+#]", 2)[0] + "' with match: prefix";
     }
-    if (isPrefix == remote.endsWith("/")) {
-      return null;
-    }
-    return isPrefix
+    return isPrefix && !remote.endsWith("/")
         ? "a prefix must end with a slash; write '" + remote + "/'"
-        : "ends with a slash; add match: prefix, or remove the slash";
+        : null;
   }
 }

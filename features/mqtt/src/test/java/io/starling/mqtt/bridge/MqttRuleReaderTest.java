@@ -26,7 +26,7 @@ class MqttRuleReaderTest {
           """
           in: []                                                       | 1 to 32 entries
           in: [{remote: 'a/#', topic: com.a}]                          | write 'a/' with match: prefix
-          in: [{remote: a/, topic: com.a}]                             | add match: prefix
+          in: [{remote: a/, topic: com.a.}]                            | match: prefix
           in: [{remote: a, topic: com.a., match: prefix}]              | write 'a/'
           in: [{remote: a/, topic: com.a, match: prefix}]              | write 'com.a.'
           in: [{remote: a, topic: wamp.a}]                             | reserved
@@ -56,6 +56,19 @@ class MqttRuleReaderTest {
       })
   void entriesThatCannotEchoOrOverlapAreAccepted(String keys) {
     assertThat(check(keys)).isEmpty();
+  }
+
+  @Test
+  void anExactTopicCanEndInASlashAsAzureRequires() {
+    String remote = "devices/d1/messages/events/";
+
+    assertThat(check("out: [{remote: " + remote + ", topic: a}]")).isEmpty();
+    assertThat(TopicMapping.of(MatchPolicy.EXACT, Uri.of("a"), remote).toRemote(Uri.of("a")))
+        .hasToString(remote);
+    assertThat(check("in: [{remote: a/, topic: a}]"))
+        .singleElement()
+        .asString()
+        .contains("add match: prefix");
   }
 
   @Test
