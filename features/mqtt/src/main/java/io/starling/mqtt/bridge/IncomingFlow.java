@@ -136,7 +136,7 @@ final class IncomingFlow {
     Unacknowledged added = enqueue(packetId, 2L * message.memory());
     MqttRule.In entry = entryOf(message.topic());
     if (entry == null) {
-      context.counts().skip(MqttBridgeLosses.UNMATCHED, 1);
+      subscriptions.unmatched(message.topic());
     } else if (message.retain() && subscriptions.repeatsRetained(entry)) {
       context.counts().skip(MqttBridgeLosses.RETAINED_REPEAT, 1);
     } else {

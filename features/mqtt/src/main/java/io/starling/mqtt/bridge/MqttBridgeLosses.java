@@ -18,6 +18,16 @@ final class MqttBridgeLosses {
           "rejected",
           "an incoming message could not be published",
           "see last_error in starling mqtt-bridge status");
+  static final LossCause UNEXPECTED_TOPIC =
+      LossCause.durable(
+          "unexpected_topic",
+          "the broker sent a message under a topic that no entry of the rule matches",
+          "see last_error in starling mqtt-bridge status");
+  static final LossCause NOT_RETAINED =
+      LossCause.live(
+          "not_retained",
+          "the broker delivered a message, but had no room to retain it",
+          "raise the broker's limits for retained messages, or set retain: false");
   static final LossCause DISCONNECTED =
       LossCause.live(
           "disconnected", "the connection ended while QoS 0 messages were under way", USE_QOS_1);
@@ -29,8 +39,8 @@ final class MqttBridgeLosses {
   static final LossCause UNMATCHED =
       LossCause.skip(
           "unmatched",
-          "skipped, because no entry of the rule matches their topic",
-          "after an edit this needs no action; if it continues, give the rule a new client_id");
+          "skipped, because an edit has removed the entry for their topic",
+          "this needs no action");
   static final LossCause MESSAGE_EXPIRED =
       LossCause.skip(
           "message_expired",

@@ -1,12 +1,15 @@
 package io.starling.mqtt.bridge;
 
 import io.starling.kit.history.DurableHistories;
+import io.starling.kit.report.Contact;
 import io.starling.kit.report.Evidence;
 import io.starling.kit.rule.RuleContext;
+import io.starling.kit.rule.RuleCounts;
 import io.starling.mqtt.packet.BrokerReason;
 import io.starling.mqtt.packet.ClientPacketEncoder;
 import io.starling.mqtt.packet.Packet;
 import io.starling.mqtt.packet.Version;
+import io.starling.mqtt.topic.Topic;
 import io.starling.wamp.retry.Backoff;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * told from queued ones, whose retain flag some brokers keep, so a present session is trusted.
  *
  * <p>The checkpoint lists the filters that the broker has granted. From that list, a later job
- * knows what an edit has removed, and whether a missing session is a loss.
+ * knows what an edit has removed, and whether a missing session is a loss. It also lists the
+ * recently removed filters, because the broker still sends what it had queued for them.
  *
  * <p>Threads: belongs to the rule's event loop, except for the {@code addTo} methods.
  */
@@ -36,6 +41,8 @@ final class RemoteSubscriptions {
   static final int PACKET_ID = 0xFFFF;
 
   private static final String LOST = "lost";
+  private static final String REMOVED = "removed ";
+  private static final Duration REMOVAL_KEPT = Duration.ofHours(1);
   private static final Backoff AFTER_REFUSAL =
       Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(15));
 
@@ -67,6 +74,12 @@ final class RemoteSubscriptions {
   /** The QoS of each filter that the broker has ever granted, or {@link #LOST}. */
   private final Map<String, String> granted = new ConcurrentSkipListMap<>();
 
+  /** When the broker confirmed the removal of each filter, in Unix milliseconds. */
+  private final Map<String, Long> removed = new ConcurrentSkipListMap<>();
+
+  /** Its failure is a message that nothing explains. No later message shows a repair. */
+  private final Contact topics = Contact.onDemand(System::nanoTime);
+
   private final List<FilterState> filters = new CopyOnWriteArrayList<>();
   private final Random random = new Random();
   private boolean isSessionPresent;
@@ -85,6 +98,10 @@ final class RemoteSubscriptions {
           .filter(key -> key.startsWith(keyPrefix))
           .forEach(key -> granted.put(key.substring(keyPrefix.length()), checkpoint.get(key)));
     }
+    checkpoint.keySet().stream()
+        .filter(key -> key.startsWith(REMOVED))
+        .forEach(
+            key -> removed.put(key.substring(REMOVED.length()), Long.valueOf(checkpoint.get(key))));
     // These come last, so that a filter which replaces one of them misses no message.
     granted.keySet().stream()
         .filter(old -> filters.stream().noneMatch(it -> it.filter.equals(old)))
@@ -159,6 +176,28 @@ final class RemoteSubscriptions {
     return filters.get(rule.in().indexOf(entry)).repeatsRetained;
   }
 
+  /** Counts a message that no entry matches. It is a loss, unless an edit explains it. */
+  void unmatched(Topic topic) {
+    if (Stream.concat(granted.keySet().stream(), recentlyRemoved().keySet().stream())
+        .anyMatch(filter -> TopicMapping.matches(filter, topic.name()))) {
+      context.counts().skip(MqttBridgeLosses.UNMATCHED, 1);
+      return;
+    }
+    String problem =
+        "the broker has sent a message under the topic "
+            + RuleCounts.shorten(topic.name())
+            + ", which no entry matches; if the broker rewrites topics, use its spelling in remote,"
+            + " and otherwise give the rule a new client_id";
+    topics.failed(problem);
+    context.lost(MqttBridgeLosses.UNEXPECTED_TOPIC, 1, problem);
+  }
+
+  private Map<String, Long> recentlyRemoved() {
+    long oldest = System.currentTimeMillis() - REMOVAL_KEPT.toMillis();
+    removed.values().removeIf(at -> at < oldest);
+    return removed;
+  }
+
   boolean isWaiting() {
     return requested != null;
   }
@@ -180,6 +219,7 @@ final class RemoteSubscriptions {
     }
     requested = null;
     if (entry == null) {
+      removed.put(state.filter, System.currentTimeMillis());
       granted.remove(state.filter);
       filters.remove(state);
       return;
@@ -194,7 +234,7 @@ final class RemoteSubscriptions {
             ? "the broker grants only QoS 0; set qos: 0 to accept that"
             : null;
     state.wasAnswered = true;
-    granted.put(state.filter, String.valueOf(reason.code()));
+    granted.put(state.filter, String.valueOf(Math.min(reason.code(), entry.qos())));
   }
 
   /** Returns whether the end of the connection can be the answer to a request. */
@@ -222,9 +262,11 @@ final class RemoteSubscriptions {
 
   void addTo(Map<String, String> checkpoint) {
     granted.forEach((filter, qos) -> checkpoint.put(keyPrefix + filter, qos));
+    recentlyRemoved().forEach((filter, at) -> checkpoint.put(REMOVED + filter, at.toString()));
   }
 
   void addTo(Evidence evidence) {
+    evidence.partner(topics);
     for (FilterState state : filters) {
       evidence.part(
           (state.entry == null ? "unsubscribing from " : "subscription to ") + state.filter,

@@ -30,14 +30,23 @@ record TopicMapping(MatchPolicy match, Uri local, String localName, String remot
     return match == MatchPolicy.PREFIX ? remote + "#" : remote;
   }
 
-  /** Returns whether the {@link #filter} matches a topic. {@code a/#} also matches {@code a}. */
+  /** Returns whether the {@link #filter} matches a topic. */
   boolean covers(String name) {
-    if (match == MatchPolicy.EXACT) {
-      return name.equals(remote);
-    }
-    return remote.isEmpty()
+    return match == MatchPolicy.EXACT ? name.equals(remote) : isBelow(remote, name);
+  }
+
+  /** Returns whether a filter that some mapping has returned matches a topic. */
+  static boolean matches(String filter, String name) {
+    return filter.endsWith("#")
+        ? isBelow(filter.substring(0, filter.length() - 1), name)
+        : name.equals(filter);
+  }
+
+  /** {@code a/#} also matches {@code a}. */
+  private static boolean isBelow(String prefix, String name) {
+    return prefix.isEmpty()
         ? !name.startsWith("$")
-        : name.startsWith(remote) || name.equals(withoutSlash(remote));
+        : name.startsWith(prefix) || name.equals(withoutSlash(prefix));
   }
 
   /** Returns whether the filter matches all topics of another mapping's filter. */
