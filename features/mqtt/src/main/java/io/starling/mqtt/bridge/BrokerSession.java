@@ -4,11 +4,14 @@ import io.netty.channel.Channel;
 import io.starling.kit.rule.RuleContext;
 import io.starling.kit.rule.RuleCounts;
 import io.starling.kit.secret.SecretMask;
+import io.starling.mqtt.packet.BrokerCode;
 import io.starling.mqtt.packet.BrokerPacket;
 import io.starling.mqtt.packet.BrokerReason;
 import io.starling.mqtt.packet.ClientPacketEncoder;
 import io.starling.mqtt.packet.MqttMessage;
+import io.starling.mqtt.packet.PacketEncoder;
 import io.starling.mqtt.packet.PacketException;
+import io.starling.mqtt.packet.PacketType;
 import io.starling.mqtt.packet.ReasonCode;
 import io.starling.mqtt.packet.Version;
 import io.starling.settings.Secret;
@@ -138,14 +141,15 @@ final class BrokerSession implements BrokerChannel.Listener {
 
   @Override
   public void received(BrokerPacket packet) {
-    if ((state == State.CONNECTING) != (packet instanceof BrokerPacket.ConnAck)) {
-      throw PacketException.protocolError("CONNACK must be the first packet, and come only once");
-    }
     switch (packet) {
       case BrokerPacket.Published(int id, MqttMessage message) -> incoming.add(id, message);
-      case BrokerPacket.Unreadable(int id, String reason) -> incoming.reject(id, reason);
+      case BrokerPacket.Unreadable(int id, int qos, String reason) ->
+          incoming.reject(id, qos, reason);
       case BrokerPacket.PubAck(int id, BrokerReason reason) ->
           outgoing.answered(id, masked(reason));
+      case BrokerPacket.PubRec(int id) -> releaseStale(id);
+      case BrokerPacket.PubRel(int id) -> incoming.release(id);
+      case BrokerPacket.PubComp _ -> {}
       case BrokerPacket.SubAck(BrokerReason reason) -> subscriptions.answered(masked(reason));
       case BrokerPacket.UnsubAck(BrokerReason reason) -> subscriptions.answered(masked(reason));
       case BrokerPacket.PingResponse _ -> {
@@ -158,16 +162,24 @@ final class BrokerSession implements BrokerChannel.Listener {
   }
 
   private BrokerReason masked(BrokerReason reason) {
-    String text = reason.text();
-    return text == null
-        ? reason
-        : new BrokerReason(reason.code(), RuleCounts.shorten(mask.hide(text)));
+    return reason.withStrings(text -> RuleCounts.shorten(mask.hide(text)));
+  }
+
+  /** Ends an earlier client's QoS 2 exchange, for which the broker has mistaken our message. */
+  private void releaseStale(int packetId) {
+    if (outgoing.answered(packetId, BrokerReason.of(BrokerCode.PACKET_IDENTIFIER_IN_USE))) {
+      PacketEncoder.of(rule.version())
+          .ack(channel.output(), PacketType.PUBREL, packetId, ReasonCode.SUCCESS, "");
+    }
   }
 
   private void connected(BrokerPacket.ConnAck answer) {
+    if (state != State.CONNECTING) {
+      throw PacketException.protocolError("CONNACK must come only once");
+    }
     BrokerReason reason = masked(answer.reason());
     if (reason.isFailure()) {
-      String advice = reason.is(ReasonCode.UNSUPPORTED_PROTOCOL_VERSION) ? versionAdvice() : "";
+      String advice = reason.is(BrokerCode.UNSUPPORTED_PROTOCOL_VERSION) ? versionAdvice() : "";
       end("the broker refuses the connection: " + reason + advice, Resumption.WITH_BACKOFF);
       return;
     }
@@ -299,12 +311,13 @@ final class BrokerSession implements BrokerChannel.Listener {
   }
 
   private void disconnected(BrokerReason reason) {
-    if (reason.is(ReasonCode.SESSION_TAKEN_OVER)) {
-      end("another client has connected with the rule's client id", Resumption.LATE);
-    } else if (reason.mayConcernPacket()) {
-      endAndBlame("the broker has closed the connection: " + reason);
+    String text = "the broker has closed the connection: " + reason;
+    if (reason.is(BrokerCode.SESSION_TAKEN_OVER)) {
+      end("another client has connected with the rule's client id: " + reason, Resumption.LATE);
+    } else if (reason.fault() == BrokerCode.Fault.CONNECTION) {
+      end(text, Resumption.WITH_BACKOFF);
     } else {
-      end("the broker has closed the connection: " + reason, Resumption.WITH_BACKOFF);
+      end(text, blame(reason, text) ? Resumption.AT_ONCE : Resumption.WITH_BACKOFF);
     }
   }
 
@@ -324,11 +337,16 @@ final class BrokerSession implements BrokerChannel.Listener {
     }
   }
 
-  /** Some brokers refuse a message or a filter by closing the connection. */
   private void endAndBlame(String reason) {
-    boolean isExplained =
-        state == State.OPEN && (subscriptions.blame(reason) || outgoing.blame(reason));
-    end(reason, isExplained ? Resumption.AT_ONCE : Resumption.WITH_BACKOFF);
+    end(reason, blame(null, reason) ? Resumption.AT_ONCE : Resumption.WITH_BACKOFF);
+  }
+
+  /**
+   * Some brokers refuse a message or a filter by closing the connection. Returns whether only one
+   * of them can be the cause.
+   */
+  private boolean blame(@Nullable BrokerReason stated, String reason) {
+    return state == State.OPEN && (subscriptions.blame(reason) || outgoing.blame(stated, reason));
   }
 
   private void end(String reason, Resumption resumption) {

@@ -21,6 +21,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * Publishes the messages of one connection as events, in order and in batches. A message is
  * acknowledged after its event is routed and, if its topic is durable, on disk. Acknowledgements
  * keep the order of the messages, as MQTT requires.
+ *
+ * <p>The bridge never asks for QoS 2, but some brokers send it anyway. Such a message gets the
+ * answers of QoS 2 and the guarantee of QoS 1.
  *
  * <p>Threads: belongs to the rule's event loop, except for {@link #size} and {@link #evidence}.
  */
@@ -56,6 +60,7 @@ final class IncomingFlow {
   /** A message that is not acknowledged yet. */
   private static final class Unacknowledged {
     final int packetId;
+    final int qos;
     final long bytes;
 
     /** What is still to be published; null when the message only needs its acknowledgement. */
@@ -66,8 +71,9 @@ final class IncomingFlow {
     /** Why the message is given up, or goes to the dead-letter topic. */
     @Nullable String failure;
 
-    Unacknowledged(int packetId, long bytes) {
+    Unacknowledged(int packetId, int qos, long bytes) {
       this.packetId = packetId;
+      this.qos = qos;
       this.bytes = bytes;
     }
   }
@@ -81,6 +87,10 @@ final class IncomingFlow {
   private final List<Object> route;
   private final Reservation memory;
   private final Queue<Unacknowledged> messages = new ArrayDeque<>();
+
+  /** The identifiers whose PUBREL is not answered yet. */
+  private final BitSet released = new BitSet(0);
+
   private final Backoff.Retries retries = AFTER_REFUSAL.start(new Random());
   private long held;
 
@@ -133,7 +143,7 @@ final class IncomingFlow {
   }
 
   void add(int packetId, MqttMessage message) {
-    Unacknowledged added = enqueue(packetId, 2L * message.memory());
+    Unacknowledged added = enqueue(packetId, message.qos(), 2L * message.memory());
     MqttRule.In entry = entryOf(message.topic());
     if (entry == null) {
       subscriptions.unmatched(message.topic());
@@ -151,12 +161,17 @@ final class IncomingFlow {
   }
 
   /** Adds a message that cannot be read. */
-  void reject(int packetId, String reason) {
-    enqueue(packetId, 0).failure = reason;
+  void reject(int packetId, int qos, String reason) {
+    enqueue(packetId, qos, 0).failure = reason;
   }
 
-  private Unacknowledged enqueue(int packetId, long bytes) {
-    Unacknowledged added = new Unacknowledged(packetId, OVERHEAD_BYTES + bytes);
+  /** Handles PUBREL, which can belong to an earlier connection. */
+  void release(int packetId) {
+    released.set(packetId);
+  }
+
+  private Unacknowledged enqueue(int packetId, int qos, long bytes) {
+    Unacknowledged added = new Unacknowledged(packetId, qos, OVERHEAD_BYTES + bytes);
     messages.add(added);
     size = messages.size();
     held += added.bytes;
@@ -294,8 +309,15 @@ final class IncomingFlow {
       }
       if (done.packetId != 0) {
         ReasonCode reason = failure == null ? ReasonCode.SUCCESS : ReasonCode.UNSPECIFIED_ERROR;
-        encoder.ack(channel.output(), PacketType.PUBACK, done.packetId, reason, "");
+        PacketType answer = done.qos == 2 ? PacketType.PUBREC : PacketType.PUBACK;
+        encoder.ack(channel.output(), answer, done.packetId, reason, "");
       }
+    }
+    for (int id = released.nextSetBit(0);
+        id >= 0 && channel.isWritable();
+        id = released.nextSetBit(id)) {
+      released.clear(id);
+      encoder.ack(channel.output(), PacketType.PUBCOMP, id, ReasonCode.SUCCESS, "");
     }
     if (held != before) {
       size = messages.size();

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the events of a rule's outgoing entries over its one connection. The entries take turns
@@ -46,6 +47,11 @@ final class OutgoingFlow {
 
   /** How many of them precede the open PINGREQ. */
   private int beforePing;
+
+  private long pingedAt;
+
+  /** The broker has read everything that was sent before this time. */
+  private long readUntil = System.nanoTime();
 
   private int inFlightMax;
   private int lastPacketId;
@@ -122,13 +128,14 @@ final class OutgoingFlow {
 
   // ---------------------------------------------------------------------------------- answers
 
-  /** Handles PUBACK. One that is repeated settles nothing. */
-  void answered(int packetId, BrokerReason reason) {
+  /** Handles a message's answer. Returns false for a repeated one, which settles nothing. */
+  boolean answered(int packetId, BrokerReason reason) {
     Flight flight = unacknowledged.remove(packetId);
     if (flight != null) {
       patience = PATIENCE;
       flight.topic.answered(flight.item, reason);
     }
+    return flight != null;
   }
 
   /** Returns whether QoS 0 messages were sent after the last PINGREQ. */
@@ -142,12 +149,14 @@ final class OutgoingFlow {
   }
 
   void pinged() {
+    pingedAt = System.nanoTime();
     if (beforePing == 0) {
       beforePing = unconfirmed.size();
     }
   }
 
   void pingAnswered() {
+    readUntil = pingedAt;
     for (; beforePing > 0; beforePing--) {
       Flight flight = unconfirmed.remove();
       flight.topic.confirmed(flight.item);
@@ -168,17 +177,18 @@ final class OutgoingFlow {
     if (oldest == null || oldest.getValue().sentAt - limit >= 0) {
       return false;
     }
-    oldest.getValue().topic.unanswered(patience);
+    Flight flight = oldest.getValue();
+    flight.topic.unanswered(flight.item, patience, readUntil - flight.sentAt > 0);
     patience = patience.compareTo(PATIENCE_MAX) < 0 ? patience.multipliedBy(2) : patience;
     return true;
   }
 
   /** The broker has ended the connection. Returns whether only one message can be the cause. */
-  boolean blame(String reason) {
+  boolean blame(@Nullable BrokerReason stated, String reason) {
     boolean isAlone = unacknowledged.size() == 1 && unconfirmed.isEmpty();
     if (isAlone) {
       Flight flight = unacknowledged.pollFirstEntry().getValue();
-      flight.topic.blame(flight.item, reason);
+      flight.topic.blame(flight.item, stated, reason);
     } else {
       topics.forEach(topic -> topic.suspectAllInFlight(reason));
     }

@@ -6,10 +6,15 @@ import io.starling.kit.outbox.Outbox.Entry;
 import io.starling.kit.outbox.Pacing;
 import io.starling.kit.report.Contact;
 import io.starling.kit.report.Evidence;
+import io.starling.kit.report.LossCause;
+import io.starling.kit.rule.OutgoingEntry.OnFailure;
 import io.starling.kit.rule.OutgoingEvents;
 import io.starling.kit.rule.OutgoingEvents.Item;
 import io.starling.kit.rule.RuleContext;
 import io.starling.kit.rule.RuleCounts;
+import io.starling.mqtt.bridge.RefusalJudge.Refused;
+import io.starling.mqtt.bridge.RefusalJudge.Verdict;
+import io.starling.mqtt.packet.BrokerCode.Fault;
 import io.starling.mqtt.packet.BrokerPacket;
 import io.starling.mqtt.packet.BrokerReason;
 import io.starling.mqtt.packet.Delivery;
@@ -21,9 +26,11 @@ import io.starling.mqtt.payload.Attributes;
 import io.starling.mqtt.topic.Topic;
 import io.starling.router.history.api.Place;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.port.Outlet;
 import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.text.DurationText;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +39,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One outgoing entry. It turns events into messages, and decides what a broker's answer means.
+ * One outgoing entry. It turns events into messages, and acts on the broker's answers. A {@link
+ * RefusalJudge} decides whether a refused message waits or fails.
  *
  * <p>Some brokers refuse a message by closing the connection, which looks like a network failure.
  * If that happens twice to the same messages, they are <i>suspects</i>, and each is sent alone. One
@@ -51,6 +59,10 @@ final class OutgoingTopic {
       Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(10));
   private static final Pacing PACING = new Pacing(1, 1, Duration.ofSeconds(30));
   private static final int DISCONNECTS_TO_FAIL = 3;
+
+  /** Starling refuses a message with this text after delivering it, so a retry would repeat it. */
+  private static final String NOT_RETAINED = Outlet.Failure.NOT_RETAINED.reason();
+
   private static final int[] NO_SUBSCRIPTION_IDS = {};
 
   private final MqttRule.Out entry;
@@ -62,6 +74,10 @@ final class OutgoingTopic {
   /** The broker accepts the connection even if it then refuses or ignores every message. */
   private final Contact deliveries = Contact.onDemand(System::nanoTime);
 
+  /** The refused messages that wait for the answer to a later one, each with its problem. */
+  private final Map<Entry<Item>, String> aside = new LinkedHashMap<>();
+
+  private RefusalJudge judge = new RefusalJudge(System::nanoTime);
   private volatile OutgoingEvents events;
   private PacketEncoder encoder = PacketEncoder.of(Version.V5);
   private boolean canRetain;
@@ -113,6 +129,10 @@ final class OutgoingTopic {
 
   /** Returns the event to send now, or null. */
   @Nullable Entry<Item> next(long now) {
+    if (!aside.isEmpty() && !events.outbox().hasQueued() && events.outbox().inFlight() == 0) {
+      judge.resume(); // There is no later message to try.
+      requeueAside();
+    }
     return maySend(now) ? events.outbox().next() : null;
   }
 
@@ -151,7 +171,7 @@ final class OutgoingTopic {
     if (expiry != MessageProperties.ABSENT) {
       expiry -= Math.max(0, System.currentTimeMillis() - item.message().unixMillis()) / 1000;
       if (expiry < 0) {
-        events.drop(item, MqttBridgeLosses.MESSAGE_EXPIRED, "it has expired");
+        drop(item, MqttBridgeLosses.MESSAGE_EXPIRED, "it has expired");
         return false;
       }
     }
@@ -185,14 +205,11 @@ final class OutgoingTopic {
   void answered(Entry<Item> item, BrokerReason reason) {
     if (!reason.isFailure()) {
       confirmed(item);
-      return;
-    }
-    String problem = "the broker refuses it: " + reason;
-    if (reason.isPermanent()) {
-      fail(item, problem);
+    } else if (NOT_RETAINED.equals(reason.text())) {
+      deliveries.requestFailed(NOT_RETAINED);
+      drop(item, MqttBridgeLosses.NOT_RETAINED, NOT_RETAINED);
     } else {
-      context.counts().countResent();
-      events.retry(item, problem, AFTER_REFUSAL);
+      refused(item, Refused.with(reason), "the broker refuses it: " + reason);
     }
   }
 
@@ -200,10 +217,58 @@ final class OutgoingTopic {
     disconnects = 0;
     deliveries.succeeded();
     events.confirmed(item);
+    judge.accepted(item.number());
+    requeueAside();
   }
 
-  void unanswered(Duration time) {
-    deliveries.failed("the broker has not answered a message for " + DurationText.of(time));
+  /**
+   * The broker has not answered a message in time.
+   *
+   * @param wasRead whether it has answered a later ping, which rules out a slow or dead line
+   */
+  void unanswered(Entry<Item> item, Duration time, boolean wasRead) {
+    String problem = "the broker has not answered a message for " + DurationText.of(time);
+    if (wasRead) {
+      problem += "; if it limits messages per second, set the connection's rate";
+      refused(item, Refused.BY_SILENCE, problem);
+    }
+    deliveries.failed(problem);
+  }
+
+  private void refused(Entry<Item> item, Refused refusal, String problem) {
+    Verdict verdict = judge.refused(item.number(), refusal);
+    if (verdict == Verdict.STEP_ASIDE && keepsFailedEvents()) {
+      judge.resume(); // It would be retried in any case, so nothing needs to overtake it.
+      verdict = Verdict.RETRY;
+      problem += ". If only this event is refused, set dead_letter in the rule";
+    }
+    if (verdict == Verdict.FAIL) {
+      fail(item, problem);
+      return;
+    }
+    context.counts().countResent();
+    aside.put(item, problem);
+    if (verdict == Verdict.STEP_ASIDE) {
+      events.outbox().hold(item);
+    } else {
+      requeueAside();
+    }
+  }
+
+  private boolean keepsFailedEvents() {
+    return entry.deadLetter() == null && entry.onFailure() == OnFailure.RETRY;
+  }
+
+  private void requeueAside() {
+    if (!aside.isEmpty()) {
+      aside.forEach((item, problem) -> events.retry(item, problem, AFTER_REFUSAL));
+      aside.clear();
+    }
+  }
+
+  private void drop(Entry<Item> item, LossCause cause, String reason) {
+    judge.forget(item.number());
+    events.drop(item, cause, reason);
   }
 
   private void fail(Entry<Item> item, String reason) {
@@ -212,6 +277,7 @@ final class OutgoingTopic {
   }
 
   private void setAside(Entry<Item> item, String reason) {
+    judge.forget(item.number());
     if (entry.deadLetter() == null) {
       var _ = events.fail(item, reason, AFTER_REFUSAL, loop);
       return;
@@ -231,13 +297,19 @@ final class OutgoingTopic {
 
   // ---------------------------------------------------------------------- ends of connections
 
-  /** The broker has ended a connection on which only this message was in flight. */
-  void blame(Entry<Item> item, String reason) {
+  /**
+   * The broker has ended a connection on which only this message was in flight.
+   *
+   * @param stated the reason in its DISCONNECT; null if it has sent none
+   */
+  void blame(Entry<Item> item, @Nullable BrokerReason stated, String reason) {
     strikes = item.number() == lastSuspect ? strikes + 1 : 1;
     lastSuspect = item.number();
     sendsSuspectsAlone = true;
     pause(reason);
-    if (strikes >= DISCONNECTS_TO_FAIL) {
+    if (stated != null && stated.fault() == Fault.UNKNOWN) {
+      refused(item, Refused.with(stated), "each time it is sent, " + reason);
+    } else if (strikes >= DISCONNECTS_TO_FAIL) {
       fail(item, "each time it is sent, " + reason);
     }
   }
@@ -281,6 +353,8 @@ final class OutgoingTopic {
       stalled.close();
       events = stalled.successor(wake);
       lastSuspect = -1; // The successor numbers its events from the start.
+      judge = new RefusalJudge(System::nanoTime);
+      aside.clear();
     }
   }
 

@@ -3,8 +3,13 @@ package io.starling.mqtt.packet;
 /** A control packet that a remote broker sends to the bridge. */
 public sealed interface BrokerPacket {
 
-  /** CONNACK. */
-  record ConnAck(BrokerReason reason, boolean isSessionPresent, Limits limits)
+  /**
+   * CONNACK.
+   *
+   * @param sessionExpirySeconds {@link MessageProperties#ABSENT} if the broker accepts the client's
+   */
+  record ConnAck(
+      BrokerReason reason, boolean isSessionPresent, long sessionExpirySeconds, Limits limits)
       implements BrokerPacket {}
 
   /**
@@ -25,12 +30,21 @@ public sealed interface BrokerPacket {
   /**
    * A PUBLISH that is too large or malformed. The packets after it can still be read.
    *
-   * @param packetId 0 at QoS 0
+   * @param packetId 0 if it has none, or if that is unreadable too
    */
-  record Unreadable(int packetId, String reason) implements BrokerPacket {}
+  record Unreadable(int packetId, int qos, String reason) implements BrokerPacket {}
 
   /** PUBACK. */
   record PubAck(int packetId, BrokerReason reason) implements BrokerPacket {}
+
+  /** PUBREC, with which a broker continues an old QoS 2 exchange that had this identifier. */
+  record PubRec(int packetId) implements BrokerPacket {}
+
+  /** PUBREL. */
+  record PubRel(int packetId) implements BrokerPacket {}
+
+  /** PUBCOMP. */
+  record PubComp() implements BrokerPacket {}
 
   /** SUBACK for one filter. The code of a success is the granted QoS. */
   record SubAck(BrokerReason reason) implements BrokerPacket {}

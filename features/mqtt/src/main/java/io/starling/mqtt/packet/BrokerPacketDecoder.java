@@ -1,25 +1,24 @@
 package io.starling.mqtt.packet;
 
+import static io.starling.mqtt.packet.PacketException.malformed;
 import static io.starling.mqtt.packet.PacketException.protocolError;
 
 import io.netty.buffer.ByteBuf;
 import io.starling.mqtt.topic.Topic;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the packets that a remote broker sends. Bad input causes a {@link PacketException}.
+ * Decodes the packets that a remote broker sends. It accepts whatever has a clear meaning, because
+ * a broker would send a refused packet again on the next connection. Only a packet whose meaning is
+ * unclear, and which is not a PUBLISH, causes a {@link PacketException}.
  *
  * <p>Threads: belongs to one thread, and serves all of its connections.
  */
 public final class BrokerPacketDecoder {
 
   private static final int RECEIVE_MAXIMUM_DEFAULT = 0xFFFF;
-
-  /** A client gains nothing by refusing a property that is in the wrong packet. */
-  private static final Set<Property> ANY = EnumSet.allOf(Property.class);
 
   /** The meanings of the return codes in the CONNACK of MQTT 3.1.1. */
   private static final List<ReasonCode> RETURN_CODES =
@@ -32,7 +31,6 @@ public final class BrokerPacketDecoder {
           ReasonCode.NOT_AUTHORIZED);
 
   private final FieldReader in = new FieldReader();
-  private final PacketDecoder messages = new PacketDecoder();
 
   /** Creates a decoder. */
   public BrokerPacketDecoder() {}
@@ -40,15 +38,16 @@ public final class BrokerPacketDecoder {
   /** Consumes one packet of the size that {@link PacketDecoder#packetSize} returned. */
   public BrokerPacket decode(ByteBuf bytes, int size, Version version) {
     ByteBuf packet = bytes.readSlice(size);
-    PacketType type = PacketType.of(packet.getUnsignedByte(0));
-    if (type == PacketType.PUBLISH) {
-      return publish(packet, version);
-    }
     in.begin(packet, 1, size - 1);
     in.skipVarint();
+    PacketType type = PacketType.of(packet.getUnsignedByte(0));
     return switch (type) {
+      case PUBLISH -> publish(packet, version);
       case CONNACK -> connAck(version);
       case PUBACK -> new BrokerPacket.PubAck(in.readShort(), reason(version));
+      case PUBREC -> pubRec(in.readShort(), reason(version));
+      case PUBREL -> new BrokerPacket.PubRel(in.readShort());
+      case PUBCOMP -> new BrokerPacket.PubComp();
       case SUBACK -> new BrokerPacket.SubAck(filterReason(version));
       case UNSUBACK -> new BrokerPacket.UnsubAck(filterReason(version));
       case PINGRESP -> new BrokerPacket.PingResponse();
@@ -57,28 +56,39 @@ public final class BrokerPacketDecoder {
     };
   }
 
-  /** Ending the connection for a malformed message would only make the broker send it again. */
+  private static BrokerPacket pubRec(int packetId, BrokerReason reason) {
+    return reason.isFailure()
+        ? new BrokerPacket.PubAck(packetId, reason)
+        : new BrokerPacket.PubRec(packetId);
+  }
+
   private BrokerPacket publish(ByteBuf packet, Version version) {
-    Packet.Publish publish;
     try {
-      publish = (Packet.Publish) messages.decode(packet, packet.readableBytes(), version);
+      return message(packet.getUnsignedByte(0), version);
     } catch (PacketException malformed) {
-      BrokerPacket unreadable = skipHead(packet.readerIndex(0), malformed.text());
-      if (unreadable == null) {
-        throw malformed;
-      }
-      return unreadable;
+      return Objects.requireNonNull(skipHead(packet, malformed.text()));
     }
-    if (publish.qos() > 1) {
-      throw protocolError("a message has QoS 2, so another client has used this client id");
+  }
+
+  private BrokerPacket.Published message(int first, Version version) {
+    int qos = qosOf(first);
+    if (qos == 3) {
+      throw malformed("PUBLISH has QoS 3");
     }
-    Topic topic = publish.topic();
-    return topic == null
-        ? new BrokerPacket.Unreadable(publish.packetId(), "it has only a topic alias")
-        : new BrokerPacket.Published(
-            publish.packetId(),
-            new MqttMessage(
-                topic, publish.qos(), publish.retain(), publish.properties(), publish.payload()));
+    Topic topic = in.readTopic();
+    if (topic == null) { // The bridge allows no topic aliases.
+      throw malformed("it has no topic");
+    }
+    int packetId = qos == 0 ? 0 : in.readShort();
+    MessageProperties properties =
+        version == Version.V5 ? PropertyList.readValid(in).ofMessage() : MessageProperties.NONE;
+    return new BrokerPacket.Published(
+        packetId,
+        new MqttMessage(topic, qos, (first & 1) != 0, properties, in.readBytes(in.remaining())));
+  }
+
+  private static int qosOf(int firstByte) {
+    return (firstByte >> 1) & 3;
   }
 
   /**
@@ -87,13 +97,19 @@ public final class BrokerPacketDecoder {
    * @return null if the identifier has not arrived yet
    */
   public static BrokerPacket.@Nullable Unreadable skipHead(ByteBuf bytes, String reason) {
-    if (!OversizedPublish.needsAcknowledgement(bytes)) {
-      return new BrokerPacket.Unreadable(0, reason);
+    int size = PacketDecoder.packetSize(bytes);
+    int qos = qosOf(bytes.getUnsignedByte(bytes.readerIndex()));
+    if (OversizedPublish.needsAcknowledgement(bytes)) {
+      int head = OversizedPublish.headSize(bytes);
+      if (head != 0 && head <= Math.min(size, bytes.readableBytes())) {
+        int packetId = bytes.skipBytes(head - Short.BYTES).readUnsignedShort();
+        return new BrokerPacket.Unreadable(packetId, qos, reason);
+      }
+      if (bytes.readableBytes() < size && head <= size) {
+        return null;
+      }
     }
-    int head = OversizedPublish.headSize(bytes);
-    return head == 0 || head > bytes.readableBytes()
-        ? null
-        : new BrokerPacket.Unreadable(OversizedPublish.read(bytes, head).packetId(), reason);
+    return new BrokerPacket.Unreadable(0, qos, reason);
   }
 
   /** A broker without MQTT 5 refuses that version with a CONNACK of MQTT 3.1.1. */
@@ -108,8 +124,9 @@ public final class BrokerPacketDecoder {
     PropertyList list = properties(version);
     long sizeMax = list.number(Property.MAXIMUM_PACKET_SIZE, PacketEncoder.PACKET_SIZE_MAX);
     return new BrokerPacket.ConnAck(
-        new BrokerReason(code, list.string(Property.REASON_STRING)),
+        reasonOf(code, list),
         isSessionPresent,
+        list.number(Property.SESSION_EXPIRY, MessageProperties.ABSENT),
         new BrokerPacket.Limits(
             (int) list.number(Property.RECEIVE_MAXIMUM, RECEIVE_MAXIMUM_DEFAULT),
             (int) Math.min(sizeMax, PacketEncoder.PACKET_SIZE_MAX),
@@ -120,13 +137,22 @@ public final class BrokerPacketDecoder {
 
   private BrokerReason reason(Version version) {
     int code = optionalCode();
-    return new BrokerReason(code, properties(version).string(Property.REASON_STRING));
+    try {
+      return reasonOf(code, properties(version));
+    } catch (PacketException _) {
+      return reasonOf(code, PropertyList.EMPTY); // The code alone decides.
+    }
   }
 
   private BrokerReason filterReason(Version version) {
     in.readShort();
-    String text = properties(version).string(Property.REASON_STRING);
-    return new BrokerReason(optionalCode(), text);
+    PropertyList list = properties(version);
+    return reasonOf(optionalCode(), list);
+  }
+
+  private static BrokerReason reasonOf(int code, PropertyList list) {
+    return new BrokerReason(
+        code, list.string(Property.REASON_STRING), list.string(Property.SERVER_REFERENCE));
   }
 
   private int optionalCode() {
@@ -135,7 +161,7 @@ public final class BrokerPacketDecoder {
 
   private PropertyList properties(Version version) {
     return version == Version.V5 && in.remaining() > 0
-        ? PropertyList.read(in, ANY)
+        ? PropertyList.readValid(in)
         : PropertyList.EMPTY;
   }
 }

@@ -1,60 +1,53 @@
 package io.starling.mqtt.packet;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason in a remote broker's packet.
+ * The reason in a remote broker's packet. Its strings can quote secrets.
  *
  * @param code a reason code of MQTT 5, even if the connection uses MQTT 3.1.1
- * @param text the reason string, which can quote secrets; null if there is none
+ * @param text the reason string; null if there is none
+ * @param server the server reference; null if there is none
  */
-public record BrokerReason(int code, @Nullable String text) {
+public record BrokerReason(int code, @Nullable String text, @Nullable String server) {
 
-  private static final int RETAIN_NOT_SUPPORTED = 0x9A;
-  private static final int QOS_NOT_SUPPORTED = 0x9B;
+  /** Returns a reason without strings. */
+  public static BrokerReason of(BrokerCode code) {
+    return new BrokerReason(code.value(), null, null);
+  }
 
-  /** The codes with which a broker refuses a message or a filter for what it is. */
-  private static final Set<Integer> PERMANENT =
-      Set.of(
-          ReasonCode.NOT_AUTHORIZED.code(),
-          ReasonCode.TOPIC_FILTER_INVALID.code(),
-          ReasonCode.TOPIC_NAME_INVALID.code(),
-          ReasonCode.PACKET_TOO_LARGE.code(),
-          ReasonCode.PAYLOAD_FORMAT_INVALID.code(),
-          RETAIN_NOT_SUPPORTED,
-          QOS_NOT_SUPPORTED);
-
-  public boolean is(ReasonCode known) {
-    return code == known.code();
+  public boolean is(BrokerCode known) {
+    return code == known.value();
   }
 
   public boolean isFailure() {
     return code >= ReasonCode.FIRST_FAILURE;
   }
 
-  /** Returns whether the same request would be refused again. */
-  public boolean isPermanent() {
-    return PERMANENT.contains(code);
+  /** Returns what a refusal or a disconnection blames. */
+  public BrokerCode.Fault fault() {
+    BrokerCode known = BrokerCode.of(code);
+    return known == null ? BrokerCode.Fault.UNKNOWN : known.fault();
   }
 
-  /** Returns whether the last packet that the client sent can have caused a disconnection. */
-  public boolean mayConcernPacket() {
-    return isPermanent()
-        || (isFailure() && code <= ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR.code());
+  /** Returns this reason with each of its strings changed. */
+  public BrokerReason withStrings(UnaryOperator<String> change) {
+    return text == null && server == null
+        ? this
+        : new BrokerReason(
+            code,
+            text == null ? null : change.apply(text),
+            server == null ? null : change.apply(server));
   }
 
   /** Returns the reason in words, such as {@code not authorized}. */
   @Override
   public String toString() {
-    String name =
-        Arrays.stream(ReasonCode.values())
-            .filter(this::is)
-            .map(known -> known.label().replace('_', ' '))
-            .findAny()
-            .orElseGet(() -> String.format(Locale.ROOT, "reason code 0x%02X", code));
-    return text == null ? name : name + " (" + text + ")";
+    BrokerCode known = BrokerCode.of(code);
+    return (known == null ? String.format(Locale.ROOT, "reason code 0x%02X", code) : known.words())
+        + (text == null ? "" : " (" + text + ")")
+        + (server == null ? "" : ", with a reference to the server " + server);
   }
 }

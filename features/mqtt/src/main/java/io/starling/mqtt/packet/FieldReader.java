@@ -30,11 +30,18 @@ final class FieldReader {
   private ByteBuf in = Unpooled.EMPTY_BUFFER;
   private int index;
   private int end;
+  private boolean isTruncated;
 
   void begin(ByteBuf packet, int start, int size) {
     in = packet;
     index = start;
     end = start + size;
+    isTruncated = false;
+  }
+
+  /** Returns whether a field has reached beyond the end of the packet. */
+  boolean isTruncated() {
+    return isTruncated;
   }
 
   int remaining() {
@@ -49,6 +56,7 @@ final class FieldReader {
 
   private int take(int length) {
     if (length > end - index) {
+      isTruncated = true;
       throw malformed("a field reaches beyond the end of the packet");
     }
     index += length;
@@ -69,13 +77,20 @@ final class FieldReader {
 
   /** Reads a variable byte integer, which must have its shortest form. */
   int readVarint() {
+    int start = index;
+    int value = readPaddedVarint();
+    if (index - start > 1 && in.getByte(index - 1) == 0) {
+      throw malformed("a variable byte integer is longer than necessary");
+    }
+    return value;
+  }
+
+  /** Reads a variable byte integer in any form. */
+  int readPaddedVarint() {
     int value = 0;
     for (int shift = 0; shift < 28; shift += 7) {
       int octet = readByte();
       value |= (octet & 0x7F) << shift;
-      if (octet == 0 && shift > 0) {
-        throw malformed("a variable byte integer is longer than necessary");
-      }
       if (octet < 0x80) {
         return value;
       }
@@ -89,6 +104,10 @@ final class FieldReader {
     do {
       octet = readByte();
     } while (octet >= 0x80);
+  }
+
+  void skip(int length) {
+    take(length);
   }
 
   byte[] readBytes(int length) {

@@ -48,6 +48,67 @@ final class PropertyList {
     return list;
   }
 
+  /**
+   * Like {@link #read}, but omits each property that is invalid or repeated. An unknown property
+   * has an unknown length, so those after it are omitted too.
+   */
+  static PropertyList readValid(FieldReader in) {
+    int length = in.readPaddedVarint();
+    if (length == 0) {
+      return EMPTY;
+    }
+    PropertyList list = new PropertyList();
+    int after = in.remaining() - length;
+    while (in.remaining() > after) {
+      Property property = Property.of(in.readByte());
+      if (property == null) {
+        break;
+      }
+      list.readIfValid(property, in);
+    }
+    if (in.remaining() < after) {
+      throw malformed("a property extends beyond the declared property length");
+    }
+    in.skip(in.remaining() - after);
+    String responseTopic = list.string(Property.RESPONSE_TOPIC);
+    if (responseTopic != null && !Topic.isName(responseTopic)) {
+      list.values.remove(Property.RESPONSE_TOPIC);
+    }
+    return list;
+  }
+
+  /** A read consumes its field even if the value is invalid. */
+  private void readIfValid(Property property, FieldReader in) {
+    if (property.type() == Property.Type.PAIR) {
+      String name = validString(in);
+      String value = validString(in);
+      if (name != null && value != null) {
+        add(new UserProperty(name, value));
+      }
+      return;
+    }
+    try {
+      readValue(property, in);
+    } catch (PacketException invalid) {
+      requireWhole(in, invalid);
+    }
+  }
+
+  private static @Nullable String validString(FieldReader in) {
+    try {
+      return in.readString();
+    } catch (PacketException invalid) {
+      requireWhole(in, invalid);
+      return null;
+    }
+  }
+
+  private static void requireWhole(FieldReader in, PacketException invalid) {
+    if (in.isTruncated()) {
+      throw invalid;
+    }
+  }
+
   private void readValue(Property property, FieldReader in) {
     switch (property.type()) {
       case FLAG -> putNumber(property, in.readByte());
@@ -69,7 +130,7 @@ final class PropertyList {
   }
 
   private void put(Property property, Object value) {
-    if (values.put(property, value) != null) {
+    if (values.putIfAbsent(property, value) != null) {
       throw protocolError(property + " is included twice");
     }
   }
