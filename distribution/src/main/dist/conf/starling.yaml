@@ -549,6 +549,7 @@ mqtt-bridge:
   connections: {}                      # see docs/mqtt-bridge.md; like
                                        #   default:
                                        #     urls: ["mqtts://broker.example.com"]
+                                       #     rate: 100
                                        #     login: { username: starling, password: {file: secret}}
                                        #     tls: { ca: ca.pem, certificate: node.pem, key: node.key}
   rules: []

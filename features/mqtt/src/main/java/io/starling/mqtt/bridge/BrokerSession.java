@@ -56,6 +56,9 @@ final class BrokerSession implements BrokerChannel.Listener {
     /** Calls {@link BrokerSession#work} soon. */
     void wake();
 
+    /** Calls {@link BrokerSession#work} after a number of nanoseconds, or earlier. */
+    void wakeAfter(long nanos);
+
     void accepted();
 
     void ended(String reason, Resumption resumption);
@@ -212,8 +215,12 @@ final class BrokerSession implements BrokerChannel.Listener {
       subscriptions.request(channel);
     }
     if (isWorking() && !subscriptions.isWaiting()) {
-      outgoing.send(channel);
-      if (outgoing.waitsForPing() || (state == State.STOPPING && outgoing.hasUnpinged())) {
+      long delay = outgoing.send(channel);
+      if (delay > 0) {
+        owner.wakeAfter(delay);
+      }
+      if ((delay == 0 && outgoing.waitsForPing())
+          || (state == State.STOPPING && outgoing.hasUnpinged())) {
         ping();
       }
     }

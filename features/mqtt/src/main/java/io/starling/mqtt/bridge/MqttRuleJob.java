@@ -59,6 +59,7 @@ final class MqttRuleJob implements BrokerRuleJob {
   private @Nullable Future<?> attempt;
 
   private int failedAttempts;
+  private boolean isPacing;
   private boolean isStopping;
 
   /**
@@ -77,7 +78,8 @@ final class MqttRuleJob implements BrokerRuleJob {
     this.initial = checkpoint;
     this.loop = context.messaging().loop();
     this.subscriptions = new RemoteSubscriptions(rule, context, checkpoint);
-    this.outgoing = new OutgoingFlow(rule, context, checkpoint, this::execute, this::wake);
+    PublishPace pace = new PublishPace(broker == null ? null : broker.rate(), System.nanoTime());
+    this.outgoing = new OutgoingFlow(rule, pace, context, checkpoint, this::execute, this::wake);
     execute(this::connect);
   }
 
@@ -189,6 +191,20 @@ final class MqttRuleJob implements BrokerRuleJob {
     @Override
     public void wake() {
       MqttRuleJob.this.wake();
+    }
+
+    @Override
+    public void wakeAfter(long nanos) {
+      if (!isPacing) {
+        isPacing = true;
+        Future<?> _ =
+            schedule(
+                Duration.ofNanos(nanos),
+                () -> {
+                  isPacing = false;
+                  withSession(BrokerSession::work);
+                });
+      }
     }
 
     @Override

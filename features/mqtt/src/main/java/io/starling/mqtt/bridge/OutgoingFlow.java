@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the events of a rule's outgoing entries over its one connection. The entries take turns
- * within the broker's Receive Maximum, and an entry that is blocked does not hold up the others.
+ * within the broker's Receive Maximum and the connection's rate, and an entry that is blocked does
+ * not hold up the others.
  *
  * <p>QoS 0 has no acknowledgement, so the response to a later PINGREQ confirms such a message. It
  * is never sent twice.
@@ -40,6 +41,7 @@ final class OutgoingFlow {
 
   private final Version version;
   private final List<OutgoingTopic> topics;
+  private final PublishPace pace;
   private final SequencedMap<Integer, Flight> unacknowledged = new LinkedHashMap<>();
 
   /** The QoS 0 messages that no PINGRESP has confirmed yet. */
@@ -62,11 +64,13 @@ final class OutgoingFlow {
   /** Begins to read events. {@code wake} runs on any thread when there is more to send. */
   OutgoingFlow(
       MqttRule rule,
+      PublishPace pace,
       RuleContext context,
       Map<String, String> checkpoint,
       Executor loop,
       Runnable wake) {
     this.version = rule.version();
+    this.pace = pace;
     this.topics =
         rule.out().stream()
             .map(entry -> new OutgoingTopic(entry, context, checkpoint, loop, wake))
@@ -80,13 +84,18 @@ final class OutgoingFlow {
     topics.forEach(topic -> topic.connected(version, limits));
   }
 
-  /** Sends as many messages as the broker and the connection take. */
-  void send(BrokerChannel channel) {
+  /**
+   * Sends as many messages as the broker and the connection take.
+   *
+   * @return the nanoseconds for which the rate holds the next message back; 0 if it holds none
+   */
+  long send(BrokerChannel channel) {
     long now = System.nanoTime();
     isSuspectInFlight &= hasInFlight();
     int idle = 0;
     while (idle < topics.size()
         && !isSuspectInFlight
+        && pace.delay(now) == 0
         && unacknowledged.size() < inFlightMax
         && channel.isWritable()) {
       OutgoingTopic topic = topics.get(turn);
@@ -94,18 +103,25 @@ final class OutgoingFlow {
       if (item == null) {
         idle++;
       } else if (topic.isSuspect(item) && hasInFlight()) {
-        return; // It keeps its turn until it can be alone.
+        return 0; // It keeps its turn until it can be alone.
       } else {
         idle = 0;
         send(channel, new Flight(topic, item, now));
       }
       turn = (turn + 1) % topics.size();
     }
+    long delay = pace.delay(now);
+    return delay > 0 && isAnyReady() ? delay : 0;
+  }
+
+  private boolean isAnyReady() {
+    return topics.stream().anyMatch(OutgoingTopic::isReady);
   }
 
   private void send(BrokerChannel channel, Flight flight) {
     int packetId = flight.topic.qos() == 0 ? 0 : nextPacketId();
     if (flight.topic.write(flight.item, packetId, channel)) {
+      pace.sent(flight.sentAt);
       isSuspectInFlight = flight.topic.isSuspect(flight.item);
       if (packetId == 0) {
         unconfirmed.add(flight);
@@ -145,7 +161,7 @@ final class OutgoingFlow {
 
   /** Returns whether further messages wait until those are confirmed. */
   boolean waitsForPing() {
-    return hasUnpinged() && topics.stream().anyMatch(OutgoingTopic::isReady);
+    return hasUnpinged() && isAnyReady();
   }
 
   void pinged() {

@@ -37,6 +37,11 @@ final class RemoteBroker {
     return current.get().urls().stream().anyMatch(url -> url.startsWith("mqtts:"));
   }
 
+  /** Returns the messages that each rule may send in a second; null for no limit. */
+  @Nullable Integer rate() {
+    return current.get().rate();
+  }
+
   RemoteBrokerSettings.@Nullable BrokerLogin login() {
     return current.get().login();
   }

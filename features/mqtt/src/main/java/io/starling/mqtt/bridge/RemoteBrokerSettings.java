@@ -26,7 +26,14 @@ public record RemoteBrokerSettings(
             unset = "`outbound.trust`",
             applies = Applies.AT_RELOAD,
             doc = "Certificates for `mqtts://` URLs.")
-        @Nullable ClientTls tls) {
+        @Nullable ClientTls tls,
+    @Key(
+            unset = "no limit",
+            min = "1",
+            max = "1000000",
+            applies = Applies.AT_RESTART_WITH_SECTION,
+            doc = "Maximum number of messages that each rule sends in a second.")
+        @Nullable Integer rate) {
 
   private static final int PORT = 1883;
   private static final int TLS_PORT = 8883;
