@@ -8,6 +8,7 @@ import io.starling.mqtt.packet.BrokerCode;
 import io.starling.mqtt.packet.BrokerPacket;
 import io.starling.mqtt.packet.BrokerReason;
 import io.starling.mqtt.packet.ClientPacketEncoder;
+import io.starling.mqtt.packet.MessageProperties;
 import io.starling.mqtt.packet.MqttMessage;
 import io.starling.mqtt.packet.PacketEncoder;
 import io.starling.mqtt.packet.PacketException;
@@ -59,7 +60,8 @@ final class BrokerSession implements BrokerChannel.Listener {
     /** Calls {@link BrokerSession#work} after a number of nanoseconds, or earlier. */
     void wakeAfter(long nanos);
 
-    void accepted();
+    /** The broker has accepted the connection, possibly on terms that deserve a warning. */
+    void accepted(@Nullable String warning);
 
     void ended(String reason, Resumption resumption);
   }
@@ -193,7 +195,21 @@ final class BrokerSession implements BrokerChannel.Listener {
     }
     subscriptions.connected(answer.isSessionPresent());
     outgoing.connected(answer.limits());
-    owner.accepted();
+    owner.accepted(expiryWarning(answer.sessionExpirySeconds()));
+  }
+
+  private @Nullable String expiryWarning(long grantedSeconds) {
+    boolean isShorter =
+        grantedSeconds != MessageProperties.ABSENT
+            && grantedSeconds < rule.sessionExpiry().toSeconds();
+    return isShorter && rule.receivesReliably()
+        ? "the broker keeps the session for "
+            + DurationText.of(Duration.ofSeconds(grantedSeconds))
+            + " instead of "
+            + DurationText.of(rule.sessionExpiry())
+            + ", so a longer outage loses incoming messages; raise the broker's limit, or lower"
+            + " session_expiry"
+        : null;
   }
 
   private String versionAdvice() {

@@ -13,6 +13,7 @@ import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.text.FailureText;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -54,6 +55,7 @@ final class MqttRuleJob implements BrokerRuleJob {
   private final RemoteSubscriptions subscriptions;
   private final OutgoingFlow outgoing;
   private volatile @Nullable BrokerSession session;
+  private volatile @Nullable String warning;
 
   /** The pending pause or dial. */
   private @Nullable Future<?> attempt;
@@ -208,7 +210,14 @@ final class MqttRuleJob implements BrokerRuleJob {
     }
 
     @Override
-    public void accepted() {
+    public void accepted(@Nullable String terms) {
+      if (terms != null && !terms.equals(warning)) {
+        LOG.atWarn()
+            .addKeyValue("rule", rule.name())
+            .addKeyValue("warning", terms)
+            .log("an MQTT broker has shortened a rule's session");
+      }
+      warning = terms;
       wasAccepted = true;
       acceptedAt = System.nanoTime();
       contact.connected();
@@ -305,7 +314,7 @@ final class MqttRuleJob implements BrokerRuleJob {
   public Status status() {
     Evidence evidence = context.evidence().items(inFlight());
     if (broker != null) {
-      evidence.partner(contact);
+      evidence.partner(contact).note(Objects.requireNonNullElse(warning, ""));
       outgoing.addTo(evidence);
       subscriptions.addTo(evidence);
       withSession(present -> evidence.part("in", present.incoming().evidence()));
