@@ -47,6 +47,8 @@ final class BrokerSession implements BrokerChannel.Listener {
     /** One message or filter has ended the connection, and only that one has to wait. */
     AT_ONCE,
     WITH_BACKOFF,
+    /** The broker has given no reason. Many brokers end a displaced connection like this. */
+    UNEXPLAINED,
     /** Another client has the session, and would take it back. */
     LATE
   }
@@ -361,7 +363,7 @@ final class BrokerSession implements BrokerChannel.Listener {
   }
 
   private void endAndBlame(String reason) {
-    end(reason, blame(null, reason) ? Resumption.AT_ONCE : Resumption.WITH_BACKOFF);
+    end(reason, blame(null, reason) ? Resumption.AT_ONCE : Resumption.UNEXPLAINED);
   }
 
   /**

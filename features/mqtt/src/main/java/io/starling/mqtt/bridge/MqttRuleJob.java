@@ -9,7 +9,6 @@ import io.starling.kit.report.Status;
 import io.starling.kit.rule.BrokerRuleJob;
 import io.starling.kit.rule.RuleContext;
 import io.starling.kit.rule.RuleCounts;
-import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.text.FailureText;
 import java.time.Duration;
 import java.util.Map;
@@ -34,14 +33,14 @@ final class MqttRuleJob implements BrokerRuleJob {
 
   private static final Logger LOG = LoggerFactory.getLogger(MqttRuleJob.class);
 
-  private static final Backoff RECONNECT =
-      Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(10));
-
   /** How long a rule that is stopping may finish its messages. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   /** How long the broker then gets to read the last acknowledgements. */
   private static final Duration CLOSING = Duration.ofMillis(500);
+
+  private static final String CONTESTED =
+      "; a node that is cut off by a network partition may be running the rule too";
 
   private final MqttRule rule;
   private final RuleContext context;
@@ -51,7 +50,7 @@ final class MqttRuleJob implements BrokerRuleJob {
   private final AtomicBoolean isWoken = new AtomicBoolean();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private final Contact contact = Contact.continuous("the broker", Duration.ZERO, System::nanoTime);
-  private final Backoff.Retries retries = RECONNECT.start(new Random());
+  private final ReconnectPauses pauses = new ReconnectPauses(new Random());
   private final RemoteSubscriptions subscriptions;
   private final OutgoingFlow outgoing;
   private volatile @Nullable BrokerSession session;
@@ -62,6 +61,7 @@ final class MqttRuleJob implements BrokerRuleJob {
 
   private int failedAttempts;
   private boolean isPacing;
+  private boolean isPausing;
   private boolean isStopping;
 
   /**
@@ -136,6 +136,7 @@ final class MqttRuleJob implements BrokerRuleJob {
 
   private void connect() {
     RemoteBroker remote = broker;
+    isPausing = false;
     if (remote == null || isStopping) {
       return;
     }
@@ -159,7 +160,8 @@ final class MqttRuleJob implements BrokerRuleJob {
       opened.connect(remote.login());
     } else if (!isStopping) {
       failedAttempts++;
-      reconnect("cannot connect to " + url + ": " + FailureText.of(dial.cause()), retries.next());
+      reconnect(
+          "cannot connect to " + url + ": " + FailureText.of(dial.cause()), pauses.afterAttempt());
     }
   }
 
@@ -172,7 +174,18 @@ final class MqttRuleJob implements BrokerRuleJob {
           .log("an MQTT rule is disconnected");
     }
     contact.failed(reason);
+    isPausing = true;
     attempt = schedule(pause, this::connect);
+  }
+
+  /** After a partition, the rule's only owner must not wait for a node that has given way. */
+  private void endContest() {
+    if (pauses.isContested() && !context.cluster().hasDownMember()) {
+      pauses.endContest();
+      if (isPausing && attempt != null && attempt.cancel(false)) {
+        connect();
+      }
+    }
   }
 
   /** The job, as one of its sessions sees it. */
@@ -234,19 +247,14 @@ final class MqttRuleJob implements BrokerRuleJob {
       if (isStopping) {
         finish();
       } else if (wasAccepted) {
-        reconnect(reason, pause(resumption));
+        Duration lasted = Duration.ofNanos(System.nanoTime() - acceptedAt);
+        Duration pause =
+            pauses.afterConnection(resumption, lasted, context.cluster().hasDownMember());
+        reconnect(pauses.isContested() ? reason + CONTESTED : reason, pause);
       } else {
         failedAttempts++;
-        reconnect("cannot connect to " + url + ": " + reason, retries.next());
+        reconnect("cannot connect to " + url + ": " + reason, pauses.afterAttempt());
       }
-    }
-
-    private Duration pause(BrokerSession.Resumption resumption) {
-      return switch (resumption) {
-        case AT_ONCE -> RECONNECT.delay(1, new Random());
-        case WITH_BACKOFF -> retries.next(Duration.ofNanos(System.nanoTime() - acceptedAt));
-        case LATE -> RECONNECT.delay(Integer.MAX_VALUE, new Random());
-      };
     }
   }
 
@@ -256,6 +264,7 @@ final class MqttRuleJob implements BrokerRuleJob {
     execute(
         () -> {
           if (!isStopping) {
+            endContest();
             outgoing.yieldMemory(() -> withSession(BrokerSession::yieldMemory));
             withSession(BrokerSession::tick);
           }
