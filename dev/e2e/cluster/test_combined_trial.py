@@ -1,19 +1,23 @@
 """The parts of dev/run combined-trial that need no node: each rule can fail, and the fixed list covers the pairs."""
 
+import asyncio
 import dataclasses
 import itertools
 import json
 import re
 import shutil
+import socket
 import subprocess
 import zlib
 
 import pytest
 
 from e2e.cluster.combined import fixed, known, rules, shipped
+from e2e.cluster.combined.addresses import Endpoint
+from e2e.cluster.combined.client import PlainClient
 from e2e.cluster.combined.dimensions import Combination, Load, Operation, Settings, draw
 from e2e.cluster.combined.framing import BrokenFrameError, BrowserFraming, RawFraming
-from e2e.cluster.combined.ledger import NEVER, Absence, Action, Cause, Ledger, Realm, Request, Visit
+from e2e.cluster.combined.ledger import NEVER, Absence, Action, Cause, Ledger, Realm, Request, Traffic, Visit
 from e2e.cluster.combined.report import Outcome
 from harness import wire
 
@@ -241,3 +245,24 @@ def test_frames_are_read_in_any_pieces_and_a_cut_one_is_noticed(framing, greetin
     assert read(greeting + b''.join(frames)) == EVENTS
     with pytest.raises(BrokenFrameError):
         read(greeting + frames[1][:-5] + frames[2])
+
+
+def test_a_plain_client_records_events_gaps_errors_and_second_responses():
+    async def converse(own_end, node_end):
+        await asyncio.get_running_loop().create_connection(lambda: client, sock=own_end)
+        _, unanswered = (client.ask(wire.CALL, {}, 'echo', request=client.record(Action.CALL)) for _ in range(2))
+        events = [[wire.EVENT, 1, 2, {}, ['stream', number]] for number in (0, 1, 3)]
+        others = [[wire.EVENT, 1, 2, {'x_gap': True}], [wire.ERROR, wire.CALL, 1, {}, 'wamp.error.canceled'], [wire.RESULT, 1, {}]]
+        node_end.sendall(b'\x7f\xf1\0\0' + b''.join(map(RawFraming().encode, events + others)))
+        node_end.shutdown(socket.SHUT_WR)
+        assert await asyncio.wait_for(unanswered, 60) is None
+
+    traffic = Traffic()
+    client = PlainClient(traffic, Realm.QUIET, Endpoint('a', '127.0.0.1'), RawFraming())
+    own_end, node_end = socket.socketpair()
+    with own_end, node_end:
+        asyncio.run(converse(own_end, node_end))
+    assert [(each.error, each.answered < NEVER) for each in traffic.requests] == [('wamp.error.canceled', True), (None, False)]
+    assert (client.visit.received, client.visit.gap_notices) == ({'stream': [[0, 1], [3, 3]]}, 1)
+    assert client.visit.violations == ['a message of type 50 answers no open request']
+    assert client.visit.ended < NEVER

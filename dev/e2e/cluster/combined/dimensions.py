@@ -3,7 +3,7 @@
 import dataclasses
 import enum
 import random
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import TypeVar
 
 Value = TypeVar('Value')
@@ -107,17 +107,22 @@ class Combination:
     def burst_bytes(self, load: Load) -> int:
         return sum(map(self.size, range(self.messages(load))))
 
+    def steps(self) -> Iterator[tuple[Operation, int]]:
+        """Yields each operation with the number of nodes before it."""
+        nodes = self.nodes
+        for operation in self.operations:
+            yield operation, nodes
+            nodes += _GROWTH.get(operation, 0)
+
     def impossibility(self) -> str | None:
         """Returns why no episode can have these values."""
         if min(self.nodes, self.loops, self.heap, self.crowd, self.burst) < 1 or not self.loads or not self.sizes:
             return 'nodes, loops, heap, crowd and burst must be positive, and there must be a load and a size'
         if min(self.link, self.deaf, self.target, self.delay, *self.sizes) < 0:
             return 'link, deaf, target, delay and sizes cannot be negative'
-        nodes = self.nodes
-        for operation in self.operations:
+        for operation, nodes in self.steps():
             if nodes == 1 and operation in NEED_ANOTHER_NODE:
                 return f'the operation {operation} needs at least two nodes'
-            nodes += _GROWTH.get(operation, 0)
         return None
 
     def options(self) -> str:

@@ -15,7 +15,9 @@ CASES = {
     'paced-drain-with-hand-over': Combination(settings=Settings.COMPOSE, crowd=1_500, placement=Placement.FIRST, operations=(Operation.RESTART,)),
     'paced-leave': Combination(nodes=3, settings=Settings.SYSTEMD, crowd=1_500, placement=Placement.FIRST, operations=(Operation.LEAVE,)),
     'restart-during-leave': Combination(
-        nodes=3, settings=Settings.CHART, crowd=1_500, operations=(Operation.LEAVE, Operation.RESTART), target=2),
+        nodes=3, heap=128, settings=Settings.CHART, crowd=1_500, transport=Transport.BROWSER, loads=(Load.RESULTS, Load.RETAINED), sizes=(1_000, 60_000),
+        burst=10, operations=(Operation.LEAVE, Operation.RESTART), target=2),
+    'only-member-restarts': Combination(nodes=1, settings=Settings.CHART, operations=(Operation.RESTART,)),
     'lone-restart-with-open-calls': Combination(nodes=1, settings=Settings.SYSTEMD, loads=(Load.SLOW_CALLS,), operations=(Operation.RESTART,)),
     'first-replacement-dies': Combination(operations=(Operation.LOSE_DISK,), accident=True, alarms=True),
     'every-node-replaced': Combination(nodes=3, operations=(Operation.REPLACE, Operation.LOSE_DISK, Operation.REPLACE, Operation.ADD, Operation.REMOVE)),

@@ -29,6 +29,10 @@ def _has_long_drain_timeout(combination: Combination) -> bool:
     return combination.settings is not Settings.DEFAULTS
 
 
+def _restarts_only_member(combination: Combination) -> bool:
+    return (Operation.RESTART, 1) in combination.steps()
+
+
 def _has_backlog_between_nodes(combination: Combination) -> bool:
     """Returns whether a burst can occupy a link, or the node at its end, for about a second."""
     sent_bytes = sum(map(combination.burst_bytes, combination.loads))
@@ -47,8 +51,11 @@ KNOWN_FAILURES = [
         r'^quiet-requests-succeed: the (durable event|task) .* failed: wamp.error.unavailable'),
     KnownFailure(
         'a node that has left serves its waiting clients without links to new nodes', _continues_after(Operation.LEAVE),
-        f'{_LOST_DATA} retained event|^events-arrive: a quiet|^quiet-requests-succeed: the call'),
+        f'{_LOST_DATA} retained event|^events-arrive: a quiet|^quiet-requests-succeed'),
     KnownFailure('a lone node drains as long as one in a cluster', _has_long_drain_timeout, r'^stops-end-in-time: a lone node'),
+    KnownFailure(
+        "a cluster's only member holds back publications after its start", _restarts_only_member,
+        r'^quiet-requests-succeed: the (durable |retained )?event .* took more than'),
     KnownFailure('data seems unreachable after a first start is killed', lambda combination: combination.accident, f'{_REFUSED_FORGET}|data_unreachable'),
     KnownFailure('a late batch logs an error at a stop', lambda combination: bool(combination.operations), 'replica that cannot be opened'),
     KnownFailure("a replica that waits behind another realm's burst is given up", _has_backlog_between_nodes, _LOST_DATA),

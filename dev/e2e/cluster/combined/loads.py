@@ -54,9 +54,9 @@ class NoisyRealm:
         """Connects the clients that are missing, and waits until the first node's events reach them."""
         homes = {Placement.FIRST: nodes[:1], Placement.LAST: nodes[-1:], Placement.SPREAD: nodes}[self._combination.placement]
         self._crowd = await self._refill(self._crowd, self._combination.crowd, homes)
-        self._deaf = await self._refill(self._deaf, self._combination.deaf, homes)
-        for client in self._deaf:
+        for client in await self._refill([], self._combination.deaf, homes):  # The earlier ones cannot notice that their node has stopped.
             client.stop_reading()
+            self._deaf.append(client)
         callee = PlainClient(self._traffic, Realm.NOISY, nodes[0], RawFraming())
         callee.on_invocation = functools.partial(self._serve, callee)
         await callee.join(procedure=PROCEDURE)

@@ -68,7 +68,8 @@ class QuietRealm:
         """Stops the requests, and looks for every acknowledged item on a node. Returns the quiet realm's part of the ledger."""
         self._is_working = False
         unfinished: list[asyncio.Future[Any]] = [*self._tasks, *self._responses]
-        await asyncio.wait(unfinished, timeout=RESPONSE_SECONDS)
+        if unfinished:
+            await asyncio.wait(unfinished, timeout=RESPONSE_SECONDS)
         for task in self._tasks:
             if task.done():
                 task.result()

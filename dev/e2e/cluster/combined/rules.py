@@ -13,7 +13,8 @@ RECOVERY_SECONDS = 7
 """After a kill or a pause, requests can fail for this long."""
 EDGE_SECONDS = 3
 """A session is owed nothing in its last seconds, and no events from other nodes in its first ones."""
-WAIT_SECONDS_MAX = 10
+WAIT_SECONDS_MAX = 8
+"""Many of the node's timeouts are 10 s, and a request must not succeed only because one of them has expired."""
 LONE_STOP_SECONDS_MAX = 15
 QUEUE_BYTES = 8 * 2**20
 """`limits.outbound-soft`, the smallest limit at which the manual lets a node drop events."""
