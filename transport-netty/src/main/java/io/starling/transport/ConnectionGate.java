@@ -1,5 +1,6 @@
 package io.starling.transport;
 
+import io.starling.router.loop.LogLimiter;
 import io.starling.transport.limits.ConnectionLimits;
 import io.starling.transport.link.AddressLimit;
 import java.net.InetAddress;
@@ -39,8 +40,8 @@ final class ConnectionGate {
 
   private final AtomicInteger total = new AtomicInteger();
   private final AddressLimit perAddress;
-  private final OncePerMinute totalWarning = new OncePerMinute();
-  private final OncePerMinute addressWarning = new OncePerMinute();
+  private final LogLimiter totalWarning = LogLimiter.perMinute(1);
+  private final LogLimiter addressWarning = LogLimiter.perMinute(1);
   private volatile int totalMax;
   private volatile long nanosForEach;
 
@@ -66,7 +67,7 @@ final class ConnectionGate {
     int reserve = purpose == ListenerPurpose.ADMINISTRATION ? RESERVED : 0;
     if (total.incrementAndGet() - reserve > totalMax) {
       leave();
-      if (totalWarning.tryAcquire()) {
+      if (totalWarning.admits(System.nanoTime())) {
         log.atWarn()
             .addKeyValue("limit", totalMax)
             .log("new connections are refused; add a node, or raise limits.connections");
@@ -111,7 +112,7 @@ final class ConnectionGate {
     if (excess == 0) {
       return Admission.ADMIT;
     }
-    if (addressWarning.tryAcquire()) {
+    if (addressWarning.admits(System.nanoTime())) {
       log.atWarn()
           .addKeyValue("peer", address.getHostAddress())
           .log(

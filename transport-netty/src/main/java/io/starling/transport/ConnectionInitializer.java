@@ -12,6 +12,7 @@ import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.Future;
+import io.starling.router.loop.LogLimiter;
 import io.starling.router.port.ChannelBindings;
 import io.starling.transport.ConnectionGate.Admission;
 import io.starling.transport.http.Http2Connection;
@@ -85,7 +86,7 @@ final class ConnectionInitializer implements ListenerContext {
   private final @Nullable TlsContext tls;
   private final Surroundings surroundings;
   private final HttpService http;
-  private final OncePerMinute contradictionWarning = new OncePerMinute();
+  private final LogLimiter contradictionWarning = LogLimiter.perMinute(1);
   private volatile boolean isSuspended;
 
   ConnectionInitializer(
@@ -385,7 +386,7 @@ final class ConnectionInitializer implements ListenerContext {
 
   /** Tells of what may be a client that makes its address up, or a proxy that is set up wrongly. */
   private void contradicted(Channel channel) {
-    if (contradictionWarning.tryAcquire()) {
+    if (contradictionWarning.admits(System.nanoTime())) {
       log.atWarn()
           .addKeyValue("listener", listener.name())
           .addKeyValue("proxy", channel.remoteAddress())

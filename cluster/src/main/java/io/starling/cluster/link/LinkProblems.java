@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.Endpoint;
+import io.starling.router.loop.LogLimiter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,18 +29,15 @@ final class LinkProblems {
   /** Nodes try again at least every 30 seconds. */
   private static final Duration SHOWN = Duration.ofSeconds(90);
 
-  private static final long MINUTE = Duration.ofMinutes(1).toNanos();
   private static final int SAID_IN_A_MINUTE = 20;
 
   private final Counts counts;
+  private final LogLimiter warnings = LogLimiter.perMinute(SAID_IN_A_MINUTE);
   private final Cache<String, String> said = textsFor(SAID_AGAIN);
   private final Cache<Endpoint, String> shown = textsFor(SHOWN);
 
   /** The time of the latest question or complaint, by which texts are forgotten. */
   private long now;
-
-  private long minute;
-  private int saidInMinute;
 
   LinkProblems(Counts counts) {
     this.counts = counts;
@@ -71,19 +69,11 @@ final class LinkProblems {
     if (node != null) {
       shown.put(node, refusal.text());
     }
-    if (refusal.text().equals(said.getIfPresent(host)) || isTooMuch()) {
+    if (refusal.text().equals(said.getIfPresent(host)) || !warnings.admits(now)) {
       return;
     }
     said.put(host, refusal.text());
     LOG.atWarn().addKeyValue("address", host).log(refusal.text());
-  }
-
-  private boolean isTooMuch() {
-    if (now - minute > MINUTE) {
-      minute = now;
-      saidInMinute = 0;
-    }
-    return ++saidInMinute > SAID_IN_A_MINUTE;
   }
 
   /** Called when there is a link with the node at an address: what was wrong is not any more. */

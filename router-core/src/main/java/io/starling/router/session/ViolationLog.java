@@ -1,6 +1,8 @@
 package io.starling.router.session;
 
+import io.starling.router.loop.LogLimiter;
 import io.starling.wamp.message.ProtocolViolation;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -13,19 +15,15 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 final class ViolationLog {
 
-  static final int LINES_PER_SECOND = 5;
+  private static final int LINES_PER_SECOND = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(ViolationLog.class);
-  private static final long SECOND = 1_000_000_000;
 
-  private long second = Long.MIN_VALUE;
-  private int lines;
-  private long leftOut;
+  private final LogLimiter limiter = new LogLimiter(LINES_PER_SECOND, Duration.ofSeconds(1));
 
   /** Tells of a violation, unless there were too many lately. */
   void add(long session, ProtocolViolation violation, long now) {
-    if (!hasRoom(now)) {
-      leftOut++;
+    if (!limiter.admits(now)) {
       return;
     }
     LoggingEventBuilder line =
@@ -33,20 +31,10 @@ final class ViolationLog {
     if (violation.position() != ProtocolViolation.NOWHERE) {
       line = line.addKeyValue("byte", violation.position());
     }
+    long leftOut = limiter.takeOmitted();
     if (leftOut > 0) {
       line = line.addKeyValue("leftOut", leftOut);
-      leftOut = 0;
     }
     line.log("A client violated the protocol");
-  }
-
-  /** Returns whether a line may be written at a time. */
-  boolean hasRoom(long now) {
-    long present = Math.floorDiv(now, SECOND);
-    if (present != second) {
-      second = present;
-      lines = 0;
-    }
-    return lines++ < LINES_PER_SECOND;
   }
 }

@@ -2,12 +2,12 @@ package io.starling.transport.http;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.starling.router.loop.LogLimiter;
 import io.starling.transport.http.HttpSettings.Strangers;
 import io.starling.transport.link.ConnectionInfo;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +36,7 @@ final class Pages {
   private static final String ANY = "*";
 
   private volatile HttpSettings settings;
-  private long minute = System.nanoTime();
-  private int logged;
+  private final LogLimiter warnings = LogLimiter.perMinute(LOGGED_PER_MINUTE);
 
   Pages(HttpSettings settings) {
     this.settings = settings;
@@ -93,7 +92,7 @@ final class Pages {
   }
 
   private boolean refuse(String page, ConnectionInfo connectionInfo) {
-    if (mayLog()) {
+    if (warnings.admits(System.nanoTime())) {
       log.atWarn()
           .addKeyValue("origin", shortened(page))
           .addKeyValue("address", connectionInfo.address())
@@ -304,15 +303,6 @@ final class Pages {
       at = found + parts[i].length();
     }
     return origin.length() - at >= last.length() && origin.endsWith(last);
-  }
-
-  private synchronized boolean mayLog() {
-    long now = System.nanoTime();
-    if (now - minute > TimeUnit.MINUTES.toNanos(1)) {
-      minute = now;
-      logged = 0;
-    }
-    return logged++ < LOGGED_PER_MINUTE;
   }
 
   /** Returns what a client wrote, cut short. */

@@ -1,5 +1,6 @@
 package io.starling.transport.link;
 
+import io.starling.router.loop.LogLimiter;
 import io.starling.transport.metrics.TransportCounter;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -29,19 +30,16 @@ final class ConnectionLedger {
   /** With this, a new TLS handshake weighs as much as a silent connection after about 5 s. */
   private static final long INITIAL_AGE = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private static final long LOG_INTERVAL = TimeUnit.MINUTES.toNanos(1);
-
   final ConnectionMemory memory;
   final NettyLoop loop;
   private final Set<ConnectionAccount> holders = new LinkedHashSet<>();
   private final AtomicBoolean isEvictionScheduled = new AtomicBoolean();
+  private final LogLimiter warnings = LogLimiter.perMinute(1);
   private long bytes;
-  private long nextLog;
 
   ConnectionLedger(ConnectionMemory memory, NettyLoop loop) {
     this.memory = memory;
     this.loop = loop;
-    this.nextLog = loop.currentTime();
   }
 
   /** Records by how many bytes an account has just changed. */
@@ -137,9 +135,7 @@ final class ConnectionLedger {
             account.isInUse()
                 ? TransportCounter.CONNECTIONS_EVICTED_IN_USE
                 : TransportCounter.CONNECTIONS_EVICTED_UNUSED);
-    long now = loop.currentTime();
-    if (now - nextLog >= 0) {
-      nextLog = now + LOG_INTERVAL;
+    if (warnings.admits(loop.currentTime())) {
       log.atWarn()
           .addKeyValue("peer", account.peer())
           .addKeyValue("bytes", account.reclaimable())

@@ -6,7 +6,7 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
-import java.time.Duration;
+import io.starling.router.loop.LogLimiter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -23,25 +23,15 @@ import org.slf4j.event.KeyValuePair;
 final class Repetitions extends Filter<ILoggingEvent> {
   static final String REPEATED = "repeated";
 
-  private static final long PAUSE = Duration.ofMinutes(1).toNanos();
   private static final int KNOWN_MAX = 1000;
 
-  private static final class Said {
-    private final long at;
-    private long leftOut;
-
-    Said(long at) {
-      this.at = at;
-    }
-  }
-
   private final LongSupplier nanoTime;
-  private final Map<String, Said> known =
-      new LinkedHashMap<>() {
+  private final Map<String, LogLimiter> known =
+      new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Said> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, LogLimiter> eldest) {
           return size() > KNOWN_MAX;
         }
       };
@@ -55,30 +45,19 @@ final class Repetitions extends Filter<ILoggingEvent> {
     if (!event.getLevel().isGreaterOrEqual(Level.WARN)) {
       return FilterReply.NEUTRAL;
     }
-    long leftOut = leftOutBefore(content(event));
-    if (leftOut < 0) {
+    LogLimiter limiter = limiterOf(content(event));
+    if (!limiter.admits(nanoTime.getAsLong())) {
       return FilterReply.DENY;
     }
+    long leftOut = limiter.takeOmitted();
     if (leftOut > 0 && event instanceof LoggingEvent logged) {
       logged.addKeyValuePair(new KeyValuePair(REPEATED, leftOut));
     }
     return FilterReply.NEUTRAL;
   }
 
-  /**
-   * Returns how many like this were left out since the last one that was logged; -1 if this one is,
-   * too.
-   */
-  private synchronized long leftOutBefore(String content) {
-    long now = nanoTime.getAsLong();
-    Said last = known.get(content);
-    if (last != null && now - last.at < PAUSE) {
-      last.leftOut++;
-      return -1;
-    }
-    known.remove(content); // The new one is the youngest.
-    known.put(content, new Said(now));
-    return last == null ? 0 : last.leftOut;
+  private synchronized LogLimiter limiterOf(String content) {
+    return known.computeIfAbsent(content, _ -> LogLimiter.perMinute(1));
   }
 
   private static String content(ILoggingEvent event) {
