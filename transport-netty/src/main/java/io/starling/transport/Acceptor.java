@@ -6,6 +6,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.Future;
 import io.starling.transport.link.DeferredWork;
+import io.starling.transport.link.InputEnd;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.transport.metrics.TransportCounters;
@@ -193,8 +194,12 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRegistered(ChannelHandlerContext context) {
       Channel channel = context.channel();
+      InputEnd.watch(channel);
       entrance.admit(channel, loop, connectionRelease);
-      context.pipeline().remove(this).addFirst(new FirstRead(loop.deferred()));
+      context
+          .pipeline()
+          .remove(this)
+          .addFirst(new FirstRead(channel, loop.deferred(), loop.counters()));
     }
   }
 }

@@ -1,13 +1,16 @@
 package io.starling.transport;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.starling.transport.link.ConnectionAccount;
+import io.starling.transport.link.ConnectionCosts;
 import io.starling.transport.link.DeferredWork;
-import org.jspecify.annotations.Nullable;
+import io.starling.transport.link.HeldInput;
+import io.starling.transport.link.InputEnd;
+import io.starling.transport.metrics.TransportCounters;
 
 /**
  * Paces new connections. Their first bytes start the expensive steps, such as a TLS handshake or a
@@ -20,78 +23,79 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: confined to the connection's loop.
  */
-final class FirstRead extends ChannelInboundHandlerAdapter {
+final class FirstRead extends ChannelInboundHandlerAdapter implements HeldInput.Reader<ByteBuf> {
 
   /** Enough for a ClientHello or an upgrade request. More bytes than these do not wait. */
   static final int WAITING_BYTES_MAX = 4 << 10;
 
+  private final Channel channel;
   private final DeferredWork deferred;
-  private @Nullable ByteBuf waiting;
+  private final HeldInput<ByteBuf> held;
 
-  FirstRead(DeferredWork deferred) {
+  FirstRead(Channel channel, DeferredWork deferred, TransportCounters counters) {
+    this.channel = channel;
     this.deferred = deferred;
+    this.held = new HeldInput<>(this, counters);
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    ByteBuf earlier = waiting;
-    int room = WAITING_BYTES_MAX - (earlier == null ? 0 : earlier.readableBytes());
-    if (!(message instanceof ByteBuf in) || in.readableBytes() > room) {
-      passWaiting(context);
-      pass(context, message);
-    } else if (earlier != null) {
-      append(context, earlier, in);
-    } else if (!deferred.tryRun(() -> pass(context, in))) {
-      defer(context, in);
+    if (!(message instanceof ByteBuf in)
+        || held.memory() + in.readableBytes() > WAITING_BYTES_MAX
+        || !InputEnd.isWatched(channel)) {
+      held.proceed();
+      pass(message);
+    } else if (held.isHeld()) {
+      keep(in);
+    } else if (!deferred.tryRun(() -> pass(in))) {
+      held.hold();
+      keep(in);
+      deferred.add(held::proceed);
     }
-  }
-
-  private void defer(ChannelHandlerContext context, ByteBuf in) {
-    // Without this option, the end of the input would close the channel and lose the bytes.
-    if (!context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true)) {
-      pass(context, in);
-      return;
-    }
-    ByteBuf copy = context.alloc().directBuffer(in.readableBytes());
-    waiting = copy;
-    append(context, copy, in);
-    deferred.add(() -> passWaiting(context));
   }
 
   /** Copies the bytes, because a read buffer can be much larger than its content. */
-  private static void append(ChannelHandlerContext context, ByteBuf copy, ByteBuf in) {
+  private void keep(ByteBuf in) {
     try {
-      ConnectionAccount.of(context.channel()).add(in.readableBytes());
-      copy.writeBytes(in);
+      held.add(channel.alloc().directBuffer(in.readableBytes()).writeBytes(in));
     } finally {
       in.release();
     }
   }
 
-  private void passWaiting(ChannelHandlerContext context) {
-    ByteBuf in = waiting;
-    if (in != null) {
-      waiting = null;
-      ConnectionAccount.of(context.channel()).add(-in.readableBytes());
-      context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
-      pass(context, in);
-      context.pipeline().fireChannelReadComplete();
+  private void pass(Object message) {
+    if (channel.pipeline().context(this) != null) {
+      channel.pipeline().remove(this);
     }
-  }
-
-  private void pass(ChannelHandlerContext context, Object message) {
-    if (!context.isRemoved()) {
-      context.pipeline().remove(this);
-    }
-    context.pipeline().fireChannelRead(message);
+    channel.pipeline().fireChannelRead(message);
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // Nothing depends on the outcome of the close.
+  public void read(ByteBuf in) {
+    pass(in);
+    channel.pipeline().fireChannelReadComplete();
+  }
+
+  @Override
+  public void release(ByteBuf in) {
+    in.release();
+  }
+
+  @Override
+  public long memoryOf(ByteBuf in) {
+    return (long) ConnectionCosts.QUEUED_FRAME + in.readableBytes();
+  }
+
+  @Override
+  public void charge(long bytes) {
+    ConnectionAccount.of(channel).add(bytes);
+  }
+
+  @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof ChannelInputShutdownEvent && waiting != null) {
-      passWaiting(context);
-      context.executor().execute(context::close); // After the response has been flushed.
+    if (event instanceof ChannelInputShutdownEvent && held.isHeld()) {
+      held.end(() -> InputEnd.reportAgain(channel));
+      held.proceed();
     } else {
       context.fireUserEventTriggered(event);
     }
@@ -99,22 +103,18 @@ final class FirstRead extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (waiting == null) {
-      context.fireExceptionCaught(cause);
+    if (held.isHeld()) {
+      held.end(() -> channel.pipeline().fireExceptionCaught(cause));
+      held.proceed();
     } else {
-      passWaiting(context);
-      context.pipeline().fireExceptionCaught(cause);
+      context.fireExceptionCaught(cause);
     }
   }
 
   /** The node has closed the connection, for example after the handshake timeout. */
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    ByteBuf in = waiting;
-    if (in != null) {
-      waiting = null;
-      in.release();
-    }
+    held.discard();
     context.fireChannelInactive();
   }
 }

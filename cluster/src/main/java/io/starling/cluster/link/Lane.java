@@ -104,9 +104,6 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   /** Whether this end has given up the connection, so that it discards further messages. */
   private volatile boolean isClosing;
 
-  /** The channel that has closed while some of its frames were held. */
-  private @Nullable Channel closedEarly;
-
   /**
    * Makes the handler of a connection that both ends have agreed upon.
    *
@@ -123,7 +120,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
     this.core = core;
     this.owner = owner;
     this.output = new LaneOutput(channel, node.queueBytes(), node.isCompressed());
-    this.input = new LaneInput(channel.alloc(), this::frame);
+    this.input = new LaneInput(channel.alloc(), loop.counters(), this::frame);
   }
 
   /** The handler is in its channel's pipeline, and reading may begin. */
@@ -369,11 +366,6 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private void handleHeldFrames() {
     handleInput(input::proceed);
     updateReading();
-    Channel gone = closedEarly;
-    if (gone != null && !input.isHeld()) {
-      closedEarly = null;
-      closed(gone);
-    }
   }
 
   private void updateReading() {
@@ -415,8 +407,8 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     Channel gone = context.channel();
-    if (gone.equals(channel) && input.isHeld()) {
-      closedEarly = gone; // Its last frame can say that another channel follows.
+    if (gone.equals(channel)) {
+      input.end(() -> closed(gone)); // Its last frame can say that another channel follows.
     } else {
       closed(gone);
     }

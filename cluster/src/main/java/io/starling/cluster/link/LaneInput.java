@@ -5,8 +5,8 @@ import io.netty.buffer.ByteBufAllocator;
 import io.starling.cluster.link.FrameSplitter.Frames;
 import io.starling.cluster.wire.LaneInflater;
 import io.starling.cluster.wire.LaneReader;
-import java.util.ArrayDeque;
-import java.util.Queue;
+import io.starling.transport.link.HeldInput;
+import io.starling.transport.metrics.TransportCounters;
 
 /**
  * Finds the frames in the input of one data connection, including those inside compressed frames.
@@ -24,13 +24,13 @@ final class LaneInput {
   private final FrameSplitter wire;
   private final FrameSplitter inflated;
   private final LaneInflater inflater = new LaneInflater();
-  private final Queue<HeldFrame> held = new ArrayDeque<>(0);
-  private boolean isHeld;
+  private final HeldInput<HeldFrame> held;
   private boolean isReleased;
 
-  LaneInput(ByteBufAllocator allocator, Frames receiver) {
+  LaneInput(ByteBufAllocator allocator, TransportCounters counters, Frames receiver) {
     this.allocator = allocator;
     this.receiver = receiver;
+    this.held = new HeldInput<>(new HeldFrames(), counters);
     this.wire = new FrameSplitter(allocator, LaneReader.LENGTH_MAX);
     this.inflated = new FrameSplitter(allocator, LaneReader.LENGTH_MAX);
   }
@@ -61,7 +61,7 @@ final class LaneInput {
   }
 
   private void pass(ByteBuf in, int index, int length) {
-    if (isHeld) {
+    if (held.isHeld()) {
       held.add(new HeldFrame(in.retain(), index, length));
     } else {
       receiver.frame(in, index, length);
@@ -70,33 +70,45 @@ final class LaneInput {
 
   /** Keeps all further frames until {@link #proceed}. */
   void hold() {
-    isHeld = true;
+    held.hold();
   }
 
   boolean isHeld() {
-    return isHeld;
+    return held.isHeld();
   }
 
   /** Passes on the frames that were kept, until the receiver calls {@link #hold} again. */
   void proceed() {
-    isHeld = false;
-    while (!isHeld && !held.isEmpty()) {
-      HeldFrame frame = held.remove();
-      try {
-        receiver.frame(frame.in, frame.index, frame.length);
-      } finally {
-        frame.in.release();
-      }
-    }
+    held.proceed();
+  }
+
+  /** Runs an action after the frames that are kept. */
+  void end(Runnable action) {
+    held.end(action);
   }
 
   void release() {
     isReleased = true;
-    isHeld = false;
-    held.forEach(frame -> frame.in.release());
-    held.clear();
     wire.release();
     inflated.release();
     inflater.reset();
+    held.discard();
+  }
+
+  private final class HeldFrames implements HeldInput.Reader<HeldFrame> {
+
+    @Override
+    public void read(HeldFrame frame) {
+      try {
+        receiver.frame(frame.in, frame.index, frame.length);
+      } finally {
+        release(frame);
+      }
+    }
+
+    @Override
+    public void release(HeldFrame frame) {
+      frame.in.release();
+    }
   }
 }

@@ -14,6 +14,7 @@ import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
 import io.starling.testing.FullTier;
+import io.starling.transport.metrics.TransportCounters;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -125,6 +126,7 @@ class CompressionTest {
     LaneInput input =
         new LaneInput(
             channels.getFirst().alloc(),
+            new TransportCounters(),
             (in, index, length) -> frames.add(ByteBufUtil.hexDump(in, index, length)));
     for (EmbeddedChannel channel : channels) {
       for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {

@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -32,7 +31,9 @@ import io.starling.router.loop.Timer;
 import io.starling.transport.link.ConnectionAccount;
 import io.starling.transport.link.ConnectionCosts;
 import io.starling.transport.link.ConnectionInfo;
+import io.starling.transport.link.Disconnects;
 import io.starling.transport.link.Http2Streams;
+import io.starling.transport.link.InputEnd;
 import io.starling.transport.link.ListenerContext;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.link.StreamProtocol;
@@ -106,7 +107,6 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
                         .maxHeaderListSize(HttpPipeline.HEADERS_MAX))
                 .build())
         .addLast(connection.queuedInput)
-        .addLast(new Http2InputEnd(loop, connection.queuedInput))
         .addLast(
             new Http2MultiplexHandler(
                 new ChannelInitializer<Http2StreamChannel>() {
@@ -303,8 +303,8 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
               .forEach(header -> response.add(lower(header.getKey()), header.getValue()));
           stream.write(new DefaultHttp2HeadersFrame(response), stream.voidPromise());
           queuedInput.watch(stream);
-          // Ending sessions is costly, so Netty must leave the close to Http2InputEnd.
-          channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+          InputEnd.closeWith( // Ending sessions is costly, so it is paced.
+              channel, socket -> Disconnects.closeHttp2(loop, socket, queuedInput::streams));
           Http2Streams.carryBytes(loop, stream);
           agreed
               .installer()

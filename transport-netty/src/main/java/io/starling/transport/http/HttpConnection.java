@@ -62,9 +62,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** Whether the client has sent something of the request that is waited for. */
   private boolean hasBegun;
 
-  /** Whether requests that were sent ahead are being served. */
-  private boolean goesOn;
-
   /** Whether the last answer is on its way: nothing that follows is a request. */
   private boolean isEnding;
 
@@ -80,7 +77,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     this.pages = service.pages();
     this.transports = service.transports();
     this.heads = new RequestHeadMemory(ConnectionAccount.of(channel));
-    this.ahead = new RequestsAhead(loop);
+    this.ahead = new RequestsAhead(loop, this::serve, () -> closeWith(withoutRoom()));
     this.responses = new ResponseWriter(this, loop, channel);
     this.gate = new BodyGate(loop, service, heads, new UnfinishedRequests());
     this.dispatcher = new RequestDispatcher(this, loop, channel, listenerContext, service);
@@ -96,13 +93,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     heads.release();
     loop.forget(leave);
     loop.timers().cancel(timer);
-    ahead.release();
+    ahead.discard();
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     loop.timers().cancel(timer);
-    ahead.release();
+    ahead.discard();
     responses.closed();
   }
 
@@ -125,18 +122,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       ReferenceCountUtil.release(message);
       return;
     }
-    if (current == null) {
-      serve(request);
-      return;
+    if (current != null) {
+      channel.config().setAutoRead(false); // The rest can wait in the socket.
     }
-    // The rest can wait where it is, until this one's turn has come.
-    channel.config().setAutoRead(false);
-    if (!ahead.add(request)) {
-      loop.counters().add(TransportCounter.UNFINISHED_REFUSED);
-    }
+    ahead.add(request);
   }
 
   private void serve(FullHttpRequest request) {
+    if (ahead.isEmpty() && !channel.config().isAutoRead()) {
+      channel.config().setAutoRead(true);
+    }
     current = request;
     hasBegun = false;
     isLast = false;
@@ -241,20 +236,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** Starts the idle timeout, and serves what was sent ahead, until an answer takes its time. */
   void awaitNext() {
     schedule(settings.idleTimeout());
-    if (goesOn) {
-      return; // The loop below does, where this was called from.
-    }
-    goesOn = true;
-    FullHttpRequest request = null;
-    while (current == null && !isEnding && (request = ahead.poll()) != null) {
-      if (ahead.isEmpty()) {
-        channel.config().setAutoRead(true);
-      }
-      serve(request);
-    }
-    goesOn = false;
-    if (current == null && !isEnding && ahead.isRefused()) {
-      closeWith(withoutRoom());
+    if (!isEnding) {
+      ahead.proceed();
     }
   }
 

@@ -119,7 +119,7 @@ public final class HttpExchange {
    */
   public @Nullable Runnable hold() {
     NettyLoop loop = connection.loop();
-    int size = RequestsAhead.memoryOf(request);
+    int size = RequestsAhead.bytesOf(request);
     AtomicInteger held = new AtomicInteger(size);
     loop.takeRoom(size);
     Runnable release = () -> loop.takeRoom(-held.getAndSet(0));

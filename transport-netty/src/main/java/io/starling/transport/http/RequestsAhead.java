@@ -1,84 +1,101 @@
 package io.starling.transport.http;
 
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.starling.transport.link.HeldInput;
 import io.starling.transport.link.NettyLoop;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import org.jspecify.annotations.Nullable;
+import io.starling.transport.metrics.TransportCounter;
+import java.util.function.Consumer;
 
 /**
- * The requests that a client has sent without waiting for the answer to an earlier one. They count
- * as messages do that are not whole: nobody can handle them yet.
+ * Passes a connection's requests on one at a time. Those that a client has sent without waiting for
+ * the previous response count towards {@code limits.unfinished-size}. They are not served after the
+ * connection has closed, because the client cannot learn their outcome.
  *
  * <p>Threads: confined to its loop.
  */
-final class RequestsAhead {
+final class RequestsAhead implements HeldInput.Reader<FullHttpRequest> {
 
-  /** What the objects of a small request take, in octets. */
+  /** What the objects of a small request take, in bytes. */
   private static final int REQUEST = 1 << 10;
 
   private final NettyLoop loop;
-  private final Deque<FullHttpRequest> requests = new ArrayDeque<>(2);
-  private long taken;
+  private final Consumer<FullHttpRequest> server;
+  private final HeldInput<FullHttpRequest> held;
+  private final Runnable refusal;
   private boolean isRefused;
 
-  RequestsAhead(NettyLoop loop) {
+  /**
+   * Creates an empty queue.
+   *
+   * @param server takes over a request. The next one waits until {@link #proceed}
+   * @param refusal responds to the first request for which there was no room, when it is its turn
+   */
+  RequestsAhead(NettyLoop loop, Consumer<FullHttpRequest> server, Runnable refusal) {
     this.loop = loop;
+    this.server = server;
+    this.refusal = refusal;
+    this.held = new HeldInput<>(this, loop.counters());
   }
 
-  /**
-   * Adds a request, which is taken over.
-   *
-   * @return false when there has just been no room for it; it and all that follow are dropped
-   */
-  boolean add(FullHttpRequest request) {
+  /** Takes over a request. If there is no room for it, all later ones are dropped too. */
+  void add(FullHttpRequest request) {
     if (isRefused) {
       request.release();
-      return true;
+    } else if (held.isHeld() && !hasRoomFor(request)) {
+      isRefused = true;
+      request.release();
+      loop.counters().add(TransportCounter.UNFINISHED_REFUSED);
+      held.end(refusal);
+    } else {
+      held.add(request);
     }
-    take(memoryOf(request));
-    requests.add(request);
-    if (loop.hasRoom(taken)) {
-      return true;
-    }
-    isRefused = true;
-    requests.removeLast();
-    take(-memoryOf(request));
-    request.release();
-    return false;
   }
 
-  /** Returns what a request takes while it waits, in octets. */
-  static int memoryOf(FullHttpRequest request) {
-    return Math.max(REQUEST, RequestHeadMemory.of(request)) + request.content().readableBytes();
+  private boolean hasRoomFor(FullHttpRequest request) {
+    long memory = memoryOf(request);
+    charge(memory);
+    boolean hasRoom = loop.hasRoom(held.memory() + memory);
+    charge(-memory);
+    return hasRoom;
   }
 
-  private void take(int octets) {
-    taken += octets;
-    loop.takeRoom(octets);
-  }
-
-  /** Takes the next one out, with its reference; null when there is none. */
-  @Nullable FullHttpRequest poll() {
-    FullHttpRequest next = requests.poll();
-    if (next != null) {
-      take(-memoryOf(next));
-    }
-    return next;
+  /** Serves the waiting requests, until a response takes its time. */
+  void proceed() {
+    held.proceed();
   }
 
   boolean isEmpty() {
-    return requests.isEmpty();
+    return held.isEmpty();
   }
 
-  /** Returns whether some were dropped, behind those that are there. */
-  boolean isRefused() {
-    return isRefused;
+  void discard() {
+    held.end(() -> {}); // The connection can take no refusal either.
+    held.discard();
   }
 
-  void release() {
-    for (FullHttpRequest next = poll(); next != null; next = poll()) {
-      next.release();
-    }
+  @Override
+  public void read(FullHttpRequest request) {
+    held.hold();
+    server.accept(request);
+  }
+
+  @Override
+  public void release(FullHttpRequest request) {
+    request.release();
+  }
+
+  @Override
+  public long memoryOf(FullHttpRequest request) {
+    return bytesOf(request);
+  }
+
+  /** Returns what a request takes while it waits. */
+  static int bytesOf(FullHttpRequest request) {
+    return Math.max(REQUEST, RequestHeadMemory.of(request)) + request.content().readableBytes();
+  }
+
+  @Override
+  public void charge(long bytes) {
+    loop.takeRoom(bytes);
   }
 }

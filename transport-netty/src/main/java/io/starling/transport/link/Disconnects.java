@@ -3,7 +3,6 @@ package io.starling.transport.link;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -28,7 +27,7 @@ public final class Disconnects {
    * handler must then call {@link #close} or {@link #closeAfterInput}.
    */
   static void pace(Channel channel) {
-    if (channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true)) {
+    if (InputEnd.remove(channel)) {
       channel.config().setAutoClose(false);
     }
   }

@@ -95,7 +95,13 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   }
 
   /** What came in while reading was paused; bounded, since each holds its HTTP connection up. */
-  private record Held(ByteBuf body, Request request) {}
+  private record Held(ByteBuf body, Request request) {
+
+    void refuse() {
+      body.release();
+      request.gone();
+    }
+  }
 
   final NettyLoop loop;
   private final Subprotocol protocol;
@@ -104,7 +110,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   private final Serializer serializer;
   private final @Nullable Batching batching;
   private final Deque<ByteBuf> queue = new ArrayDeque<>(4);
-  private final Deque<Held> held = new ArrayDeque<>(1);
+  private final HeldInput<Held> held;
   private @Nullable Connection connection;
   private ConnectionAccount account = ConnectionAccount.NONE;
   private State state = State.OPEN;
@@ -127,6 +133,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     this.protocol = protocol;
     this.idleTimeout = idleTimeout;
     this.forget = forget;
+    this.held = new HeldInput<>(new HeldRequests(), loop.counters());
     this.serializer = loop.serializer(protocol.format());
     this.batching = protocol.batched() ? new Batching(protocol.format()) : null;
   }
@@ -207,13 +214,27 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   // Messages of the client.
 
   private void take(Held arrived) {
-    if (state != State.OPEN) {
-      arrived.body.release();
-      arrived.request.gone();
-    } else if (paused || !held.isEmpty()) {
+    if (state == State.OPEN) {
       held.add(arrived);
     } else {
-      deliver(arrived);
+      arrived.refuse();
+    }
+  }
+
+  private final class HeldRequests implements HeldInput.Reader<Held> {
+
+    @Override
+    public void read(Held arrived) {
+      if (state == State.OPEN) {
+        deliver(arrived);
+      } else {
+        arrived.refuse();
+      }
+    }
+
+    @Override
+    public void release(Held arrived) {
+      arrived.refuse();
     }
   }
 
@@ -494,24 +515,23 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   @Override
   public final void pauseReading() {
     paused = true;
+    held.hold();
   }
 
   @Override
   public final void resumeReading() {
     paused = false;
-    if (!held.isEmpty()) {
+    if (held.isEmpty()) {
+      held.proceed();
+    } else {
       // Not from inside the router.
       loop.eventLoop().execute(this::deliverHeld);
     }
   }
 
   private void deliverHeld() {
-    while (!paused && state == State.OPEN) {
-      Held next = held.poll();
-      if (next == null) {
-        return;
-      }
-      deliver(next);
+    if (!paused) {
+      held.proceed();
     }
   }
 
@@ -556,10 +576,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
   private void leave() {
     Connection client = connection;
     connection = null;
-    for (Held next = held.poll(); next != null; next = held.poll()) {
-      next.body.release();
-      next.request.gone();
-    }
+    held.discard();
     if (client != null) {
       loop.core().disconnected(client, System.nanoTime());
     }

@@ -25,15 +25,14 @@ abstract class ReadingLink extends ChannelLink {
 
   private @Nullable UnfinishedMessage unfinished;
 
-  /** There while the link rests until the loop's next turn. */
-  private @Nullable Backlog backlog;
+  /** Null unless the link rests, or is handling the input that had to wait. */
+  private @Nullable HeldInput<ByteBuf> held;
 
   /** Whose wish it is that the client is not read from. */
   private boolean pausedByRouter;
 
   private boolean waitsForRoom;
   private boolean awaitsTurn;
-  private boolean isEndDeferred;
 
   /** Whether the last turn was long. {@link LoopBudget} sets it. */
   boolean isBusy;
@@ -76,14 +75,14 @@ abstract class ReadingLink extends ChannelLink {
   }
 
   private void take(ByteBuf in) {
-    Backlog waiting = backlog;
-    if (waiting == null) {
+    if (held == null) {
       loop.turn().beginRead(this);
       decode(in);
-      waiting = backlog;
     }
-    if (waiting != null) {
-      waiting.add(in);
+    if (held != null) {
+      if (in.isReadable()) {
+        held.add(in.copy()); // A few bytes must not keep a large read buffer.
+      }
       // When a client closes, Netty reads all its input, even if reading is paused.
       if (awaitsTurn && !loop.settings().receiving().hasRoomForBacklog()) {
         loop.turn().serveNow(this);
@@ -111,8 +110,8 @@ abstract class ReadingLink extends ChannelLink {
    * @param isHolding whether an inflated message is held, which has to go first
    */
   final void rest(boolean isHolding) {
-    if (backlog == null) {
-      backlog = new Backlog(loop.settings().receiving());
+    if (!isResting()) {
+      hold();
       awaitsTurn = true;
       if (isHolding) {
         loop.turn().awaitFirst(this);
@@ -125,14 +124,21 @@ abstract class ReadingLink extends ChannelLink {
 
   /** Like {@link #rest}, but until the subclass calls {@link #goOn}. */
   final void suspend() {
-    if (backlog == null) {
-      backlog = new Backlog(loop.settings().receiving());
+    if (!isResting()) {
+      hold();
       setReading();
     }
   }
 
+  private void hold() {
+    if (held == null) {
+      held = new HeldInput<>(new HeldReads(), loop.counters());
+    }
+    held.hold();
+  }
+
   final boolean isResting() {
-    return backlog != null;
+    return held != null && held.isHeld();
   }
 
   final boolean awaitsTurn() {
@@ -142,29 +148,26 @@ abstract class ReadingLink extends ChannelLink {
   /** The loop's next turn has come. */
   final void goOn() {
     awaitsTurn = false;
-    Backlog waiting = backlog;
-    backlog = null;
-    if (waiting == null) {
+    HeldInput<ByteBuf> waiting = held;
+    if (waiting == null || !waiting.isHeld()) {
       return;
     }
     try {
       loop.readClock();
       loop.core().serve(connection());
       loop.turn().beginTurn(this, LoopBudget.TURN_NANOS);
-      decodeHeld();
-      decode(waiting);
+      waiting.proceed();
     } catch (RuntimeException bug) {
-      waiting.release();
       failed(bug);
     } finally {
       loop.turn().endTurn();
       loop.core().serve(null);
     }
     if (!isResting()) {
+      discardHeld(); // It is empty, unless the link has failed.
       backlogEnded();
-    }
-    if (isEndDeferred && !deferEnd()) {
-      finishEnd();
+    } else if (waiting.isEnding() && !canFinishInput()) {
+      discardHeld();
     }
     setReading();
   }
@@ -174,12 +177,19 @@ abstract class ReadingLink extends ChannelLink {
 
   @Override
   final boolean deferEnd() {
-    isEndDeferred = isOpen() && isResting() && (awaitsTurn || finishesSuspendedInput());
-    return isEndDeferred;
+    if (held == null || !canFinishInput()) {
+      return false;
+    }
+    held.end(this::finishEnd);
+    return true;
+  }
+
+  private boolean canFinishInput() {
+    return isOpen() && isResting() && (awaitsTurn || finishesSuspendedInput());
   }
 
   final boolean isEndDeferred() {
-    return isEndDeferred;
+    return held != null && held.isEnding();
   }
 
   /** Returns whether suspended input is still handled after the client has closed. */
@@ -190,25 +200,41 @@ abstract class ReadingLink extends ChannelLink {
   /** Resumes decoding the part of a message that {@link #decode} held back. */
   void decodeHeld() {}
 
-  private void decode(Backlog waiting) {
-    while (isUnclosed() && !isResting()) {
-      ByteBuf next = waiting.poll();
-      if (next == null) {
-        return;
-      }
+  /** The reads that wait for a turn. They take room from the {@link ReceiveBudget}. */
+  private final class HeldReads implements HeldInput.Reader<ByteBuf> {
+
+    @Override
+    public void resumed() {
+      decodeHeld();
+    }
+
+    @Override
+    public void read(ByteBuf in) {
       try {
-        decode(next);
-        if (next.isReadable() && isResting()) {
-          waiting.putBack(next.retain());
+        if (isUnclosed()) {
+          decode(in);
+        }
+        if (held != null && held.isHeld() && in.isReadable()) {
+          held.putBack(in.retain());
         }
       } finally {
-        next.release();
+        in.release();
       }
     }
-    if (isResting()) {
-      backlog = waiting;
-    } else {
-      waiting.release();
+
+    @Override
+    public void release(ByteBuf in) {
+      in.release();
+    }
+
+    @Override
+    public long memoryOf(ByteBuf in) {
+      return in.capacity();
+    }
+
+    @Override
+    public void charge(long bytes) {
+      loop.takeRoom(bytes);
     }
   }
 
@@ -334,10 +360,14 @@ abstract class ReadingLink extends ChannelLink {
     if (unfinished != null) { // Its timer would keep the session in memory, without a charge.
       loop.timers().cancel(unfinished);
     }
-    Backlog waiting = backlog;
+    discardHeld();
+  }
+
+  private void discardHeld() {
+    HeldInput<ByteBuf> waiting = held;
+    held = null;
     if (waiting != null) {
-      backlog = null;
-      waiting.release();
+      waiting.discard();
     }
   }
 

@@ -60,6 +60,8 @@ public enum TransportCounter {
   DEAD_PEERS,
   /** Connections closed because a client kept asking and did not read. */
   UNREAD_REPLIES,
+  /** Connections that ended before the node had handled all input that it had read. */
+  HELD_INPUT_DISCARDED,
   /** Connections cut because the client did not take part in closing them. */
   CLOSES_FORCED,
   /** Connections that ended with an I/O error. */

@@ -4,8 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.starling.transport.link.HeldInput;
+import io.starling.transport.link.InputEnd;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -31,11 +32,11 @@ final class HandshakeTasks extends ChannelInboundHandlerAdapter implements Execu
 
   private final Executor threads;
   private final AtomicReference<@Nullable Runnable> waiting = new AtomicReference<>();
+  private final HeldInput<Void> input = HeldInput.inDecoder();
   private @Nullable ChannelHandlerContext context;
   private long inputBytes;
   private boolean hasBegun;
   private int unfinishedSteps;
-  private boolean hasInputEnded;
   private boolean isRemoved;
 
   HandshakeTasks(Executor threads) {
@@ -56,37 +57,30 @@ final class HandshakeTasks extends ChannelInboundHandlerAdapter implements Execu
 
   private Runnable delayingTheEnd(Runnable step) {
     Channel channel = Objects.requireNonNull(context).channel();
-    channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    input.hold();
     unfinishedSteps++;
     return () -> {
       step.run(); // It queues the task that decodes the input, and submits any further step.
       try {
-        channel.eventLoop().execute(() -> stepFinished(channel));
+        channel.eventLoop().execute(this::stepFinished);
       } catch (RejectedExecutionException _) {
         // The loop has stopped, and has closed the channel.
       }
     };
   }
 
-  private void stepFinished(Channel channel) {
-    unfinishedSteps--;
-    endIfDone(channel);
+  private void stepFinished() {
+    if (--unfinishedSteps == 0) {
+      input.proceed();
+    }
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof ChannelInputShutdownEvent) {
-      hasInputEnded = true;
-      endIfDone(context.channel());
+    if (event instanceof ChannelInputShutdownEvent && input.isHeld()) {
+      input.end(() -> InputEnd.reportAgain(context.channel()));
     } else {
       context.fireUserEventTriggered(event);
-    }
-  }
-
-  @SuppressWarnings("FutureReturnValueIgnored") // Nothing depends on the outcome of the close.
-  private void endIfDone(Channel channel) {
-    if (hasInputEnded && unfinishedSteps == 0) {
-      channel.eventLoop().execute(channel::close); // After the responses have been flushed.
     }
   }
 
@@ -118,9 +112,6 @@ final class HandshakeTasks extends ChannelInboundHandlerAdapter implements Execu
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
     isRemoved = true;
-    if (context.channel().isOpen()) {
-      context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, hasInputEnded);
-    }
   }
 
   private void runWaiting() {

@@ -11,6 +11,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.util.concurrent.ImmediateExecutor;
 import io.starling.settings.FileFingerprint;
+import io.starling.transport.link.InputEnd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -125,6 +126,7 @@ public final class TlsContext {
     }
     HandshakeTasks tasks = new HandshakeTasks(threads);
     channel.pipeline().addLast(tasks);
+    InputEnd.watch(channel);
     SslHandler handler = addHandler(channel, tasks);
     var _ =
         handler

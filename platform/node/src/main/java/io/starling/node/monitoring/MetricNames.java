@@ -284,6 +284,10 @@ public record MetricNames(Metric metric, @Nullable String label) {
           of(
               "unread.replies.closed",
               "Connections closed because the client sent requests without reading the responses.");
+      case HELD_INPUT_DISCARDED ->
+          of(
+              "held.input.discarded",
+              "Connections that ended before the node had handled all input that it had read.");
       case CLOSES_FORCED -> of("closes.forced", "Connections cut without a closing handshake.");
       case IO_ERRORS -> of("io.errors", "Connections closed by an I/O error.");
       case INTERNAL_ERRORS -> new MetricNames(INTERNAL_ERRORS, "transport");
