@@ -1,11 +1,13 @@
 package io.starling.cluster.link;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
@@ -35,6 +37,9 @@ import org.slf4j.LoggerFactory;
  * <p>While the loops have more work than they should, nothing is read here; then the other node
  * feels it, and refuses calls and drops events at their origin. Reading also stops after a burst of
  * output for the loop's clients, until that is flushed.
+ *
+ * <p>The other node has acknowledged many of the events that it sends, so a lane handles all that
+ * it has received before it ends. That includes what still waits in its socket.
  *
  * <p>Threads: confined to its loop, but for {@link #output} and {@link #flushFrom}.
  */
@@ -101,8 +106,8 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private boolean isResting;
   private boolean hasEnded;
 
-  /** Whether this end has given up the connection, so that it discards further messages. */
-  private volatile boolean isClosing;
+  /** Null until this end has given up the connection, and only reads the rest. */
+  private @Nullable InputSilence closing;
 
   /**
    * Makes the handler of a connection that both ends have agreed upon.
@@ -142,17 +147,26 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
     FrameChannel.send(channel, greeting);
   }
 
-  /** Ends the connection; from any thread. Its own knows which channel is the present one. */
+  /** Stops sending, and ends the lane after the other node's last message; from any thread. */
   void close() {
-    loop.eventLoop().execute(this::closeNow);
+    loop.eventLoop().execute(this::beginClosing);
   }
 
-  private void closeNow() {
-    isClosing = true;
+  private void beginClosing() {
+    if (hasEnded || closing != null) {
+      return;
+    }
+    output.discard();
     if (state == State.PAUSED) {
-      end();
-    } else {
-      channel.close();
+      input.end(this::end);
+      return;
+    }
+    closing = new InputSilence(eventLoop(), node.minRoundTripNanos(), this::isReading, this::end);
+    closing.start();
+    // Unlike a TLS shutdown, this sends no data. If the other node has exited, data would make its
+    // kernel reset the connection, and drop what it has not sent yet.
+    if (channel instanceof DuplexChannel socket) {
+      socket.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> socket.shutdownOutput());
     }
   }
 
@@ -190,7 +204,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   }
 
   private void resume(Channel reopened, Side side) {
-    if (hasEnded || state != State.PAUSED) {
+    if (hasEnded || closing != null || state != State.PAUSED) {
       reopened.close();
       return;
     }
@@ -253,9 +267,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       output.moveTo(other);
     }
     owner.moved(this);
-    if (!isResting) {
-      other.config().setAutoRead(true);
-    }
+    updateReading();
   }
 
   // Output.
@@ -300,7 +312,6 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
         .setCause(bug)
         .addKeyValue("node", node.name())
         .log("a connection to another node failed; closing the link");
-    isClosing = true;
     channel.close();
     close();
   }
@@ -316,7 +327,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    if (!(message instanceof ByteBuf in)) {
+    if (hasEnded || !(message instanceof ByteBuf in)) {
       ReferenceCountUtil.release(message);
       return;
     }
@@ -330,6 +341,9 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
   private void handleInput(Runnable frames) {
     loop.readClock();
+    if (closing != null) {
+      closing.interrupt();
+    }
     try {
       frames.run();
     } catch (WireViolation violation) {
@@ -337,10 +351,10 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
           .addKeyValue("node", node.name())
           .addKeyValue("error", violation.text())
           .log("another node violated the protocol; closing the link");
-      isClosing = true;
-      channel.close();
+      end();
     } catch (RuntimeException bug) {
       failed(bug);
+      end();
     }
     if (!core.keepsUp()) {
       rest();
@@ -353,7 +367,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       return;
     }
     NodeMessage message = reader.read(in, index, length);
-    if (message != null && !isClosing) {
+    if (message != null) {
       node.counts().received(loopNumber, message);
       if (!core.receive(loopNumber, node, message)) {
         input.hold();
@@ -369,7 +383,11 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   }
 
   private void updateReading() {
-    channel.config().setAutoRead(!isResting && !input.isHeld());
+    channel.config().setAutoRead(isReading());
+  }
+
+  private boolean isReading() {
+    return !isResting && !input.isHeld();
   }
 
   private void emptyFrame() {
@@ -416,7 +434,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
   private void closed(Channel gone) {
     if ((gone.equals(channel) && state != State.PAUSED) || output.leadsTo(gone)) {
-      end();
+      input.end(this::end);
     } else if (gone.equals(next)) {
       next = null;
     }
@@ -425,7 +443,9 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private void end() {
     if (!hasEnded) {
       hasEnded = true;
-      isClosing = true;
+      if (closing != null) {
+        closing.cancel();
+      }
       input.release();
       output.release();
       channel.close();

@@ -25,7 +25,6 @@ final class LaneInput {
   private final FrameSplitter inflated;
   private final LaneInflater inflater = new LaneInflater();
   private final HeldInput<HeldFrame> held;
-  private boolean isReleased;
 
   LaneInput(ByteBufAllocator allocator, TransportCounters counters, Frames receiver) {
     this.allocator = allocator;
@@ -43,7 +42,7 @@ final class LaneInput {
   private void wireFrame(ByteBuf in, int index, int length) {
     if (!LaneInflater.isCompressed(in, index, length)) {
       pass(in, index, length);
-    } else if (!isReleased) {
+    } else {
       ByteBuf plain = inflater.inflate(in, index, length, allocator);
       try {
         inflated.split(plain, this::inflatedFrame);
@@ -88,7 +87,6 @@ final class LaneInput {
   }
 
   void release() {
-    isReleased = true;
     wire.release();
     inflated.release();
     inflater.reset();

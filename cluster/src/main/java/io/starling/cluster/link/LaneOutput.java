@@ -246,10 +246,15 @@ final class LaneOutput {
   }
 
   /** The connection has ended: lets go of all that waits, and of the channel. */
-  synchronized void release() {
+  void release() {
+    discard();
+    channel.close();
+  }
+
+  /** Drops all that waits, and all later messages. {@link #unsentEvents} counts their events. */
+  synchronized void discard() {
     released = true;
     endCompression();
-    channel.close();
     complete.forEach(batch -> batch.bytes.release());
     complete.clear();
     waiting.set(0);

@@ -485,6 +485,12 @@ final class Links implements NodeLink.Home {
       // Soon enough for a new link before the node counts as missing.
       Future<?> _ = eventLoop.schedule(this::searchAgain, REDIAL_MILLIS, TimeUnit.MILLISECONDS);
     }
+    if (link.wasPartingCutShort() && link.unsentEvents() > 0) {
+      LOG.atWarn()
+          .addKeyValue("node", link.peer().node().name())
+          .addKeyValue("events", link.unsentEvents())
+          .log("events are lost, because another node did not read them before this node stopped");
+    }
     LOG.atInfo()
         .addKeyValue("node", link.peer().node().name())
         .addKeyValue("reason", reason)

@@ -132,6 +132,10 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   private boolean up;
   private boolean leaving;
   private boolean parting;
+
+  /** Whether {@link Parting} has arrived, which proves that the stopping node lost no events. */
+  private boolean hasParted;
+
   private boolean ending;
   private boolean ended;
   private String reason = "";
@@ -285,6 +289,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   }
 
   private void part() {
+    hasParted = true;
     if (parting) {
       end(STOPS);
     } else {
@@ -419,6 +424,9 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
       unsentEvents = node.unsentEvents();
       node.counts().add(ClusterCounter.EVENTS_LOST, unsentEvents);
       home.core().nodes().lost(node);
+      if (leaving && !hasParted) {
+        home.core().nodes().missedEvents();
+      }
       home.ended(this, reason);
     }
   }
@@ -515,6 +523,11 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   /** Returns how many events were sent to the node before this link. */
   long sentBefore() {
     return sentBefore;
+  }
+
+  /** Returns whether this node has stopped before the other one had confirmed its last events. */
+  boolean wasPartingCutShort() {
+    return parting && !hasParted;
   }
 
   /** Returns the events that were still queued when the link ended, and are counted as lost. */

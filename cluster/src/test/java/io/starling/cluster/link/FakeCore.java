@@ -35,6 +35,8 @@ final class FakeCore implements Core, NodeListener {
   final Queue<String> flushes = new ConcurrentLinkedQueue<>();
   final Queue<String> mistakes = new ConcurrentLinkedQueue<>();
   volatile CompletableFuture<?> answered = CompletableFuture.completedFuture(null);
+  final AtomicLong gapNotices = new AtomicLong();
+  volatile CompletableFuture<?> flushed = CompletableFuture.completedFuture(null);
   volatile boolean keepsUp = true;
   volatile boolean causesBursts;
   volatile boolean remembers = true;
@@ -76,7 +78,12 @@ final class FakeCore implements Core, NodeListener {
   @Override
   public void flush(RemoteNode node, Runnable then) {
     flushes.add(node.name());
-    then.run();
+    flushed.thenRun(then);
+  }
+
+  @Override
+  public void missedEvents() {
+    gapNotices.incrementAndGet();
   }
 
   @Override

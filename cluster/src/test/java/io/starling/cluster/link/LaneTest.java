@@ -12,13 +12,19 @@ import io.starling.router.port.Limits;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.Ports;
 import io.starling.router.port.RealmDirectory;
+import io.starling.testing.HeldInputContract;
 import io.starling.transport.link.LinkSettings;
 import io.starling.transport.link.NettyLoop;
+import io.starling.transport.metrics.TransportCounter;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** The acceptor's end of a data connection that another one is to replace. */
@@ -29,9 +35,18 @@ class LaneTest {
   private final EmbeddedChannel direct = new EmbeddedChannel();
   private final List<String> told = new ArrayList<>();
   private final FakeCore core = new FakeCore();
-  private final Lane lane = lane();
+  private int callsAtEnd = -1;
+  private final NettyLoop loop = loop();
+  private final Lane lane =
+      new Lane(
+          loop,
+          0,
+          carried,
+          new LinkedNode(Hellos.of("b", 1), "", false, 1 << 20, new Counts(1, null)),
+          core,
+          new Told());
 
-  private Lane lane() {
+  private NettyLoop loop() {
     Router router =
         new Router(
             Limits.DEFAULT,
@@ -41,13 +56,7 @@ class LaneTest {
             System.nanoTime());
     LinkSettings settings =
         new LinkSettings(UnpooledByteBufAllocator.DEFAULT, Limits.DEFAULT.outboundSoft());
-    return new Lane(
-        new NettyLoop(carried.eventLoop(), router.loop(0), settings),
-        0,
-        carried,
-        new LinkedNode(Hellos.of("b", 1), "", false, 1 << 20, new Counts(1, null)),
-        core,
-        new Told());
+    return new NettyLoop(carried.eventLoop(), router.loop(0), settings);
   }
 
   @BeforeEach
@@ -63,6 +72,7 @@ class LaneTest {
     carried.finishAndReleaseAll();
     lost.finishAndReleaseAll();
     direct.finishAndReleaseAll();
+    assertThat(callsAtEnd).as("no message follows the end").isIn(-1, core.calls.size());
   }
 
   @Test
@@ -140,30 +150,84 @@ class LaneTest {
   }
 
   @Test
-  void aBrokenConnectionEndsAfterItsWaitingMessages() {
-    core.causesBursts = true;
+  void aClosingLaneReadsUntilItsConnectionIsSilent() {
+    carried.freezeTime();
+    core.keepsUp = false;
+    carried.writeInbound(frames(1));
+    lane.close();
+    pass(Duration.ofSeconds(5));
 
-    carried.pipeline().fireChannelRead(frames(1, 2));
-    carried.pipeline().fireChannelInactive();
-
+    core.keepsUp = true;
+    for (int call = 2; call <= 20; call++) {
+      pass(Duration.ofMillis(100));
+      carried.writeInbound(frames(call));
+    }
+    assertThat(core.calls).hasSize(20);
     assertThat(told).containsExactly("begun");
-    carried.runPendingTasks();
-    assertThat(core.calls).containsExactly(accepted(1), accepted(2));
+
+    pass(Duration.ofMillis(300));
     assertThat(told).containsExactly("begun", "ended");
   }
 
   @Test
-  void closingTheLaneDiscardsWaitingMessages() {
-    core.causesBursts = true;
-    ByteBuf input = frames(1, 2);
+  void nothingIsHandledAfterAProtocolViolation() {
+    carried.pipeline().fireChannelRead(Unpooled.buffer().writeInt(-1)).fireChannelRead(frames(1));
 
-    carried.pipeline().fireChannelRead(input);
-    lane.close();
-    carried.runPendingTasks();
-
-    assertThat(core.calls).containsExactly(accepted(1));
+    assertThat(core.calls).isEmpty();
     assertThat(told).containsExactly("begun", "ended");
-    assertThat(input.refCnt()).isZero();
+  }
+
+  @Nested
+  class FramesThatWaitForAFlush extends HeldInputContract {
+
+    @Override
+    protected void hold(List<String> items) {
+      carried.freezeTime();
+      core.causesBursts = true;
+      carried.pipeline().fireChannelRead(frames(1));
+      core.calls.clear();
+      items.forEach(item -> carried.pipeline().fireChannelRead(frames(item.charAt(0))));
+    }
+
+    @Override
+    protected void end(Ending ending) {
+      switch (ending) {
+        // Netty closes a data connection when its input ends.
+        case CLOSE, HALF_CLOSE -> carried.pipeline().fireChannelInactive();
+        case STOP -> lane.close();
+        case ERROR -> carried.pipeline().fireExceptionCaught(new IOException("reset"));
+      }
+    }
+
+    @Override
+    protected void proceed() {
+      pass(Duration.ofSeconds(1));
+    }
+
+    @Override
+    protected List<String> seen() {
+      Stream<String> items =
+          core.calls.stream()
+              .map(call -> Character.toString(Integer.parseInt(call.replaceAll("\\D", ""))));
+      return Stream.concat(items, told.contains("ended") ? Stream.of(END) : Stream.of()).toList();
+    }
+
+    @Override
+    protected long discarded() {
+      return loop.counters().get(TransportCounter.HELD_INPUT_DISCARDED);
+    }
+
+    @Override
+    protected boolean delivers(Ending ending) {
+      return true;
+    }
+  }
+
+  private void pass(Duration time) {
+    for (int millis = 0; millis < time.toMillis(); millis += 5) {
+      carried.runPendingTasks();
+      carried.advanceTimeBy(5, TimeUnit.MILLISECONDS);
+    }
   }
 
   private static String accepted(long call) {
@@ -188,6 +252,7 @@ class LaneTest {
 
     @Override
     public void ended(Lane ended) {
+      callsAtEnd = core.calls.size();
       told.add("ended");
     }
 

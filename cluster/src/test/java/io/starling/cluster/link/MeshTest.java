@@ -647,6 +647,38 @@ class MeshTest {
     closed.get(60, TimeUnit.SECONDS);
     await().atMost(PATIENCE).until(() -> a.core.forgotten.contains(node));
     assertThat(b.core.flushes).containsExactly("a");
+    assertThat(a.core.gapNotices).hasValue(0);
+  }
+
+  @Test
+  @Execution(CONCURRENT)
+  void aBusyNodeHandlesAllEventsOfANodeThatHasStopped() throws Exception {
+    TestNode busy = start(TestNode.named("busy"));
+    TestNode a = TestNode.named("a").join(busy).start();
+    a.awaitLinks("busy");
+    busy.awaitLinks("a");
+    RemoteNode receiver = a.node("busy");
+    RemoteNode sender = busy.node("a");
+    busy.core.keepsUp = false;
+    busy.core.causesBursts = true;
+    a.core.flushed = new CompletableFuture<>();
+
+    a.loop(0)
+        .submit(
+            () -> {
+              for (int id = 1; id <= 1_000; id++) {
+                receiver.send(0, event(id, "x".repeat(300))); // More than one read takes.
+              }
+            })
+        .sync();
+    a.mesh.leave();
+    a.close();
+    await().atMost(PATIENCE).until(() -> !sender.isReachable());
+    busy.core.keepsUp = true;
+
+    await().atMost(PATIENCE).until(() -> busy.core.forgotten.contains(sender));
+    assertThat(busy.core.events.stream().map(FakeCore.Came::id)).hasSize(1_000).isSorted();
+    await().atMost(PATIENCE).until(() -> busy.core.gapNotices.get() == 1); // It cannot know that.
   }
 
   @Test

@@ -161,7 +161,7 @@ public final class OtherNodes implements NodeListener {
 
   @Override
   public void flush(RemoteNode node, Runnable then) {
-    onEachLoop((inbox, done) -> inbox.traffic.flush(List.of(node), done), then);
+    onEachLoop((inbox, done) -> inbox.traffic.flush(node, done), then);
   }
 
   @Override
@@ -175,6 +175,11 @@ public final class OtherNodes implements NodeListener {
   @Override
   public void dead(UUID process) {
     inboxes.getFirst().post(inbox -> inbox.orphanedSessions.mourn(process));
+    missedEvents();
+  }
+
+  @Override
+  public void missedEvents() {
     realms.get().forEach(Realm::reportOutage);
   }
 

@@ -14,6 +14,7 @@ import io.starling.router.session.RouterPeer;
 import io.starling.wamp.message.Ids;
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: the public methods are safe for all, and the others belong to the loop.
  */
 final class SessionTraffic implements SessionPeers.Services {
+
+  /** Longer than a stop waits, so that a timeout is never taken for a confirmation. */
+  private static final Duration FLUSH_PATIENCE = Duration.ofMinutes(1);
 
   private final Loop loop;
   private final NodeRequests requests;
@@ -69,15 +73,15 @@ final class SessionTraffic implements SessionPeers.Services {
 
   /** Runs an action on any loop, once this loop's events so far have reached all nodes' loops. */
   public void afterDelivery(Runnable then) {
-    post(() -> flush(peers(), () -> nodes.afterMail(then)));
+    post(() -> requests.ask(peers(), new Flush(), _ -> nodes.afterMail(then)));
   }
 
   /**
-   * Runs an action once some nodes have received this loop's messages so far. A node with an older
+   * Runs an action once a node has received this loop's messages so far. A node with an older
    * protocol replies with an error, which proves the same.
    */
-  void flush(List<RemoteNode> peers, Runnable then) {
-    requests.ask(peers, new Flush(), _ -> then.run());
+  void flush(RemoteNode peer, Runnable then) {
+    requests.waiting(FLUSH_PATIENCE).ask(List.of(peer), new Flush(), _ -> then.run());
   }
 
   private List<RemoteNode> peers() {

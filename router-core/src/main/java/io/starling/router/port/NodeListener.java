@@ -36,7 +36,7 @@ public interface NodeListener {
   /**
    * Waits until a node has received everything that the loops have sent to it so far.
    *
-   * @param then is called when the node has confirmed that, is lost, or has taken too long
+   * @param then is called when the node has confirmed that or is lost, and otherwise after a minute
    */
   void flush(RemoteNode node, Runnable then);
 
@@ -53,6 +53,9 @@ public interface NodeListener {
    * @param process as {@link RemoteNode#process()} tells it
    */
   void dead(UUID process);
+
+  /** Informs the subscribers that a node has stopped, and may not have sent its last events. */
+  void missedEvents();
 
   /** Forgets the sessions of a process that stops, and has ended them itself. */
   void left(UUID process);
