@@ -2,6 +2,7 @@ package io.starling.router.broker;
 
 import io.starling.router.diagnostics.traffic.Traffic.Measure;
 import io.starling.router.history.Follower;
+import io.starling.router.loop.Broadcast;
 import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
@@ -306,7 +307,10 @@ final class Deliveries {
     boolean mayKeepFlag = publication.retained() != null && group.hasReplayed();
     boolean isObserved = loop.isObserved(rules.settings().uri());
     boolean hasLists = !publication.receivers().equals(Receivers.ALL);
-    Event paced = isPaced(publication, group) && !hasLists ? onHeap(event) : null;
+    boolean isPaced = isPaced(publication, group) && !hasLists;
+    Broadcast broadcast = group.size() == 1 ? null : new Broadcast(isPaced ? onHeap(event) : event);
+    Broadcast flagged =
+        mayKeepFlag ? new Broadcast(publication.retainedEvent(group.id, group.match)) : null;
     Event kept = null;
     // Backwards: a slow receiver that is closed leaves the group, and the last takes its place.
     for (int i = group.size() - 1; i >= 0; i--) {
@@ -333,18 +337,19 @@ final class Deliveries {
           gap.send();
         }
         Replay replay = mayBeReplaying ? group.replay(i) : null;
-        if (mayKeepFlag && group.keepsRetainFlag(i)) {
-          send(subscriber, replay, publication.retainedEvent(group.id, group.match));
+        if (flagged != null && group.keepsRetainFlag(i)) {
+          send(subscriber, replay, flagged);
         } else if (replay != null) {
           kept = kept == null ? onHeap(event) : kept;
           subscriber.replays().hold(replay, kept);
-        } else if (paced != null) {
-          peer.sendPaced(paced);
+        } else if (hasLists && peer.link().wantsReceiverLists()) {
+          peer.send(EventReceivers.attach(event, publication.receivers(), peer.link()));
+        } else if (broadcast == null) {
+          peer.send(event);
+        } else if (isPaced) {
+          peer.sendPaced(broadcast);
         } else {
-          peer.send(
-              hasLists
-                  ? EventReceivers.attach(event, publication.receivers(), peer.link())
-                  : event);
+          peer.send(broadcast);
         }
       }
       if (isObserved && (isSent || !isFor)) {
@@ -355,8 +360,8 @@ final class Deliveries {
   }
 
   /**
-   * Each slice encodes its own frame, so a large event is not paced. Neither is an event of another
-   * system, whose batch must see the subscribers' queues grow.
+   * A waiting event is charged to no account, so a large one is not paced. Neither is an event of
+   * another system, whose batch must see the subscribers' queues grow.
    */
   private static boolean isPaced(Publication publication, Members group) {
     return group.size() >= PACED_MEMBERS_MIN
@@ -365,11 +370,11 @@ final class Deliveries {
         && payload.size() <= PACED_BYTES_MAX;
   }
 
-  private static void send(Subscriber subscriber, @Nullable Replay replay, Event event) {
+  private static void send(Subscriber subscriber, @Nullable Replay replay, Broadcast broadcast) {
     if (replay == null) {
-      subscriber.peer.send(event);
+      subscriber.peer.send(broadcast);
     } else {
-      subscriber.replays().hold(replay, onHeap(event));
+      subscriber.replays().hold(replay, onHeap(broadcast.event()));
     }
   }
 

@@ -9,6 +9,7 @@ import io.starling.router.history.NextEvent;
 import io.starling.router.history.api.EventPage;
 import io.starling.router.history.api.Place;
 import io.starling.router.history.api.PlacedEvent;
+import io.starling.router.loop.Broadcast;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
@@ -190,8 +191,13 @@ final class FollowingMember extends Follower {
   protected void take(NextEvent next) {
     if (mayReceive(next.placed)) {
       Gap due = gap.reaching(next.placed.unixMillis());
-      Event event = next.message(membership.members.id, membership.members.match, due);
-      peer.send(EventReceivers.attach(event, next.placed.event().receivers(), peer.link()));
+      Broadcast message = next.message(membership.members.id, membership.members.match, due);
+      if (peer.link().wantsReceiverLists()) {
+        peer.send(
+            EventReceivers.attach(message.event(), next.placed.event().receivers(), peer.link()));
+      } else {
+        peer.send(message);
+      }
       gap = due.reported();
     } else if (isAllowed && !next.placed.event().isAddressedTo(peer.id(), peer.principal())) {
       peer.link().skippedEvent(next.placed.event().topic());

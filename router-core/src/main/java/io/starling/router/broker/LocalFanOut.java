@@ -1,5 +1,6 @@
 package io.starling.router.broker;
 
+import io.starling.router.loop.Broadcast;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.wamp.message.EncodedPayload;
@@ -95,11 +96,12 @@ public final class LocalFanOut extends Timer {
   private void sendSlice() {
     slice.clear();
     sliceSentAt = loop.now();
+    Broadcast broadcast = new Broadcast(event);
     int cost = Math.max(event.payload().size(), EVENT_BYTES_MIN);
     for (int bytes = 0; bytes < SLICE_BYTES && !remaining.isEmpty(); bytes += cost) {
       Subscriber subscriber = remaining.remove();
       if (subscriber.membership(event.subscription()) != null) {
-        subscriber.peer.send(event);
+        subscriber.peer.send(broadcast);
         slice.add(subscriber);
       }
     }

@@ -1,6 +1,7 @@
 package io.starling.router.broker;
 
 import io.starling.router.broker.Members.Membership;
+import io.starling.router.loop.Broadcast;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.loop.Timer;
@@ -145,7 +146,7 @@ final class Watcher extends Timer {
   }
 
   /** Sends a change now or later, unless the snapshot has yet to reach its topic. */
-  void changed(Uri topic, Event message, boolean maySendNow) {
+  void changed(Uri topic, Broadcast message, boolean maySendNow) {
     if (phase != Phase.LIVE
         && phase != Phase.ENDING
         && (phase != Phase.SCANNING || topic.compareTo(cursor) > 0)) {

@@ -2,6 +2,7 @@ package io.starling.router.broker;
 
 import io.starling.router.broker.Members.Membership;
 import io.starling.router.heap.UserTurns;
+import io.starling.router.loop.Broadcast;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.memory.KeptEvent;
@@ -10,7 +11,6 @@ import io.starling.router.memory.RetainedView;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.routing.Matches;
 import io.starling.router.routing.PatternTable;
-import io.starling.wamp.message.Event;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -166,7 +166,7 @@ final class Watchers extends Timer implements RetainedView.Listener {
     boolean isForAll = isForAll(step.before()) && isForAll(step.after());
     KeptEvent before = null;
     KeptEvent after = null;
-    Event message = null;
+    Broadcast message = null;
     for (int i = 0; i < group.size(); i++) {
       Watcher watcher = watcher(group, i);
       if (i == 0 || !isForAll) {
@@ -176,7 +176,7 @@ final class Watchers extends Timer implements RetainedView.Listener {
         after = visible;
       }
       if (before != after) {
-        message = message == null ? watcher.message(topic, after) : message;
+        message = message == null ? new Broadcast(watcher.message(topic, after)) : message;
         watcher.changed(topic, message, maySendNow);
       }
     }

@@ -2,7 +2,7 @@ package io.starling.router.history;
 
 import io.starling.router.history.api.PlaceCursor;
 import io.starling.router.history.api.PlacedEvent;
-import io.starling.wamp.message.Event;
+import io.starling.router.loop.Broadcast;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public final class NextEvent {
   public final PlacedEvent placed;
   private final PlaceCursor reached;
   private final long since;
-  private @Nullable Event made;
+  private @Nullable Broadcast made;
 
   /**
    * Makes an event.
@@ -45,13 +45,16 @@ public final class NextEvent {
    *
    * @param gap the events that it has missed before this one
    */
-  public Event message(long subscription, MatchPolicy match, Gap gap) {
+  public Broadcast message(long subscription, MatchPolicy match, Gap gap) {
     if (!gap.isNone()) {
-      return placed.event().with(gap.details(reached.text(since)), subscription, match);
+      return new Broadcast(
+          placed.event().with(gap.details(reached.text(since)), subscription, match));
     }
-    Event present = made;
-    if (present == null || present.subscription() != subscription) {
-      present = placed.event().with(Map.of(PLACE, reached.text(since)), subscription, match);
+    Broadcast present = made;
+    if (present == null || present.event().subscription() != subscription) {
+      present =
+          new Broadcast(
+              placed.event().with(Map.of(PLACE, reached.text(since)), subscription, match));
       made = present;
     }
     return present;

@@ -23,7 +23,6 @@ import io.starling.wamp.uri.UriRule;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rewrites the messages that Autobahn for Python needs in another form. It is the client that
@@ -38,24 +37,11 @@ final class AutobahnDialect {
 
   private final PayloadReader payloads = new PayloadReader(Serializers.NESTING_LIMIT);
 
-  /** An event has many receivers in a row, which share one copy. */
-  private @Nullable Event lastEvent;
-
-  private @Nullable Message lastResult;
-
   /** Returns a message as Autobahn needs it, which is usually the message itself. */
-  @SuppressWarnings("ReferenceEquality") // The same publication, not an equal one.
   Message translate(Message message) {
-    if (message == lastEvent && lastResult != null) {
-      return lastResult;
-    }
     return switch (message) {
-      case Event m when m.details().passthru() != null -> {
-        lastEvent = m;
-        lastResult =
-            bare(m, m.details().passthru(), (passthru, payload) -> with(m, passthru, payload));
-        yield lastResult;
-      }
+      case Event m when m.details().passthru() != null ->
+          bare(m, m.details().passthru(), (passthru, payload) -> with(m, passthru, payload));
       case Invocation m when m.details().passthru() != null ->
           bare(m, m.details().passthru(), (passthru, payload) -> with(m, passthru, payload));
       case Result m when m.details().passthru() != null ->
@@ -78,12 +64,6 @@ final class AutobahnDialect {
           new Unsubscribed(m.request(), withUri(m.revocation(), "wamp.error.unsubscribed"));
       default -> message;
     };
-  }
-
-  /** Releases the last event, once its receivers have got it. */
-  void forget() {
-    lastEvent = null;
-    lastResult = null;
   }
 
   private Message bare(

@@ -42,7 +42,6 @@ public final class Outputs {
   private final Counters counters;
   private final long outboundHard;
   private final BooleanSupplier threadCheck;
-  private final SharedFrames frames = new SharedFrames();
   private final AutobahnDialect autobahn = new AutobahnDialect();
 
   /** In turns who gets something, a {@link Peer} or a {@link Link}, and what. */
@@ -60,6 +59,11 @@ public final class Outputs {
   /** Appends a message to a peer. */
   public void send(Peer peer, Message message) {
     append(peer, peer.isAutobahn() ? autobahn.translate(message) : message);
+  }
+
+  /** Appends a broadcast for a peer that {@link Broadcast#addReceiver} has counted. */
+  void send(Peer peer, Broadcast broadcast) {
+    append(peer, broadcast);
   }
 
   /** Appends a message to a connection that has no session. */
@@ -99,32 +103,23 @@ public final class Outputs {
 
   /** Carries all out, also what is appended meanwhile. */
   void drain() {
-    Object before = null;
     try {
       for (int i = 0; i < size; i += 2) {
-        Object action = Objects.requireNonNull(queue[i + 1]);
-        carryOut(Objects.requireNonNull(queue[i]), action, before, i + 2);
-        before = action;
+        carryOut(Objects.requireNonNull(queue[i]), Objects.requireNonNull(queue[i + 1]));
       }
     } finally {
       clear();
     }
   }
 
-  /**
-   * Carries one out. A link that fails is closed and holds nobody else up.
-   *
-   * @param before the action before this one
-   * @param next where the next one is, if there is one
-   */
-  @SuppressWarnings("ReferenceEquality") // One message, and not two that are alike.
-  private void carryOut(Object receiver, Object action, @Nullable Object before, int next) {
+  /** Carries one out. A link that fails is closed and holds nobody else up. */
+  private void carryOut(Object receiver, Object action) {
     Peer peer = receiver instanceof Peer client ? client : null;
     Link link = peer == null ? (Link) receiver : peer.link();
     try {
       switch (action) {
-        case Message message ->
-            send(link, peer, message, before == message, next < size && queue[next + 1] == message);
+        case Broadcast broadcast -> send(link, Objects.requireNonNull(peer), broadcast);
+        case Message message -> send(link, peer, message, null);
         case CloseCause cause -> link.close(cause);
         case Reading reading -> setReading(link, reading);
         default -> throw new IllegalStateException("not an output: " + action);
@@ -144,20 +139,18 @@ public final class Outputs {
     }
   }
 
-  /** A message that stands beside itself in the list has several receivers and is encoded once. */
-  private void send(
-      Link link, @Nullable Peer peer, Message message, boolean sharedBefore, boolean sharedAfter) {
-    SendResult result;
+  private void send(Link link, Peer peer, Broadcast broadcast) {
     try {
-      result =
-          isOverflow(peer, message)
-              ? SendResult.CLOSED
-              : link.send(message, sharedBefore || sharedAfter ? frames : null);
+      Broadcast form = peer.isAutobahn() ? broadcast.forAutobahn(autobahn) : broadcast;
+      send(link, peer, form.event(), broadcast.framesOf(form));
     } finally {
-      if (!sharedAfter) {
-        frames.clear();
-      }
+      broadcast.removeReceiver();
     }
+  }
+
+  private void send(
+      Link link, @Nullable Peer peer, Message message, @Nullable SharedFrames frames) {
+    SendResult result = isOverflow(peer, message) ? SendResult.CLOSED : link.send(message, frames);
     if (result == SendResult.SENT) {
       count(message);
       if (peer != null && link.isAbove(outboundHard)) {
@@ -190,8 +183,6 @@ public final class Outputs {
   }
 
   private void clear() {
-    autobahn.forget();
-    frames.clear();
     if (queue.length > CAPACITY_KEPT_MAX || ++drains % DRAINS_PER_QUEUE == 0) {
       queue = new @Nullable Object[CAPACITY];
     } else {

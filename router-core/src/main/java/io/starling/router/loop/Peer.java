@@ -15,7 +15,6 @@ import io.starling.router.port.Tracer;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Discloser;
 import io.starling.wamp.message.Error;
-import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Feature;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
@@ -51,7 +50,7 @@ public abstract class Peer implements Account {
   private boolean open = true;
   private boolean silenced;
   private int pauses;
-  private @Nullable Event pacedEvent;
+  private @Nullable Broadcast pacedEvent;
   private boolean awaitsTurn;
 
   /** Makes a peer with an open session. */
@@ -256,18 +255,28 @@ public abstract class Peer implements Account {
     }
   }
 
+  /** Queues an event that other peers get too, unless the session is closed; on the home loop. */
+  public final void send(Broadcast broadcast) {
+    if (open) {
+      flushPacedEvent();
+      broadcast.addReceiver();
+      loop.outputs().send(this, broadcast);
+    }
+  }
+
   /**
-   * Like {@link #send}, but the event can wait for a turn in {@link PacedEvents}, so its payload
-   * must be on the heap. A protocol adapter gets it at once, because the adapter also sends
+   * Like {@link #send(Broadcast)}, but the event can wait for a turn in {@link PacedEvents}, so its
+   * payload must be on the heap. A protocol adapter gets it at once, because the adapter also sends
    * messages of its own, which would overtake the event.
    */
-  public final void sendPaced(Event event) {
+  public final void sendPaced(Broadcast broadcast) {
     if (!open || !isWampClient()) {
-      send(event);
+      send(broadcast);
       return;
     }
     flushPacedEvent();
-    pacedEvent = event;
+    broadcast.addReceiver();
+    pacedEvent = broadcast;
     if (!awaitsTurn) {
       awaitsTurn = true;
       loop.pacedEvents().add(this);
@@ -286,10 +295,10 @@ public abstract class Peer implements Account {
 
   /** Queues the event that waits for its turn, if there is one; on the home loop. */
   public final void flushPacedEvent() {
-    Event event = pacedEvent;
-    if (event != null) {
+    Broadcast waiting = pacedEvent;
+    if (waiting != null) {
       pacedEvent = null;
-      loop.outputs().send(this, event);
+      loop.outputs().send(this, waiting);
     }
   }
 

@@ -1,6 +1,11 @@
 package io.starling.router.port;
 
 import io.netty.buffer.ByteBuf;
+import io.starling.wamp.message.EncodedMessage;
+import io.starling.wamp.message.SerializerFormat;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +21,12 @@ public final class SharedFrames {
   /** The number of kinds of frames that links tell apart. */
   public static final int KINDS = 22;
 
-  private final @Nullable ByteBuf[] frames = new @Nullable ByteBuf[KINDS];
+  /** Most messages have one kind of receivers, and need no array. */
+  private @Nullable ByteBuf first;
 
-  /** Has a bit for each kind that has a frame. */
-  private long present;
+  private int firstKind;
+  private @Nullable ByteBuf @Nullable [] others;
+  private @Nullable Map<SerializerFormat, EncodedMessage> onHeap;
 
   /** Makes it without frames. */
   public SharedFrames() {}
@@ -30,23 +37,43 @@ public final class SharedFrames {
    * @param kind a number that links agree upon: equal kinds mean equal bytes, below {@link #KINDS}
    */
   public @Nullable ByteBuf get(int kind) {
-    return frames[kind];
+    if (kind == firstKind) {
+      return first;
+    }
+    return others == null ? null : others[kind];
   }
 
   /** Adds the frame of a kind and takes over one reference to it. */
   public void put(int kind, ByteBuf frame) {
-    frames[kind] = frame;
-    present |= 1L << kind;
+    if (first == null) {
+      first = frame;
+      firstKind = kind;
+      return;
+    }
+    if (others == null) {
+      others = new @Nullable ByteBuf[KINDS];
+    }
+    others[kind] = frame;
   }
 
-  /** Releases all frames and begins anew for another message. */
+  /** Returns the encodings that sessions keep for a resumption, to be shared and added to. */
+  public Map<SerializerFormat, EncodedMessage> onHeap() {
+    if (onHeap == null) {
+      onHeap = new EnumMap<>(SerializerFormat.class);
+    }
+    return onHeap;
+  }
+
+  /** Releases all frames. */
   public void clear() {
-    while (present != 0) {
-      int kind = Long.numberOfTrailingZeros(present);
-      present &= present - 1;
-      ByteBuf frame = Objects.requireNonNull(frames[kind]);
-      frames[kind] = null;
-      frame.release();
+    onHeap = null;
+    if (first != null) {
+      first.release();
+      first = null;
+    }
+    if (others != null) {
+      Arrays.stream(others).filter(Objects::nonNull).forEach(ByteBuf::release);
+      others = null;
     }
   }
 }

@@ -2,13 +2,12 @@ package io.starling.router.session;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.starling.router.port.SharedFrames;
 import io.starling.wamp.message.EncodedMessage;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Serializers;
 import io.starling.wamp.serializer.UnrepresentableException;
-import java.util.EnumMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +23,6 @@ final class Encoder {
   private final Runnable onRounded;
   private @Nullable Serializers serializers;
   private ByteBuf scratch = Unpooled.EMPTY_BUFFER;
-  private @Nullable Message last;
-  private final Map<SerializerFormat, EncodedMessage> ofLast =
-      new EnumMap<>(SerializerFormat.class);
 
   /**
    * Makes an encoder.
@@ -40,27 +36,16 @@ final class Encoder {
   /**
    * Returns the bytes of a message.
    *
-   * @param shared whether the same message is asked for again, for other receivers
+   * @param frames of the message's other receivers; null if it has none
    * @throws UnrepresentableException when the format cannot express its payload
    */
-  @SuppressWarnings("ReferenceEquality") // One message, and not two that are alike.
-  EncodedMessage encode(Message message, SerializerFormat format, boolean shared) {
+  EncodedMessage encode(Message message, SerializerFormat format, @Nullable SharedFrames frames) {
     if (message instanceof EncodedMessage encoded) {
       return encoded;
     }
-    if (!shared) {
-      return encode(message, format);
-    }
-    if (message != last) {
-      ofLast.clear();
-      last = message;
-    }
-    EncodedMessage present = ofLast.get(format);
-    if (present == null) {
-      present = encode(message, format);
-      ofLast.put(format, present);
-    }
-    return present;
+    return frames == null
+        ? encode(message, format)
+        : frames.onHeap().computeIfAbsent(format, _ -> encode(message, format));
   }
 
   private EncodedMessage encode(Message message, SerializerFormat format) {

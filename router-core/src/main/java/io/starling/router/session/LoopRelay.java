@@ -183,7 +183,7 @@ final class LoopRelay extends Phase implements Link {
     }
     EncodedMessage encoded;
     try {
-      encoded = home.encoder().encode(message, known, frames != null);
+      encoded = home.encoder().encode(message, known, frames);
     } catch (UnrepresentableException unrepresentable) {
       return SendResult.UNREPRESENTABLE;
     }

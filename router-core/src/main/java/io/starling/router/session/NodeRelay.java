@@ -84,7 +84,7 @@ final class NodeRelay extends Phase {
 
   @Override
   void receive(Message message) {
-    byte[] bytes = bytes(encoder.encode(message, format, false));
+    byte[] bytes = bytes(encoder.encode(message, format, null));
     unhandled += bytes.length;
     if (unhandled > UNHANDLED_MAX && !pausedForHome) {
       pausedForHome = true;

@@ -151,7 +151,7 @@ final class RelayedLink implements Link {
     }
     EncodedMessage encoded;
     try {
-      encoded = sessions.encoder().encode(message, format, frames != null);
+      encoded = sessions.encoder().encode(message, format, frames);
     } catch (UnrepresentableException unrepresentable) {
       return SendResult.UNREPRESENTABLE;
     }

@@ -151,7 +151,7 @@ final class ResumableLink implements Link {
   private SendResult sendKept(Message message, @Nullable SharedFrames frames) {
     EncodedMessage encoded;
     try {
-      encoded = encoder.encode(message, format, frames != null);
+      encoded = encoder.encode(message, format, frames);
     } catch (UnrepresentableException unrepresentable) {
       return SendResult.UNREPRESENTABLE;
     }

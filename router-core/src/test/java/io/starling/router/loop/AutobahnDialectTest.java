@@ -55,10 +55,12 @@ class AutobahnDialectTest {
   }
 
   @Test
-  void receiversInARowShareOneTranslation() {
-    Event event = event("'enc_algo':'cryptobox'", "'\\u0000AQID'");
+  void theReceiversOfABroadcastShareOneTranslation() {
+    Broadcast broadcast = new Broadcast(event("'enc_algo':'cryptobox'", "'\\u0000AQID'"));
 
-    assertThat(dialect.translate(event)).isSameAs(dialect.translate(event));
+    assertThat(broadcast.forAutobahn(dialect))
+        .isNotSameAs(broadcast)
+        .isSameAs(broadcast.forAutobahn(dialect));
   }
 
   @Test

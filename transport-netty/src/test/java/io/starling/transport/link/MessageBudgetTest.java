@@ -73,15 +73,15 @@ class MessageBudgetTest {
     "RAW_MSGPACK,    CALL_ON_ONE_LOOP,   352, 13315",
     "RAW_MSGPACK,    CALL_BETWEEN_LOOPS, 434, 14038",
     "RAW_MSGPACK,    EVENT_TO_ONE,       176, 6853",
-    "RAW_MSGPACK,    EVENT_TO_TEN,       431, 19145",
+    "RAW_MSGPACK,    EVENT_TO_TEN,       527, 19632",
     "WEBSOCKET_JSON, CALL_ON_ONE_LOOP,   352, 21640",
     "WEBSOCKET_JSON, CALL_BETWEEN_LOOPS, 434, 22363",
     "WEBSOCKET_JSON, EVENT_TO_ONE,       176, 12013",
-    "WEBSOCKET_JSON, EVENT_TO_TEN,       426, 26193",
+    "WEBSOCKET_JSON, EVENT_TO_TEN,       522, 26532",
     "WEBSOCKET_CBOR, CALL_ON_ONE_LOOP,   352, 18310",
     "WEBSOCKET_CBOR, CALL_BETWEEN_LOOPS, 433, 19028",
     "WEBSOCKET_CBOR, EVENT_TO_ONE,       176, 9244",
-    "WEBSOCKET_CBOR, EVENT_TO_TEN,       425, 22267",
+    "WEBSOCKET_CBOR, EVENT_TO_TEN,       520, 22747",
   })
   void costsItsBudget(Transport transport, Load load, long bytes, long bytecodes)
       throws IOException {
