@@ -270,6 +270,14 @@ public final class NettyLoop {
     return Math.min(dirtyCount, FLUSHES_AT_ONCE) * BATCHING_NANOS_PER_LINK;
   }
 
+  /**
+   * Returns whether each link of this round could start with a buffer of this size. The size
+   * follows a link's earlier output, so a small event for a crowd could otherwise fill the memory.
+   */
+  boolean hasSpareOutput(int capacity) {
+    return (long) dirtyCount * capacity <= 2 * settings.sending().ordinaryBurst();
+  }
+
   private boolean isPausedForIo() {
     return drainNanos >= DRAIN_NANOS_MAX && !stopped;
   }

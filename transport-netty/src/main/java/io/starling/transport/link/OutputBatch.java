@@ -56,6 +56,9 @@ final class OutputBatch {
    * @param own the capacity needed for a message that shall have its own buffer, or 0
    */
   ByteBuf buffer(int own) {
+    if (!dirty && capacity > CAPACITY_MIN && !link.loop.hasSpareOutput(capacity)) {
+      capacity = CAPACITY_MIN;
+    }
     markDirty();
     ByteBuf present = open;
     if (present != null && own > present.writableBytes()) {

@@ -66,11 +66,22 @@ final class WampFrames {
       return SendResult.TOO_LONG;
     }
     if (end == null) {
+      trim(out, hint);
       link.output.appended(out);
     } else {
       link.output.add(null, end);
     }
     return SendResult.SENT;
+  }
+
+  /**
+   * Gives back the room that a long payload did not need, usually because it was compressed. The
+   * limits on output count bytes, so a buffer must not be much larger than its content.
+   */
+  private static void trim(ByteBuf out, int hint) {
+    if (hint > OWN_BUFFER && out.writerIndex() < out.capacity() / 2) {
+      out.capacity(out.writerIndex());
+    }
   }
 
   /** Returns the room to begin a message with. */
@@ -113,6 +124,7 @@ final class WampFrames {
       ByteBuf end;
       try {
         end = link.encode(writer, message, made, hint, Deflate.Effort.HIGH);
+        trim(made, hint);
       } catch (UnrepresentableException unrepresentable) {
         made.release();
         return SendResult.UNREPRESENTABLE;
