@@ -180,7 +180,11 @@ public final class ConnectionAccount {
   }
 
   boolean survivesOverrun() {
-    return (isInUse() || isPreferred) && reclaimable() <= ORDINARY_BYTES;
+    return (isInUse() || isPreferred) && isOrdinary();
+  }
+
+  boolean isOrdinary() {
+    return reclaimable() <= ORDINARY_BYTES;
   }
 
   @Nullable SocketAddress peer() {

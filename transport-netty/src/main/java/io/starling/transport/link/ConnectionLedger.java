@@ -37,6 +37,9 @@ final class ConnectionLedger {
   private final LogLimiter warnings = LogLimiter.perMinute(1);
   private long bytes;
 
+  /** What {@link #takeReserve} has granted since the last eviction. */
+  private long reserveUsed;
+
   ConnectionLedger(ConnectionMemory memory, NettyLoop loop) {
     this.memory = memory;
     this.loop = loop;
@@ -51,9 +54,29 @@ final class ConnectionLedger {
     }
     bytes += reclaimable;
     memory.add(reclaimable, ofSessions);
-    if (reclaimable > 0 && memory.isOverrun() && !account.survivesOverrun()) {
+    if (reclaimable > 0
+        && memory.isOverrun()
+        && !account.survivesOverrun()
+        && !takeReserve(account, reclaimable)) {
       evictDuringInput(account);
     }
+  }
+
+  /**
+   * Lets a connection grow until {@link #evictExcess} closes the largest holders. Otherwise a few
+   * of them could displace every client that needs a little memory during the same poll.
+   */
+  private boolean takeReserve(ConnectionAccount account, long growth) {
+    boolean fits =
+        (account.isOrdinary() || account.isInUse()) && reserveUsed + growth <= partForLogins();
+    if (fits) {
+      reserveUsed += growth;
+    }
+    return fits;
+  }
+
+  private long partForLogins() {
+    return memory.targetPerLoop() / PART_FOR_LOGINS;
   }
 
   /**
@@ -83,6 +106,7 @@ final class ConnectionLedger {
 
   private void evictExcess() {
     isEvictionScheduled.set(false);
+    reserveUsed = 0;
     if (memory.isTooMuch(bytes)) {
       evictUnused();
     }
@@ -103,7 +127,7 @@ final class ConnectionLedger {
             it -> (double) it.reclaimable() * (now - it.lastUse() + INITIAL_AGE));
     long left = unused.stream().mapToLong(ConnectionAccount::reclaimable).sum();
     for (ConnectionAccount account : unused) {
-      if (!memory.isTooMuch(bytes) || left <= memory.targetPerLoop() / PART_FOR_LOGINS) {
+      if (!memory.isTooMuch(bytes) || left <= partForLogins()) {
         return;
       }
       left -= account.reclaimable();

@@ -85,6 +85,22 @@ class ConnectionMemoryTest {
   }
 
   @Test
+  void theLargestHoldersMakeRoomForLoginsDuringAnOverrun() {
+    List<Channel> flood = List.of(connect(0, 300), connect(0, 900), connect(0, 200));
+
+    List<Channel> others = List.of(connect(0, 30), connect(0, 30), connect(1, 100));
+    node.channel.runPendingTasks();
+
+    assertThat(others).allMatch(Channel::isOpen);
+    assertThat(flood).map(Channel::isOpen).containsExactly(true, false, false);
+  }
+
+  @Test
+  void aFloodOfSmallConnectionsWithinOnePollIsStoppedToo() {
+    assertThat(crowd(200, 8)).filteredOn(Channel::isOpen).hasSizeBetween(125, 150);
+  }
+
+  @Test
   void aFullHeapSparesSessionsOnlyWhileConnectionsHoldMuch() {
     Channel idle = connect(1, 0);
     List<Channel> strangers = crowd(5, 98);
