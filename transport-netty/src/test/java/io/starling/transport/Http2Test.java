@@ -1,6 +1,7 @@
 package io.starling.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.bootstrap.Bootstrap;
@@ -26,6 +27,7 @@ import io.netty.handler.codec.http2.DefaultHttp2WindowUpdateFrame;
 import io.netty.handler.codec.http2.Http2DataFrame;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
@@ -47,6 +49,8 @@ import io.starling.transport.limits.ConnectionLimits;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.transport.tls.TlsSettings;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
@@ -59,6 +63,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -111,6 +116,54 @@ class Http2Test {
     return usual
         .withTransports(usual.longPoll(), usual.eventStream(), http2)
         .withIdleTimeout(idleTimeout);
+  }
+
+  private static final String PING = "000008060000000000" + "0102030405060708";
+  private static final String SETTINGS = "000000040000000000";
+
+  private Socket connectWithPreface() throws IOException {
+    Socket socket = new Socket();
+    socket.setReceiveBufferSize(1 << 10);
+    socket.connect(node.open(listener()));
+    socket
+        .getOutputStream()
+        .write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    socket.getOutputStream().write(HexFormat.of().parseHex(SETTINGS));
+    return socket;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {PING, SETTINGS})
+  void aClientThatReadsNoAcknowledgementsIsCut(String frame) throws IOException {
+    byte[] frames = HexFormat.of().parseHex(frame.repeat(100));
+    try (Socket socket = connectWithPreface()) {
+      assertThatIOException()
+          .isThrownBy(
+              () -> {
+                for (int i = 0; i < 100_000; i++) {
+                  socket.getOutputStream().write(frames);
+                }
+              });
+    }
+
+    assertThat(node.count(TransportCounter.UNREAD_REPLIES)).isOne();
+  }
+
+  @Test
+  void aClientThatReadsCanSendAnyNumberOfPings() throws IOException {
+    try (Socket socket = connectWithPreface()) {
+      DataInputStream in = new DataInputStream(socket.getInputStream());
+      for (int round = 0; round < 20; round++) {
+        socket.getOutputStream().write(HexFormat.of().parseHex(PING.repeat(100)));
+        for (int acks = 0; acks < 100; ) {
+          int lengthAndType = in.readInt();
+          in.skipNBytes(5 + (lengthAndType >> 8));
+          acks += (byte) lengthAndType == Http2FrameTypes.PING ? 1 : 0;
+        }
+      }
+    }
+
+    assertThat(node.count(TransportCounter.UNREAD_REPLIES)).isZero();
   }
 
   // A client with prior knowledge.

@@ -96,7 +96,7 @@ public final class Http2Connection extends ChannelInboundHandlerAdapter {
     int most = Objects.requireNonNull(service.settings().http2()).streamsMax();
     channel
         .pipeline()
-        .addLast(new Http2Frames(channel))
+        .addLast(new Http2Frames(channel, loop.counters()))
         .addLast(new FlushConsolidationHandler(FLUSHES, true))
         .addLast(
             Http2FrameCodecBuilder.forServer()

@@ -1,6 +1,7 @@
 package io.starling.transport.http;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2CodecUtil;
@@ -8,11 +9,14 @@ import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.starling.transport.link.ConnectionAccount;
 import io.starling.transport.link.ConnectionCosts;
+import io.starling.transport.link.Disconnects;
 import io.starling.transport.link.WholeFrames;
+import io.starling.transport.metrics.TransportCounter;
+import io.starling.transport.metrics.TransportCounters;
 
 /**
  * Charges what the HTTP/2 codec keeps outside its streams: an unfinished header block, and the
- * replies to a client that does not read. It precedes the codec.
+ * replies to a client that does not read. It also bounds those replies. It precedes the codec.
  *
  * <p>Threads: confined to its loop.
  */
@@ -25,13 +29,38 @@ final class Http2Frames extends WholeFrames {
   /** The codec's buffer for a header block doubles as it grows. */
   private static final int HEADER_BLOCK = 2 * HttpPipeline.HEADERS_MAX;
 
-  private final Channel channel;
-  private boolean isInHeaderBlock;
-  private long unreadReplies;
+  /**
+   * A client waits for the acknowledgement of a PING or SETTINGS frame before it sends many more.
+   * Netty's own limit is 10,000, and it waits for the client to read a GOAWAY frame.
+   */
+  private static final int UNWRITTEN_ACKS_MAX = 256;
 
-  Http2Frames(Channel channel) {
+  private final Channel channel;
+  private final TransportCounters counters;
+  private boolean isInHeaderBlock;
+  private long unreadResponses;
+  private int unwrittenAcks;
+  private int acksOfThisRead;
+
+  Http2Frames(Channel channel, TransportCounters counters) {
     super(ConnectionAccount.of(channel), PREFACE, Http2CodecUtil.FRAME_HEADER_LENGTH);
     this.channel = channel;
+    this.counters = counters;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    super.channelRead(context, message);
+    int acks = acksOfThisRead;
+    acksOfThisRead = 0;
+    if (acks > 0) { // The codec has queued them, and flushes when the read is complete.
+      var _ = context.write(Unpooled.EMPTY_BUFFER).addListener(_ -> written(acks));
+    }
+  }
+
+  private void written(int acks) {
+    unwrittenAcks -= acks;
+    updateCharge();
   }
 
   @Override
@@ -45,20 +74,33 @@ final class Http2Frames extends WholeFrames {
   @Override
   protected void passing(ByteBuf in, int index, int size) {
     byte type = in.getByte(index + TYPE_OFFSET);
+    byte flags = in.getByte(index + FLAGS_OFFSET);
     if (type == Http2FrameTypes.HEADERS || type == Http2FrameTypes.CONTINUATION) {
-      isInHeaderBlock = (in.getByte(index + FLAGS_OFFSET) & Http2Flags.END_HEADERS) == 0;
+      isInHeaderBlock = (flags & Http2Flags.END_HEADERS) == 0;
     }
-    if (type != Http2FrameTypes.DATA && type != Http2FrameTypes.WINDOW_UPDATE) {
-      unreadReplies++;
+    if (type == Http2FrameTypes.HEADERS) {
+      unreadResponses++;
+    } else if ((type == Http2FrameTypes.PING || type == Http2FrameTypes.SETTINGS)
+        && (flags & Http2Flags.ACK) == 0) {
+      needsAck();
+    }
+  }
+
+  private void needsAck() {
+    acksOfThisRead++;
+    if (++unwrittenAcks > UNWRITTEN_ACKS_MAX && channel.isOpen()) {
+      counters.add(TransportCounter.UNREAD_REPLIES);
+      Disconnects.cut(channel);
     }
   }
 
   @Override
   protected long keptByDecoder() {
     if (channel.isWritable()) {
-      unreadReplies = 0;
+      unreadResponses = 0;
     }
-    return (isInHeaderBlock ? HEADER_BLOCK : 0) + unreadReplies * ConnectionCosts.QUEUED_WRITE;
+    return (isInHeaderBlock ? HEADER_BLOCK : 0)
+        + (unreadResponses + unwrittenAcks) * ConnectionCosts.QUEUED_WRITE;
   }
 
   @Override

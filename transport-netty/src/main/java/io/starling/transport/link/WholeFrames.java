@@ -42,7 +42,7 @@ public abstract class WholeFrames extends ChannelInboundHandlerAdapter {
   /** Returns the size of the frame at an index, including its header, or {@link #INVALID}. */
   protected abstract int frameSize(ByteBuf in, int index);
 
-  /** Called for each whole frame, before the decoder gets it. */
+  /** Called for each whole frame, before the decoder gets it. It can close the connection. */
   protected abstract void passing(ByteBuf in, int index, int size);
 
   /** Returns how many bytes the decoder keeps because of the frames that it has received. */
@@ -88,7 +88,7 @@ public abstract class WholeFrames extends ChannelInboundHandlerAdapter {
       unfinished = context.alloc().directBuffer(size).writeBytes(in, end, rest);
       in.writerIndex(end);
     }
-    if (in.isReadable()) {
+    if (in.isReadable() && context.channel().isOpen()) {
       context.fireChannelRead(in);
     } else {
       in.release();
