@@ -158,13 +158,13 @@ public final class RouterLoop {
     loop.count(Counter.MESSAGES_RECEIVED);
     try {
       connection.receive(message);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | VirtualMachineError e) {
       failed(connection, message, e);
     }
     loop.drainOutputs();
   }
 
-  private void failed(Connection connection, Message message, RuntimeException e) {
+  private void failed(Connection connection, Message message, Throwable e) {
     loop.count(Counter.INTERNAL_ERRORS);
     LOG.atError()
         .setCause(e)
@@ -178,7 +178,7 @@ public final class RouterLoop {
   private void attempt(Connection connection, Runnable work) {
     try {
       work.run();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | VirtualMachineError e) {
       loop.count(Counter.INTERNAL_ERRORS);
       LOG.atError()
           .setCause(e)
@@ -192,7 +192,7 @@ public final class RouterLoop {
   private void fail(Connection connection) {
     try {
       connection.fail();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | VirtualMachineError e) {
       loop.count(Counter.INTERNAL_ERRORS);
       LOG.atError().setCause(e).log("Ending a session failed");
     }
@@ -207,7 +207,7 @@ public final class RouterLoop {
     loop.setNow(now);
     try {
       inbox.receive(from, message);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | VirtualMachineError e) {
       loop.count(Counter.INTERNAL_ERRORS);
       LOG.atError()
           .setCause(e)
@@ -331,7 +331,7 @@ public final class RouterLoop {
     boolean isWorkLeft = false;
     try {
       isWorkLeft = loop.timers().advance(now, movesMax);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | VirtualMachineError e) {
       loop.count(Counter.INTERNAL_ERRORS);
       LOG.atError().setCause(e).log("A timer failed");
     }

@@ -352,7 +352,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
           .addKeyValue("error", violation.text())
           .log("another node violated the protocol; closing the link");
       end();
-    } catch (RuntimeException bug) {
+    } catch (RuntimeException | VirtualMachineError bug) {
       failed(bug);
       end();
     }

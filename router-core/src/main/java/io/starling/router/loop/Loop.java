@@ -97,7 +97,7 @@ public final class Loop {
     this.secureRandom = secureRandom;
     this.random = random;
     this.now = now;
-    this.outputs = new Outputs(counters, limits.outboundHard(), this::checkThread);
+    this.outputs = new Outputs(counters, limits.outboundHard(), this::now, this::checkThread);
     this.timers = new TimerWheel(TICK_NANOS, this::checkThread);
     this.traffic = new RecentTraffic(now);
     this.mailbox = new Mailbox<>(limits.mailboxBytes(), () -> wakeup.run());
@@ -473,7 +473,7 @@ public final class Loop {
   private void deliver(Mail mail) {
     try {
       mail.deliver();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | VirtualMachineError e) {
       counters.add(Counter.INTERNAL_ERRORS);
       LOG.atError().setCause(e).log("Handling work from another loop failed");
       mail.failed();

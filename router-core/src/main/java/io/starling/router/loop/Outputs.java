@@ -15,6 +15,7 @@ import io.starling.wamp.message.Result;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,7 @@ public final class Outputs {
 
   private static final Logger LOG = LoggerFactory.getLogger(Outputs.class);
 
+  private static final int FAILURE_LINES = 5;
   private static final int CAPACITY = 128;
   private static final int CAPACITY_KEPT_MAX = 8192;
 
@@ -41,7 +43,9 @@ public final class Outputs {
 
   private final Counters counters;
   private final long outboundHard;
+  private final LongSupplier clock;
   private final BooleanSupplier threadCheck;
+  private final LogLimiter failureLines = LogLimiter.perMinute(FAILURE_LINES);
   private final AutobahnDialect autobahn = new AutobahnDialect();
 
   /** In turns who gets something, a {@link Peer} or a {@link Link}, and what. */
@@ -50,7 +54,8 @@ public final class Outputs {
   private int size;
   private int drains;
 
-  Outputs(Counters counters, long outboundHard, BooleanSupplier threadCheck) {
+  Outputs(Counters counters, long outboundHard, LongSupplier clock, BooleanSupplier threadCheck) {
+    this.clock = clock;
     this.counters = counters;
     this.outboundHard = outboundHard;
     this.threadCheck = threadCheck;
@@ -124,10 +129,24 @@ public final class Outputs {
         case Reading reading -> setReading(link, reading);
         default -> throw new IllegalStateException("not an output: " + action);
       }
-    } catch (RuntimeException e) {
-      counters.add(Counter.INTERNAL_ERRORS);
-      LOG.atError().setCause(e).log("Sending a message failed; its connection is closed");
+    } catch (RuntimeException | VirtualMachineError | LinkageError failure) {
+      failed(link, peer, failure);
+    }
+  }
+
+  /** Ends the session too, because a resumption would hide the missing message. */
+  private void failed(Link link, @Nullable Peer peer, Throwable failure) {
+    counters.add(Counter.INTERNAL_ERRORS);
+    try {
       link.close(CloseCause.INTERNAL_ERROR);
+    } catch (RuntimeException | VirtualMachineError _) {
+      // It had no memory for its last message either, and closes without one.
+    }
+    if (peer != null && peer.isOpen()) {
+      peer.sendFailed();
+    }
+    if (failureLines.admits(clock.getAsLong())) {
+      LOG.atError().setCause(failure).log("Sending a message failed; its connection is closed");
     }
   }
 

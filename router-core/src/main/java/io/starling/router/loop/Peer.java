@@ -258,7 +258,9 @@ public abstract class Peer implements Account {
   /** Queues an event that other peers get too, unless the session is closed; on the home loop. */
   public final void send(Broadcast broadcast) {
     if (open) {
-      flushPacedEvent();
+      if (pacedEvent != null) {
+        flushPacedEvent();
+      }
       broadcast.addReceiver();
       loop.outputs().send(this, broadcast);
     }
@@ -359,6 +361,9 @@ public abstract class Peer implements Account {
    * Counts events that this peer has missed, or with none that many wait for it; on the home loop.
    */
   public void missed(int events) {}
+
+  /** Ends the session because its link has failed to send a message; on the home loop. */
+  protected void sendFailed() {}
 
   /** Takes back a message that could not be sent; on the home loop. */
   protected abstract void undelivered(Message message, SendResult result);

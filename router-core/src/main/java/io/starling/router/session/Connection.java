@@ -319,6 +319,12 @@ public final class Connection extends Timer implements Work {
     }
   }
 
+  /** Ends the session, and counts the message that its link has failed to send. */
+  void sendFailed() {
+    recordClosing(WampUris.INTERNAL_ERROR, Fate.FAILED);
+    fail();
+  }
+
   /** Records that the transport is closing the connection because of an oversized message. */
   public void oversized() {
     recordClosing(WampUris.PAYLOAD_SIZE_EXCEEDED, Fate.OVERSIZED);

@@ -654,6 +654,11 @@ public final class Session extends Peer {
   }
 
   @Override
+  protected void sendFailed() {
+    connection.sendFailed();
+  }
+
+  @Override
   protected void undelivered(Message message, SendResult result) {
     if (result != SendResult.CLOSED && isOpen()) {
       UnsendableMessages.handle(this, message, result);

@@ -249,11 +249,28 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
       return;
     }
     if (!cause.isSilent()) {
-      appendGoodbye(cause);
+      try {
+        appendGoodbye(cause);
+      } catch (RuntimeException | Error failure) {
+        abandonOutput();
+        throw failure;
+      }
     } else if (output.queuedBytes() == 0 && channel instanceof DuplexChannel) {
       isDone = true;
     }
     beginClosing();
+  }
+
+  /**
+   * Called when writing a frame has failed. The batch may end in a part of that frame, so it is
+   * dropped, and the connection closes without another byte. This does not call the router.
+   */
+  final void abandonOutput() {
+    output.release();
+    isDone = true;
+    if (isUnclosed()) {
+      beginClosing();
+    }
   }
 
   /**
@@ -281,9 +298,9 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** Returns whether output has no channel to go to. */
-  final boolean isChannelGone() {
-    return isChannelGone;
+  /** Returns whether further output must not be sent, or has no channel to go to. */
+  final boolean discardsOutput() {
+    return isChannelGone || isDone;
   }
 
   private void beginClosing() {

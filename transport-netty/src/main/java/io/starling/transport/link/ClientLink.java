@@ -119,7 +119,7 @@ abstract class ClientLink extends ReadingLink implements Link {
   }
 
   /**
-   * Appends a message with its frame; the writer index is restored on an exception.
+   * Appends a message with its frame.
    *
    * @param effort applies if the link compresses
    * @return the end of a long message, which follows without being copied; null when all is there
@@ -163,7 +163,13 @@ abstract class ClientLink extends ReadingLink implements Link {
     if (!isOpen() || writer == null || !loop.slowReceivers().burst.admits(this, message)) {
       return SendResult.CLOSED;
     }
-    SendResult result = WampFrames.append(this, writer, message, frames);
+    SendResult result;
+    try {
+      result = WampFrames.append(this, writer, message, frames);
+    } catch (RuntimeException | Error failure) {
+      abandonOutput();
+      throw failure;
+    }
     if (result == SendResult.SENT) {
       loop.counters().add(TransportCounter.FRAMES_OUT);
       if (message.type() == MessageType.ABORT) {

@@ -245,7 +245,7 @@ public abstract class HttpLink extends Timer implements Link, SlowReceivers.Rece
     try {
       loop.counters().add(TransportCounter.BYTES_IN, body.readableBytes());
       wrong = client == null ? wrong : deliver(client, body);
-    } catch (RuntimeException bug) {
+    } catch (RuntimeException | VirtualMachineError bug) {
       log.atError().setCause(bug).log("an HTTP transport failed and is closed");
       loop.counters().add(TransportCounter.INTERNAL_ERRORS);
       end();

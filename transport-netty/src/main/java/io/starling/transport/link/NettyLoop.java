@@ -343,7 +343,7 @@ public final class NettyLoop {
       if (link != null) {
         try {
           link.flush();
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException | VirtualMachineError bug) {
           link.failed(bug);
         }
       }

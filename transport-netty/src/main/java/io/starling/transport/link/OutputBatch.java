@@ -130,7 +130,7 @@ final class OutputBatch {
   /** Hands octets to the network's queue without flushing it. */
   @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
   private void hand(ByteBuf octets) {
-    if (octets.isReadable() && !link.isChannelGone()) {
+    if (octets.isReadable() && !link.discardsOutput()) {
       link.loop.counters().add(TransportCounter.BYTES_OUT, octets.readableBytes());
       handed += octets.readableBytes() + ENTRY;
       unwrittenIfStalled += octets.readableBytes();

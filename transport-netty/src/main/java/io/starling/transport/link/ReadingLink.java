@@ -66,7 +66,7 @@ abstract class ReadingLink extends ChannelLink {
       if (isUnclosed()) {
         take(in);
       }
-    } catch (RuntimeException bug) {
+    } catch (RuntimeException | VirtualMachineError bug) {
       failed(bug);
     } finally {
       loop.core().serve(null);
@@ -157,7 +157,7 @@ abstract class ReadingLink extends ChannelLink {
       loop.core().serve(connection());
       loop.turn().beginTurn(this, LoopBudget.TURN_NANOS);
       waiting.proceed();
-    } catch (RuntimeException bug) {
+    } catch (RuntimeException | VirtualMachineError bug) {
       failed(bug);
     } finally {
       loop.turn().endTurn();

@@ -36,6 +36,7 @@ public final class StreamLink extends ReadingLink {
   private @Nullable ByteBuf partial;
   private int framingMemory;
   private boolean isInputHeld;
+  private boolean isPacketUnfinished;
   private int bytesToDiscard;
   private @Nullable Runnable afterHeldInput;
 
@@ -264,6 +265,8 @@ public final class StreamLink extends ReadingLink {
 
   /** Returns the buffer to append a packet to. {@link #endPacket} must follow. */
   public ByteBuf beginPacket(int size) {
+    abandonUnfinishedPacket();
+    isPacketUnfinished = true;
     return output.buffer(size > SMALL_PACKET ? size : 0);
   }
 
@@ -271,6 +274,14 @@ public final class StreamLink extends ReadingLink {
   public void endPacket(ByteBuf out) {
     loop.counters().add(TransportCounter.FRAMES_OUT);
     output.appended(out);
+    isPacketUnfinished = false;
+  }
+
+  /** The handler writes packets itself, so a failure shows as a packet without its end. */
+  private void abandonUnfinishedPacket() {
+    if (isPacketUnfinished) {
+      abandonOutput();
+    }
   }
 
   /** Queues one message of a {@linkplain StreamProtocol#isText text protocol}. */
@@ -294,12 +305,14 @@ public final class StreamLink extends ReadingLink {
 
   /** Queues the rest of the last packet, from a copy that all receivers on this loop share. */
   public void appendShared(SharedFrames frames, byte[] bytes, int offset, int length) {
+    isPacketUnfinished = true;
     ByteBuf shared = frames.get(SharedKinds.STREAM_PAYLOAD);
     if (shared == null) {
       shared = loop.allocator().directBuffer(length).writeBytes(bytes, offset, length);
       frames.put(SharedKinds.STREAM_PAYLOAD, shared);
     }
     output.add(null, shared.retainedDuplicate());
+    isPacketUnfinished = false;
   }
 
   /**
@@ -371,7 +384,7 @@ public final class StreamLink extends ReadingLink {
       loop.readClock();
       loop.core().serve(connection());
       work.run();
-    } catch (RuntimeException bug) {
+    } catch (RuntimeException | VirtualMachineError bug) {
       failed(bug);
     } finally {
       loop.core().serve(null);
@@ -392,7 +405,7 @@ public final class StreamLink extends ReadingLink {
 
   @Override
   void appendGoodbye(CloseCause cause) {
-    // The handler has appended its protocol's last packet.
+    abandonUnfinishedPacket(); // Otherwise the handler has appended its protocol's last packet.
   }
 
   @Override

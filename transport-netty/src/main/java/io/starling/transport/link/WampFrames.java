@@ -53,9 +53,6 @@ final class WampFrames {
     } catch (UnrepresentableException unrepresentable) {
       out.writerIndex(start);
       return SendResult.UNREPRESENTABLE;
-    } catch (RuntimeException bug) {
-      out.writerIndex(start);
-      throw bug;
     }
     int size = out.writerIndex() - start + length(end);
     if (size - link.overhead(size) > link.peerMax()) {
@@ -128,7 +125,7 @@ final class WampFrames {
       } catch (UnrepresentableException unrepresentable) {
         made.release();
         return SendResult.UNREPRESENTABLE;
-      } catch (RuntimeException bug) {
+      } catch (RuntimeException | Error bug) {
         made.release();
         throw bug;
       }
