@@ -62,3 +62,14 @@ class Aedes(BrokerProcess):
 
     def command(self) -> list[str]:
         return ['node', str(pathlib.Path(__file__).parents[1] / 'js/lib/aedes-broker.mjs'), str(self.port)]
+
+
+class Nats(BrokerProcess):
+    """It speaks only MQTT 3.1.1, and disconnects a client that publishes on a topic with a space."""
+
+    def command(self) -> list[str]:
+        file = self.folder / 'nats.conf'
+        file.write_text(
+            f'server_name: test\nlisten: 127.0.0.1:{free_ports(1)[0]}\njetstream {{store_dir: "{self.folder}"}}\n'
+            f'log_file: "{self.folder}/log"\nmqtt {{listen: 127.0.0.1:{self.port}}}\n', encoding='utf-8')
+        return ['nats-server', '-c', str(file)]

@@ -3,11 +3,13 @@
 import contextlib
 import socket
 import subprocess
+import time
 
 import pytest
 
 from e2e.mqtt_bridge.brokers import Aedes, Mosquitto
-from e2e.mqtt_bridge.packets import DEADLINE
+from e2e.mqtt_bridge.packets import CONNECT, DEADLINE
+from e2e.mqtt_bridge.played import Played
 from e2e.mqtt_bridge.shop import Shop
 from harness.terminal import free_ports
 
@@ -55,7 +57,7 @@ def shop(files, mosquitto, aedes, server):
     port = server.getsockname()[1]
     node = Shop({
         'mosquitto': f'mqtt://localhost:{mosquitto.port}', 'aedes': f'mqtt://localhost:{aedes.port}', 'played': f'mqtt://localhost:{port}',
-        'twin': f'mqtt://localhost:{mosquitto.port}',
+        'paced': f'mqtt://localhost:{port}', 'twin': f'mqtt://localhost:{mosquitto.port}',
         'secure': f'mqtts://broker.test:{mosquitto.tls_port}', 'misnamed': f'mqtts://localhost:{mosquitto.tls_port}',
         'hosted': f'mqtts://broker.test:{port}', 'forbidden': f'mqtt://127.0.0.1:{port}'}, limits__message_size='256KiB')
     for name in ('secure', 'misnamed', 'hosted'):
@@ -63,6 +65,7 @@ def shop(files, mosquitto, aedes, server):
         node.settings.update({
             f'{key}.tls.ca': files / 'broker.test.crt', f'{key}.tls.certificate': files / 'node.crt', f'{key}.tls.key': files / 'node.key',
             f'{key}.login.username': 'ann', f'{key}.login.password': f'{{file: {files}/password}}'})
+    node.settings['mqtt-bridge.connections.paced.rate'] = 50
     # With a configuration file, the node is not in development mode, and so reaches loopback only by these names.
     node.config_file = files / 'starling.yaml'
     node.config_file.write_text('outbound: {allow-hosts: [localhost, broker.test]}', encoding='utf-8')
@@ -79,3 +82,19 @@ def stack(shop):
         yield opened
         for rule in shop.call('mqtt_bridge.list'):
             shop.call('mqtt_bridge.delete', rule['name'], force=True)
+
+
+@pytest.fixture
+def accept(server, stack):
+    """Returns the next connection of a rule. It closes those of earlier tests."""
+    def next_of(name, secure=lambda plain: plain):
+        while True:
+            with contextlib.suppress(OSError):
+                broker = stack.enter_context(Played(secure(server.accept()[0])))
+                if f'starling-{name}-'.encode() in broker.expect(CONNECT).body:
+                    return broker
+                broker.close()
+            assert time.monotonic() < end, f'the rule {name} has not connected'
+
+    end = time.monotonic() + 2 * DEADLINE
+    return next_of

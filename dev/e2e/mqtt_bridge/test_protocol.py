@@ -1,70 +1,13 @@
 """The bridge with a broker that the test plays, to see its packets and to imitate hosted brokers."""
 
-import contextlib
 import ssl
-import time
 
 import pytest
 
-from e2e.mqtt_bridge.packets import (
-    CONNECT,
-    DEADLINE,
-    DISCONNECT,
-    PINGREQ,
-    PUBACK,
-    PUBLISH,
-    SUBSCRIBE,
-    UNSUBSCRIBE,
-    Connection,
-    Message,
-    puback,
-    string,
-)
+from e2e.mqtt_bridge.packets import DISCONNECT, PINGREQ, PUBACK, SUBSCRIBE, UNSUBSCRIBE, Message, string
 from harness.polling import until
 
 OUT = [{'topic': 'com.out', 'remote': 'out'}]
-
-
-class Played(Connection):
-    """The broker's end of an MQTT 5 connection."""
-
-    def connack(self, properties=b'', present=True):
-        self.send(0x20, bytes([present, 0, len(properties)]) + properties)
-        return self
-
-    def expect(self, kind):
-        while (packet := self.receive()).kind == PINGREQ != kind:
-            self.send(0xD0)
-        assert packet.kind == kind, packet
-        return packet
-
-    def suback(self, code=1):
-        request = self.expect(SUBSCRIBE).body
-        self.send(0x90, request[:2] + bytes([0, code]))
-        return request[5:-1].decode(), request[-1]
-
-    def take(self):
-        return Message.of(self.expect(PUBLISH), 5)
-
-    def acknowledge(self, message):
-        self.socket.sendall(puback(message.packet_id))
-        return message.payload
-
-
-@pytest.fixture
-def accept(server, stack):
-    """Returns the next connection of a rule. It closes those of earlier tests."""
-    def next_of(name, secure=lambda plain: plain):
-        while True:
-            with contextlib.suppress(OSError):
-                broker = stack.enter_context(Played(secure(server.accept()[0])))
-                if f'starling-{name}-'.encode() in broker.expect(CONNECT).body:
-                    return broker
-                broker.close()
-            assert time.monotonic() < end, f'the rule {name} has not connected'
-
-    end = time.monotonic() + 2 * DEADLINE
-    return next_of
 
 
 def test_queued_messages_before_suback_are_acknowledged_in_order_after_they_are_stored(shop, accept):

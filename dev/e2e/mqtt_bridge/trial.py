@@ -3,13 +3,15 @@
 import concurrent.futures
 import contextlib
 import itertools
-from collections.abc import Callable, Iterator, Sequence
+import pathlib
+import tempfile
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Protocol
 
 from e2e.mqtt_bridge.brokers import Aedes, Mosquitto
 from e2e.mqtt_bridge.packets import Client
 from e2e.mqtt_bridge.shop import Shop
-from e2e.mqtt_bridge.tap import Tap
+from e2e.mqtt_bridge.tap import Tap, TlsFront
 from harness.admin import AdministeredNode
 from harness.cluster import Cluster
 from harness.node import await_converged
@@ -54,6 +56,12 @@ class Route:
         self.tap = Tap(broker.port, 5 if protocol == '5' else 4)
         self.at_risk: set[int] = set()
         """The incoming messages that the broker accepted before or shortly after it was killed."""
+
+    def secure(self, nodes: Iterable[Shop], folder: pathlib.Path) -> None:
+        front, key = TlsFront(self.tap.port, folder), f'mqtt-bridge.connections.{self.name}'
+        for node in nodes:
+            node.settings.update({f'{key}.urls': f'mqtts://127.0.0.1:{front.port}', f'{key}.tls.ca': front.certificate,
+                                  f'{key}.tls.certificate': front.certificate, f'{key}.tls.key': front.key})
 
     def load(self, node: Shop, extra: int = 0) -> None:
         incoming = [{'topic': f'durable.{self.name}.in', 'remote': 'in'}, {'topic': 'com.extra', 'remote': f'extra{extra}'}]
@@ -112,13 +120,17 @@ def _first(numbers: Sequence[int]) -> list[int]:
     return list(dict.fromkeys(numbers))
 
 
-def faults(total: int) -> Iterator[str]:
+def faults(total: int, uses_tls: bool) -> Iterator[str]:
     """Each fault strikes while a share of the messages flows through all three brokers."""
     with contextlib.ExitStack() as stack:
         routes = [Route('mosquitto', stack.enter_context(Mosquitto()), '5'), Route('aedes', stack.enter_context(Aedes()), '3.1.1'),
                   Route('starling', RemoteCluster(stack), '5')]
         cluster = stack.enter_context(Cluster())
         nodes = {name: cluster.add(name, Shop({route.name: f'mqtt://127.0.0.1:{route.tap.port}' for route in routes})) for name in 'abc'}
+        if uses_tls:
+            folder = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory(prefix='certificates-')))
+            for route in routes:
+                route.secure(nodes.values(), folder)
         cluster.start()
         for node in nodes.values():
             node.keep_ports()
