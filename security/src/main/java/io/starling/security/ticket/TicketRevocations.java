@@ -14,7 +14,6 @@ import io.starling.store.Insistence;
 import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,20 +53,12 @@ final class TicketRevocations {
    */
   private static final String ALL_REVOKED = SecretStore.UNARCHIVED + "ticket_generation";
 
-  /**
-   * Tells all nodes that a ticket's removal is a revocation, even if the ticket has expired, or its
-   * successor arrives together with the removal.
-   */
-  private static final String REVOKED = SecretStore.UNARCHIVED + "revoked_ticket";
-
-  /** Covers a partition. Applications may revoke a ticket at each logout, so it is not longer. */
-  private static final Duration REVOKED_KEPT = Duration.ofHours(1);
-
   private static final Pattern ID_SUFFIX = Pattern.compile("\\.([0-9a-z]{1,12})$");
 
   private final TicketTable table;
   private final ValidTickets valid;
   private final TicketClients clients;
+  private final EndedTickets endedTickets;
   private final RevokedCredentials records;
   private final SecurityDirectory directory;
   private final TicketSettings settings;
@@ -87,6 +78,7 @@ final class TicketRevocations {
     this.table = table;
     this.valid = valid;
     this.clients = new TicketClients(directory);
+    this.endedTickets = new EndedTickets(secrets, settings.perUser(), clock);
     this.records = records;
     this.directory = directory;
     this.settings = settings;
@@ -96,6 +88,7 @@ final class TicketRevocations {
 
   /** Fills the table from the store, and follows all later changes. */
   void start(RealmKeys keys) {
+    endedTickets.start(this::takeEnded); // First, so that it still finds a ticket that ends now.
     secrets.follow(
         TicketForm.KIND,
         new SecretStore.Follower() {
@@ -131,19 +124,18 @@ final class TicketRevocations {
         writing -> {
           boolean isGood = valid.find(ticket.issuer(), ticket.authid(), ticket.id()) != null;
           end(writing, ticket);
-          writing.putUnmetered(
-              new SecretStore.Entry(
-                  ticket.realm(),
-                  REVOKED,
-                  ticket.id(),
-                  "true",
-                  clock.instant().plus(REVOKED_KEPT)));
+          endedTickets.add(writing, ticket);
           return isGood;
         });
   }
 
   void logOut(Ticket ticket) {
-    end(List.of(ticket), _ -> true);
+    secrets.change(
+        writing -> {
+          end(writing, ticket, _ -> true);
+          endedTickets.add(writing, ticket);
+          return true;
+        });
   }
 
   int revokeAll(Uri realm, String authid) {
@@ -224,13 +216,34 @@ final class TicketRevocations {
         ticket ->
             (!ticket.expires().isAfter(now)
                     || come.stream().anyMatch(other -> TicketTable.haveOneOwner(ticket, other)))
-                && secrets.find(ticket.realm(), REVOKED, ticket.id()) == null);
+                && !endedTickets.contains(ticket));
     tellRevoked(lost, recorder);
     for (Ticket ticket : come) {
       Stream.of(ticket.realm(), ticket.issuer())
           .distinct()
           .flatMap(realm -> Stream.ofNullable(secrets.find(realm, ALL_REVOKED, ticket.authid())))
           .forEach(this::endMissedBy);
+    }
+  }
+
+  /** Ends the sessions and descendants of ended tickets that this node no longer stores. */
+  private void takeEnded(Uri issuedIn, List<EndedTickets.Notice> notices) {
+    List<EndedTickets.Notice> missed =
+        notices.stream().filter(it -> !valid.isStored(issuedIn, it.authid(), it.ticket())).toList();
+    if (missed.isEmpty()) {
+      return;
+    }
+    Set<String> ids = missed.stream().map(EndedTickets.Notice::ticket).collect(Collectors.toSet());
+    for (Uri realm : valid.withSignOnPartners(issuedIn)) {
+      closeLines(realm, ids);
+      endLater(
+          () ->
+              missed.stream()
+                  .map(EndedTickets.Notice::authid)
+                  .distinct()
+                  .flatMap(authid -> table.of(realm, authid).stream())
+                  .filter(descendsFrom(ids)),
+          _ -> true);
     }
   }
 

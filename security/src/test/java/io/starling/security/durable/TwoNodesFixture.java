@@ -137,6 +137,12 @@ abstract class TwoNodesFixture {
     }
   }
 
+  /** Advances the time of both nodes and their stores. */
+  void advance(Duration time) {
+    clock.advance(time);
+    millis.addAndGet(time.toMillis());
+  }
+
   void addShop(User... users) {
     here.durable.run(
         draft ->
