@@ -41,6 +41,7 @@ public final class RevokedTokens {
   private final SecretStore secrets;
   private final Clock clock;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final List<BiConsumer<Uri, Set<String>>> idListeners = new CopyOnWriteArrayList<>();
   private final List<BiConsumer<SecretStore.Entry, SecretStore.Writing>> consequences =
       new CopyOnWriteArrayList<>();
 
@@ -72,6 +73,7 @@ public final class RevokedTokens {
     ended.forEach(
         (realm, ids) ->
             tell(realm, token -> ids.contains(token.id()) || ids.contains(login(token.id()))));
+    idListeners.forEach(ended::forEach);
   }
 
   static String login(String id) {
@@ -87,6 +89,11 @@ public final class RevokedTokens {
   /** Tells what ends from now on. */
   public void onEnded(Listener listener) {
     listeners.add(listener);
+  }
+
+  /** Reports the ids of the tokens and logins that are revoked from now on. It must not wait. */
+  public void onRevoked(BiConsumer<Uri, Set<String>> listener) {
+    idListeners.add(listener);
   }
 
   /** Extends each change on this node that revokes a token or a login, whose id the entry has. */

@@ -51,6 +51,7 @@ public final class RevokedCredentials {
   static final String LOGOUT = "logout ";
   static final String USER = "user ";
   static final String KEY = "key ";
+  static final String MARK = "mark ";
   private static final String REMOVED = "removed ";
   private static final String TOKEN = "token ";
   private static final String LOGIN = "login ";
@@ -188,7 +189,7 @@ public final class RevokedCredentials {
                       present.containsKey(LOGOUT + id)
                           ? Stream.of(TICKET + id)
                           : Stream.of(TICKET + id, REMOVED + id));
-      names = Stream.concat(names, TicketMarks.keysIn(ticket).map(mark -> KEY + mark));
+      names = Stream.concat(names, TicketMarks.in(ticket).map(mark -> MARK + mark));
       if (TicketRevocations.isEndedBy(
           present.getOrDefault(user, 0L), ticket, () -> valid.of(realm, who.authid()))) {
         names = Stream.concat(names, Stream.of(user));

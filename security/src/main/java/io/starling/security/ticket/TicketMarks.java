@@ -1,16 +1,20 @@
 package io.starling.security.ticket;
 
+import io.starling.security.oauth.OwnToken;
 import io.starling.wamp.auth.Hashes;
 import io.starling.wamp.uri.Uri;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The parts of a ticket's id that stand for its signing key and its client application.
+ * The parts of a ticket's id that stand for its signing key, its client application, and the access
+ * token with which it was issued.
  *
  * <p>Sessions and tasks keep only the id, and outlive the stored ticket. The marks let a revocation
  * find them after the ticket has expired or been replaced. A derived ticket's id starts with its
@@ -21,19 +25,30 @@ final class TicketMarks {
   // The capital letters keep older nodes from reading a mark as a generation.
   private static final String KEY = ".K";
   private static final String CLIENT = ".C";
+  private static final String TOKEN = ".T";
 
   /** Twelve characters, and too many bits to find a name with another tenant's mark. */
   private static final int DIGEST_BYTES = 9;
 
-  private static final Pattern KEY_MARK = Pattern.compile(Pattern.quote(KEY) + "[\\w-]+");
+  private static final Pattern MARK = Pattern.compile("\\.[A-Z][\\w-]+");
 
   private TicketMarks() {}
 
   /** Appends those marks to a new ticket's id that it has not inherited. */
   static String addTo(String id, TicketRequest request, String keyId) {
-    return Stream.concat(
-            Stream.of(ofKey(keyId)),
-            Stream.ofNullable(request.clientId()).map(client -> ofClient(request.realm(), client)))
+    List<String> marks = new ArrayList<>(List.of(ofKey(keyId)));
+    String client = request.clientId();
+    if (client != null) {
+      marks.add(ofClient(request.realm(), client));
+    }
+    OwnToken token = OwnToken.of(request.authmethod(), request.opener());
+    if (token != null) {
+      marks.add(ofKey(token.keyId()));
+      marks.add(ofToken(request.realm(), token.id()));
+      marks.add(ofToken(request.realm(), token.login()));
+    }
+    return marks.stream()
+        .distinct()
         .filter(mark -> !id.contains(mark))
         .collect(Collectors.joining("", id, ""));
   }
@@ -47,9 +62,14 @@ final class TicketMarks {
     return CLIENT + digest(realm + " " + client);
   }
 
-  /** Returns the marks of the keys that have signed a ticket and its ancestors. */
-  static Stream<String> keysIn(String ticket) {
-    return KEY_MARK.matcher(ticket).results().map(MatchResult::group);
+  /** Returns the mark of the tickets that were issued with an access token, or with its login. */
+  static String ofToken(Uri realm, String id) {
+    return TOKEN + digest(realm + " " + id);
+  }
+
+  /** Returns the marks of a ticket and its ancestors. */
+  static Stream<String> in(String ticket) {
+    return MARK.matcher(ticket).results().map(MatchResult::group);
   }
 
   /** Returns false for a ticket that an older node has issued. */

@@ -367,20 +367,25 @@ final class TicketRevocations {
         table.removeIf(ticket -> ticket.issuer().equals(issuer) && ticket.keyId().equals(keyId)),
         (realm, ids) ->
             records.addLater(realm, ids.stream().map(id -> RevokedCredentials.TICKET + id), 0));
-    String mark = TicketMarks.ofKey(keyId);
+    endMarked(issuer, Set.of(TicketMarks.ofKey(keyId)));
+    // An older node's ticket has no mark. Once it is gone, any key of its issuer can be its key.
     for (Uri realm : valid.withSignOnPartners(issuer)) {
-      records.addLater(realm, Stream.of(RevokedCredentials.KEY + mark), 0);
-      // An older node's ticket has no mark. Once it is gone, any key of its issuer can be its key.
-      boolean acceptsKey = issuer.equals(realm) || Objects.equals(issuer, valid.ssoOf(realm));
-      closeSessions(
-          realm,
-          (user, ticket) ->
-              ticket.contains(mark)
-                  || (acceptsKey
-                      && !TicketMarks.hasKey(ticket)
-                      && !valid.isStored(realm, user, ticket)));
+      if (issuer.equals(realm) || Objects.equals(issuer, valid.ssoOf(realm))) {
+        closeSessions(
+            realm,
+            (user, ticket) -> !TicketMarks.hasKey(ticket) && !valid.isStored(realm, user, ticket));
+      }
     }
-    endLater(() -> table.all().filter(ticket -> ticket.id().contains(mark)), _ -> true);
+  }
+
+  /** Ends all tickets with one of a realm's marks, and their sessions and tasks. */
+  private void endMarked(Uri origin, Set<String> marks) {
+    Predicate<String> isMarked = ticket -> TicketMarks.in(ticket).anyMatch(marks::contains);
+    for (Uri realm : valid.withSignOnPartners(origin)) {
+      records.addLater(realm, marks.stream().map(mark -> RevokedCredentials.MARK + mark), 0);
+      closeSessions(realm, (_, ticket) -> isMarked.test(ticket));
+    }
+    endLater(() -> table.all().filter(ticket -> isMarked.test(ticket.id())), _ -> true);
   }
 
   /** Ends what a client's replaced and expired tickets have left: sessions and descendants. */
@@ -473,8 +478,16 @@ final class TicketRevocations {
 
   void follow(RevokedTokens tokens) {
     tokens.onEnded((realm, which) -> endLater(() -> openedBy(realm, which), _ -> false));
+    tokens.onRevoked(
+        (realm, ids) ->
+            endMarked(
+                realm,
+                ids.stream()
+                    .map(id -> TicketMarks.ofToken(realm, id))
+                    .collect(Collectors.toSet())));
   }
 
+  /** Also finds an older node's tickets, which have no marks. */
   private Stream<Ticket> openedBy(Uri realm, Predicate<OwnToken> which) {
     return table
         .all()
