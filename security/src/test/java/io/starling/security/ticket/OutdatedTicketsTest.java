@@ -10,6 +10,7 @@ import io.starling.security.token.RealmKeys;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -101,6 +102,42 @@ class OutdatedTicketsTest extends TicketsFixture {
     directory.putUser(SHOP, User.of("app"));
     Tickets.Issued later = issue("ann", TicketScope.CLIENT_SSO);
     assertThat(tickets.of(SHOP, "ann")).containsExactly(later.ticket());
+  }
+
+  @Test
+  void theTasksOfARemovedClientsReplacedTicketsEndOnlyWithRevokeAll() {
+    tickets.revoked().recordIn(_ -> true);
+    directory.putUser(SHOP, User.of("app"));
+    Principal replaced = session(issue("bob", TicketScope.CLIENT_LOCAL));
+    Principal current = session(issue("bob", TicketScope.CLIENT_LOCAL));
+
+    directory.removeUser(SHOP, "app");
+    assertThat(tickets.revoked().contains(SHOP, current)).isTrue();
+    assertThat(tickets.revoked().contains(SHOP, replaced)).isFalse();
+
+    tickets.revokeAll(SHOP, "bob");
+    assertThat(tickets.revoked().contains(SHOP, replaced)).isTrue();
+  }
+
+  @Test
+  void aUsersRevocationsAndLogoutsStoreNoMoreEntriesThanTheirTickets() {
+    tickets.revoke(issue("ann", TicketScope.LOCAL).ticket());
+    for (int round = 0; round < 10; round++) {
+      tickets.revoke(issue("bob", TicketScope.LOCAL).ticket());
+      tickets.logOut(issue("bob", TicketScope.LOCAL).ticket());
+    }
+
+    assertThat(secrets.all("unarchived_revoked_ticket")).hasSize(1 + SETTINGS.perUser());
+  }
+
+  @Test
+  void anIdWithTwoMarksIsNotTakenForATicket() {
+    String id = issue("bob", TicketScope.CLIENT_LOCAL).ticket().id();
+
+    for (int first = 0; first < 128; first++) {
+      String start = Base64.getUrlEncoder().encodeToString(new byte[] {(byte) first, 'a', 'b'});
+      assertThat(Tickets.isTicket(start + id.substring(start.length()))).isFalse();
+    }
   }
 
   @Test
