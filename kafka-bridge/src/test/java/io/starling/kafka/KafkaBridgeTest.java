@@ -565,6 +565,31 @@ class KafkaBridgeTest {
     assertThat(router.wrong("kafka_blocked")).isEmpty();
   }
 
+  @Test
+  @Execution(CONCURRENT)
+  void markersOfTransactionsDoNotMoveThePositionPastABlockedRecord() {
+    String rules =
+        """
+        {"id": "marks", "consumers": [{"topics": ["marks"], "start": "earliest",
+          "action": {"realm": "realm1", "topic": "com.marks", "args": ["{{record.value}}"]}}]}
+        """;
+    router.contract.enforce();
+    for (String value : List.of("1", "\"two\"", "3")) {
+      kafka.writeInTransaction(new ProducerRecord<>("marks", 0, null, value.getBytes(UTF_8)), true);
+    }
+    router.load(rules);
+    await().atMost(SOON).until(() -> router.contract.violations() > 0);
+    kafka.writeInTransaction(new ProducerRecord<>("marks", 0, null, json(4)), false);
+    int retries = router.contract.violations();
+    await().atMost(SOON).until(() -> router.contract.violations() >= retries + 2);
+
+    router.load(rules.replace("\"start\"", "\"dead_letter_topic\": \"marks.dead\", \"start\""));
+
+    assertThat(kafka.read("marks.dead", 1).getFirst().value()).asString(UTF_8).isEqualTo("\"two\"");
+    await().atMost(SOON).until(() -> router.eventsOf("com.marks").contains(3L));
+    assertThat(router.eventsOf("com.marks")).containsOnly(1L, 3L);
+  }
+
   private String state(String document) {
     return router.consumers(document).stream()
         .map(consumer -> String.valueOf(consumer.get("state")))
