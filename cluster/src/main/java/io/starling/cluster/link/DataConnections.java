@@ -7,12 +7,14 @@ import io.starling.cluster.link.Greeting.LaneOpened;
 import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.transport.link.NettyLoop;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,9 @@ final class DataConnections implements Lane.Owner {
 
   /** Connections that were handed to their loops, and have not ended. */
   private final Set<Lane> moved = new HashSet<>();
+
+  /** Like {@link #moved}, but until their last events are delivered. */
+  private final Set<Lane> undrained = new HashSet<>();
 
   private final Set<Lane> begun = new HashSet<>();
   private boolean isClosing;
@@ -82,6 +87,7 @@ final class DataConnections implements Lane.Owner {
     Lane lane = new Lane(loop, loopNumber, connection.channel(), node, home.core(), this);
     lanes[number] = lane;
     moved.add(lane);
+    undrained.add(lane);
     connection.moveTo(loop.eventLoop(), lane, lane::begin);
   }
 
@@ -111,6 +117,22 @@ final class DataConnections implements Lane.Owner {
               moved.remove(lane);
               owner.laneFailed("a data connection broke");
             });
+  }
+
+  @Override
+  public void drained(Lane lane) {
+    try {
+      home.eventLoop()
+          .execute(
+              () -> {
+                undrained.remove(lane);
+                if (undrained.isEmpty()) {
+                  owner.lanesDrained();
+                }
+              });
+    } catch (RejectedExecutionException _) {
+      // The link has ended, and the node has closed its cluster thread since then.
+    }
   }
 
   @Override
@@ -158,9 +180,23 @@ final class DataConnections implements Lane.Owner {
     begun.forEach(Lane::close);
   }
 
-  /** Returns whether no connection can deliver another message to the router. */
+  /** Returns whether the connections can deliver nothing but their last events to the router. */
   boolean areClosed() {
     return moved.isEmpty();
+  }
+
+  /** Returns whether they have delivered those events too. */
+  boolean areDrained() {
+    return undrained.isEmpty();
+  }
+
+  /** Discards those events. */
+  void abort() {
+    undrained.forEach(Lane::abort);
+  }
+
+  long eventsReceived() {
+    return Arrays.stream(lanes).filter(Objects::nonNull).mapToLong(Lane::eventsReceived).sum();
   }
 
   static void expectReady(ByteBuf in, int index, int length) {

@@ -21,6 +21,7 @@ import io.starling.transport.link.Flushable;
 import io.starling.transport.link.NettyLoop;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +39,8 @@ import org.slf4j.LoggerFactory;
  * feels it, and refuses calls and drops events at their origin. Reading also stops after a burst of
  * output for the loop's clients, until that is flushed.
  *
- * <p>The other node has acknowledged many of the events that it sends, so a lane handles all that
- * it has received before it ends. That includes what still waits in its socket.
+ * <p>The other node has acknowledged many of the events that it sends, so a closing lane delivers
+ * all of them, including those in its socket. If that takes long, its link ends without it.
  *
  * <p>Threads: confined to its loop, but for {@link #output} and {@link #flushFrom}.
  */
@@ -52,6 +53,9 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   /** How long reading rests before it looks whether the loops have caught up. */
   private static final long REST_MILLIS = 20;
 
+  /** How long a closing lane delays the end of its link, and so failover and the next link. */
+  private static final long CLOSING_MILLIS = 400;
+
   /** The link that a connection belongs to. */
   interface Owner {
 
@@ -59,10 +63,13 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
     void begun(Lane lane);
 
     /**
-     * Called when nothing comes any more; called once for each connection, also for one that has
-     * not begun.
+     * Called when only events can still come; called once for each connection, also for one that
+     * has not begun.
      */
     void ended(Lane lane);
+
+    /** Called once after {@link #ended}, when nothing comes any more. */
+    void drained(Lane lane);
 
     /** Called when the other end has gone to another channel, and so has this one. */
     void moved(Lane lane);
@@ -94,6 +101,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private final LaneOutput output;
   private final LaneReader reader = new LaneReader();
   private final LaneInput input;
+  private final AtomicLong eventsReceived = new AtomicLong();
 
   /** Where it reads. */
   private volatile Channel channel;
@@ -104,6 +112,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private volatile State state = State.ACTIVE;
   private boolean isChannelRequested;
   private boolean isResting;
+  private boolean hasLeftLink;
   private boolean hasEnded;
 
   /** Null until this end has given up the connection, and only reads the rest. */
@@ -157,6 +166,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       return;
     }
     output.discard();
+    Future<?> _ = eventLoop().schedule(this::leaveLink, CLOSING_MILLIS, TimeUnit.MILLISECONDS);
     if (state == State.PAUSED) {
       input.end(this::end);
       return;
@@ -168,6 +178,23 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
     if (channel instanceof DuplexChannel socket) {
       socket.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> socket.shutdownOutput());
     }
+  }
+
+  private void leaveLink() {
+    if (!hasLeftLink) {
+      hasLeftLink = true;
+      owner.ended(this);
+    }
+  }
+
+  /** Ends the lane without its remaining events; from any thread. */
+  void abort() {
+    loop.eventLoop().execute(this::end);
+  }
+
+  /** Returns how many events it has passed on; from any thread. */
+  long eventsReceived() {
+    return eventsReceived.getOpaque();
   }
 
   // No channel.
@@ -367,6 +394,11 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       return;
     }
     NodeMessage message = reader.read(in, index, length);
+    if (message instanceof NodeMessage.Published) {
+      eventsReceived.setOpaque(eventsReceived.getPlain() + 1);
+    } else if (hasLeftLink) {
+      return; // The end of the link has failed its calls and questions.
+    }
     if (message != null) {
       node.counts().received(loopNumber, message);
       if (!core.receive(loopNumber, node, message)) {
@@ -453,7 +485,8 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       if (other != null) {
         other.close();
       }
-      owner.ended(this);
+      leaveLink();
+      owner.drained(this);
     }
   }
 

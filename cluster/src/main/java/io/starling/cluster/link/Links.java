@@ -77,6 +77,10 @@ final class Links implements NodeLink.Home {
   private final Pacer routeBatches;
 
   private final Set<NodeLink> links = new LinkedHashSet<>();
+
+  /** Links that have ended, and still deliver their last events. */
+  private final Set<NodeLink> draining = new LinkedHashSet<>();
+
   private final Map<Octets, NodeLink> tickets = new HashMap<>();
   private final CompletableFuture<Void> quiet = new CompletableFuture<>();
   private int idsTold;
@@ -182,6 +186,10 @@ final class Links implements NodeLink.Home {
       guest.connection().close();
       return;
     }
+    // Later events of the same publishers would overtake those events. Gap notices follow.
+    draining.stream()
+        .filter(earlier -> earlier.peer().process().equals(peer.process()))
+        .forEach(NodeLink::abortDraining);
     links.add(link);
     tickets.put(ticket, link);
     node.linked(link, address, agreement.theirs().last());
@@ -466,6 +474,9 @@ final class Links implements NodeLink.Home {
   public void ended(NodeLink link, String reason) {
     UUID id = link.peer().node().id();
     links.remove(link);
+    if (!link.isDrained()) {
+      draining.add(link);
+    }
     monitor.remove(link.heartbeats());
     if (link.wasUp()) {
       place.durable().unlinked(id, new LinkLine(eventLoop, link));
@@ -500,6 +511,11 @@ final class Links implements NodeLink.Home {
       eventLoop.execute(this::part);
     }
     closeWhenQuiet();
+  }
+
+  @Override
+  public void drained(NodeLink link) {
+    draining.remove(link);
   }
 
   private void searchAgain() {

@@ -16,6 +16,7 @@ import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.Durable;
+import io.starling.cluster.wire.ControlMessage.EventsSent;
 import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
@@ -56,8 +57,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An idle link can close its connections and stay up: see {@link OnDemandLink}.
  *
- * <p>A connection that breaks ends the whole link. The router is told when nothing can come on it
- * any more.
+ * <p>A connection that breaks ends the whole link. The router is told when nothing but the other
+ * node's last events can come on it.
  *
  * <p>Threads: confined to the cluster's event loop.
  */
@@ -112,6 +113,9 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
     /** Called when the link has ended, also when it never was up; called once. */
     void ended(NodeLink link, String reason);
+
+    /** Called when the last events of a link that has ended are delivered. */
+    void drained(NodeLink link);
   }
 
   /** Why a link ends when its node is closed. */
@@ -128,13 +132,10 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   private final long stepLimit;
   private long stepBegan;
   private final long sentBefore;
-  private final long receivedBefore;
+  private final Farewell farewell;
   private boolean up;
   private boolean leaving;
   private boolean parting;
-
-  /** Whether {@link Parting} has arrived, which proves that the stopping node lost no events. */
-  private boolean hasParted;
 
   private boolean ending;
   private boolean ended;
@@ -155,7 +156,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     this.stepLimit = home.handshakeTimeout().nanos(now);
     this.stepBegan = now;
     this.sentBefore = node.counts().get(ClusterCounter.EVENTS_SENT);
-    this.receivedBefore = node.counts().get(ClusterCounter.EVENTS_RECEIVED);
+    this.farewell = new Farewell(node, home.core());
   }
 
   /** Takes the control connection over; who has dialled it dials the others. */
@@ -273,6 +274,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
         node.setTakesCalls(false);
       }
       case Parting _ -> part();
+      case EventsSent sent -> farewell.announced(sent.events());
       case Routes batch -> routes.install(batch);
       case RoutesTold _ -> {
         routes.completed();
@@ -289,7 +291,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   }
 
   private void part() {
-    hasParted = true;
+    farewell.confirmed();
     if (parting) {
       end(STOPS);
     } else {
@@ -409,6 +411,9 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     ending = true;
     reason = why;
     node.setReachable(false);
+    if (wasPartingCutShort()) {
+      send(new EventsSent(node.counts().get(ClusterCounter.EVENTS_SENT) - sentBefore));
+    }
     if (up) {
       control.onDemand().end();
     }
@@ -424,11 +429,25 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
       unsentEvents = node.unsentEvents();
       node.counts().add(ClusterCounter.EVENTS_LOST, unsentEvents);
       home.core().nodes().lost(node);
-      if (leaving && !hasParted) {
-        home.core().nodes().missedEvents();
-      }
       home.ended(this, reason);
     }
+  }
+
+  /** Called after the end, when the data connections have delivered their last events. */
+  void lanesDrained() {
+    if (leaving) {
+      farewell.reportLoss(eventsReceived());
+    }
+    home.drained(this);
+  }
+
+  boolean isDrained() {
+    return lanes.areDrained();
+  }
+
+  /** Discards the events that are left after the end. */
+  void abortDraining() {
+    lanes.abort();
   }
 
   // What others want to know.
@@ -527,7 +546,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
 
   /** Returns whether this node has stopped before the other one had confirmed its last events. */
   boolean wasPartingCutShort() {
-    return parting && !hasParted;
+    return parting && !farewell.isConfirmed();
   }
 
   /** Returns the events that were still queued when the link ended, and are counted as lost. */
@@ -536,7 +555,7 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
   }
 
   long eventsReceived() {
-    return node.counts().get(ClusterCounter.EVENTS_RECEIVED) - receivedBefore;
+    return lanes.eventsReceived();
   }
 
   private long traffic() {

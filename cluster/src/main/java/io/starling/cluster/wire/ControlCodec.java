@@ -7,6 +7,7 @@ import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.Durable;
+import io.starling.cluster.wire.ControlMessage.EventsSent;
 import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
@@ -61,6 +62,7 @@ public final class ControlCodec {
   private static final int ROUTE_DIGEST = 0x87;
   private static final int SUSPECTS = 0x88;
   private static final int FORWARDED = 0x89;
+  private static final int EVENTS_SENT = 0x8A;
   private static final int DURABLE = 0x90;
 
   private ControlCodec() {}
@@ -100,6 +102,7 @@ public final class ControlCodec {
           fields.fields(3, f -> RouteFields.write(route, f));
         }
       }
+      case EventsSent m -> fields.integer(1, m.events());
       case RealmWanted m -> fields.uri(1, m.realm());
       case RouteDigestWanted m -> RouteCheckFields.write(m, fields);
       case ListedRoutes m -> RouteCheckFields.write(m, fields);
@@ -154,6 +157,7 @@ public final class ControlCodec {
       case ROUTES_TOLD -> new RoutesTold();
       case CONFIRM_ROUTES -> new ConfirmRoutes();
       case ROUTES_CONFIRMED -> new RoutesConfirmed();
+      case EVENTS_SENT -> eventsSent(fields);
       case REALM_WANTED -> realmWanted(fields);
       case ROUTE_DIGEST_WANTED -> RouteCheckFields.digestWanted(fields);
       case LISTED_ROUTES -> RouteCheckFields.listedRoutes(fields);
@@ -182,6 +186,7 @@ public final class ControlCodec {
       case RoutesTold _ -> ROUTES_TOLD;
       case ConfirmRoutes _ -> CONFIRM_ROUTES;
       case RoutesConfirmed _ -> ROUTES_CONFIRMED;
+      case EventsSent _ -> EVENTS_SENT;
       case RealmWanted _ -> REALM_WANTED;
       case RouteDigestWanted _ -> ROUTE_DIGEST_WANTED;
       case ListedRoutes _ -> LISTED_ROUTES;
@@ -304,6 +309,16 @@ public final class ControlCodec {
           "expected at most " + Routes.MAX + " routes, found " + (gone.size() + come.size()));
     }
     return new Routes(realm, gone, come);
+  }
+
+  private static EventsSent eventsSent(FieldReader in) {
+    long events = 0;
+    while (in.next()) {
+      if (in.number() == 1) {
+        events = in.integer();
+      }
+    }
+    return new EventsSent(events);
   }
 
   private static RealmWanted realmWanted(FieldReader in) {

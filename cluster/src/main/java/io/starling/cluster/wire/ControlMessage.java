@@ -60,6 +60,9 @@ public sealed interface ControlMessage {
    */
   record Parting() implements ControlMessage {}
 
+  /** The node ends the link without the reply to {@link Parting}, after so many events on it. */
+  record EventsSent(long events) implements ControlMessage {}
+
   /** The nodes that the sender knows, so that the receiver can link to them as well. */
   record Peers(List<Peer> peers) implements ControlMessage {
 

@@ -95,7 +95,7 @@ final class FakeCore implements Core, NodeListener {
 
   @Override
   public boolean receive(int loop, RemoteNode from, NodeMessage message) {
-    if (forgotten.contains(from)) {
+    if (forgotten.contains(from) && !(message instanceof Published)) {
       mistakes.add("a message after the end of " + from.name());
     }
     if (message instanceof Published event) {

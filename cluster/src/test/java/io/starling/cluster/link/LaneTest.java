@@ -16,11 +16,15 @@ import io.starling.testing.HeldInputContract;
 import io.starling.transport.link.LinkSettings;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
+import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.Receivers;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +40,7 @@ class LaneTest {
   private final List<String> told = new ArrayList<>();
   private final FakeCore core = new FakeCore();
   private int callsAtEnd = -1;
+  private boolean isDrained;
   private final NettyLoop loop = loop();
   private final Lane lane =
       new Lane(
@@ -150,23 +155,41 @@ class LaneTest {
   }
 
   @Test
-  void aClosingLaneReadsUntilItsConnectionIsSilent() {
+  void aBusyLaneLetsItsLinkEndAndDeliversEventsUntilItsConnectionIsSilent() {
     carried.freezeTime();
     core.keepsUp = false;
     carried.writeInbound(frames(1));
     lane.close();
+    pass(Duration.ofMillis(500));
+    assertThat(told).containsExactly("begun", "ended");
     pass(Duration.ofSeconds(5));
 
     core.keepsUp = true;
-    for (int call = 2; call <= 20; call++) {
+    for (int id = 1; id <= 20; id++) {
       pass(Duration.ofMillis(100));
-      carried.writeInbound(frames(call));
+      carried.writeInbound(frames(List.of(event(id), new NodeMessage.Accepted(id))));
     }
-    assertThat(core.calls).hasSize(20);
-    assertThat(told).containsExactly("begun");
+    assertThat(core.eventCount).hasValue(20);
+    assertThat(core.calls).containsExactly(accepted(1));
+    assertThat(isDrained).isFalse();
 
     pass(Duration.ofMillis(300));
+    assertThat(isDrained).isTrue();
     assertThat(told).containsExactly("begun", "ended");
+  }
+
+  @Test
+  void anAbortedLaneCountsItsWaitingEvents() {
+    core.causesBursts = true;
+    ByteBuf input = frames(List.of(event(1), event(2)));
+    carried.pipeline().fireChannelRead(input);
+
+    lane.abort();
+    carried.runPendingTasks();
+
+    assertThat(core.eventCount).hasValue(1);
+    assertThat(loop.counters().get(TransportCounter.HELD_INPUT_DISCARDED)).isOne();
+    assertThat(input.refCnt()).isZero();
   }
 
   @Test
@@ -234,12 +257,24 @@ class LaneTest {
     return new NodeMessage.Accepted(call).toString();
   }
 
+  private static NodeMessage event(long id) {
+    return new NodeMessage.Published(
+        Uri.of("realm1"),
+        id,
+        Uri.of("news"),
+        Receivers.ALL,
+        io.starling.router.port.Told.NOTHING,
+        Payload.EMPTY);
+  }
+
   private static ByteBuf frames(long... calls) {
+    return frames(LongStream.of(calls).mapToObj(NodeMessage.Accepted::new).toList());
+  }
+
+  private static ByteBuf frames(List<? extends NodeMessage> messages) {
     EmbeddedChannel wire = new EmbeddedChannel();
     LaneOutput output = new LaneOutput(wire, 1 << 20, false);
-    for (long call : calls) {
-      output.append(new NodeMessage.Accepted(call));
-    }
+    messages.forEach(output::append);
     output.flush();
     return wire.readOutbound();
   }
@@ -248,6 +283,11 @@ class LaneTest {
     @Override
     public void begun(Lane begun) {
       told.add("begun");
+    }
+
+    @Override
+    public void drained(Lane drained) {
+      isDrained = true;
     }
 
     @Override

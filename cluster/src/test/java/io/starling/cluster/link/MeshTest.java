@@ -36,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -650,10 +651,8 @@ class MeshTest {
     assertThat(a.core.gapNotices).hasValue(0);
   }
 
-  @Test
-  @Execution(CONCURRENT)
-  void aBusyNodeHandlesAllEventsOfANodeThatHasStopped() throws Exception {
-    TestNode busy = start(TestNode.named("busy"));
+  /** Node a sends 1,000 events to a node that reads none, stops, and returns when that knows. */
+  private void stopAfterABurstTo(TestNode busy, int eventBytes) throws Exception {
     TestNode a = TestNode.named("a").join(busy).start();
     a.awaitLinks("busy");
     busy.awaitLinks("a");
@@ -662,23 +661,41 @@ class MeshTest {
     busy.core.keepsUp = false;
     busy.core.causesBursts = true;
     a.core.flushed = new CompletableFuture<>();
+    Runnable burst =
+        () ->
+            LongStream.rangeClosed(1, 1_000)
+                .forEach(id -> receiver.send(0, event(id, "x".repeat(eventBytes))));
 
-    a.loop(0)
-        .submit(
-            () -> {
-              for (int id = 1; id <= 1_000; id++) {
-                receiver.send(0, event(id, "x".repeat(300))); // More than one read takes.
-              }
-            })
-        .sync();
+    a.loop(0).submit(burst).sync();
     a.mesh.leave();
     a.close();
-    await().atMost(PATIENCE).until(() -> !sender.isReachable());
+    await().atMost(PATIENCE).until(() -> busy.core.forgotten.contains(sender));
+  }
+
+  @Test
+  @Execution(CONCURRENT)
+  void aBusyNodeDeliversAllEventsOfAStoppedNodeAfterTheLinkHasEnded() throws Exception {
+    TestNode busy = start(TestNode.named("busy"));
+    stopAfterABurstTo(busy, 300); // More than one read takes, and less than the sockets hold.
+
     busy.core.keepsUp = true;
 
-    await().atMost(PATIENCE).until(() -> busy.core.forgotten.contains(sender));
-    assertThat(busy.core.events.stream().map(FakeCore.Came::id)).hasSize(1_000).isSorted();
-    await().atMost(PATIENCE).until(() -> busy.core.gapNotices.get() == 1); // It cannot know that.
+    await().atMost(PATIENCE).until(() -> busy.core.eventCount.get() == 1_000);
+    assertThat(busy.core.events.stream().map(FakeCore.Came::id)).isSorted();
+  }
+
+  @Test
+  @Execution(CONCURRENT)
+  void eventsThatAStoppedNodeCouldNotSendAreCountedAndReported() throws Exception {
+    TestNode busy = start(TestNode.named("busy"));
+    stopAfterABurstTo(busy, 30_000);
+
+    busy.core.keepsUp = true;
+
+    await().atMost(PATIENCE).until(() -> busy.core.gapNotices.get() == 1);
+    assertThat(busy.mesh.counters().get(ClusterCounter.EVENTS_LOST))
+        .isPositive()
+        .isEqualTo(1_000 - busy.core.eventCount.get());
   }
 
   @Test

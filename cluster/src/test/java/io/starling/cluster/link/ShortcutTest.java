@@ -205,6 +205,9 @@ class ShortcutTest {
     }
 
     @Override
+    public void drained(NodeLink link) {}
+
+    @Override
     public void ended(NodeLink link, String reason) {
       throw new UnsupportedOperationException();
     }

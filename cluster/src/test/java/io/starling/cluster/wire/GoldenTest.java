@@ -11,6 +11,7 @@ import io.starling.cluster.members.MemberMessage;
 import io.starling.cluster.members.MemberTable;
 import io.starling.cluster.wire.ControlMessage.ConfirmRoutes;
 import io.starling.cluster.wire.ControlMessage.Durable;
+import io.starling.cluster.wire.ControlMessage.EventsSent;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Ids;
 import io.starling.cluster.wire.ControlMessage.Leaving;
@@ -270,6 +271,15 @@ class GoldenTest {
       ByteBuf frame = Unpooled.wrappedBuffer(ControlCodec.encode(message).bytes());
       assertThat(ControlCodec.read(frame, 0, frame.readableBytes())).isEqualTo(message);
     }
+  }
+
+  @Test
+  void theCountOfSentEventsHasATypeThatOlderNodesIgnore() {
+    ByteBuf out = Unpooled.buffer();
+    ControlCodec.write(new EventsSent(5), out);
+
+    assertThat(ByteBufUtil.hexDump(out)).isEqualTo("000000038a0205");
+    assertThat(ControlCodec.read(out, 4, 3)).isEqualTo(new EventsSent(5));
   }
 
   @Test

@@ -71,7 +71,7 @@ final class NodeIngress {
   /** Returns the batch that an event of another node belongs to, or null. */
   @Nullable IngressBatch of(RemoteNode from, Published event) {
     IngressWait ingressWait = event.awaited();
-    return ingressWait == null
+    return ingressWait == null || !from.isReachable() // No node would ask for the batch's end.
         ? null
         : open.computeIfAbsent(
             new Key(from, ingressWait.intake()), _ -> new IngressBatch(ingressWait));

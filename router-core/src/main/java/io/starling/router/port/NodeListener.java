@@ -42,7 +42,7 @@ public interface NodeListener {
 
   /**
    * Takes out all that a node had which cannot be reached any more: open calls to it get an error,
-   * and callees that work for its callers are interrupted.
+   * and callees that work for its callers are interrupted. Its last events can still arrive.
    */
   void lost(RemoteNode node);
 
