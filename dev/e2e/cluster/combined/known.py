@@ -48,7 +48,7 @@ KNOWN_FAILURES = [
     KnownFailure('a draining node counts as a replica', _continues_after(Operation.OVERLAP), f'{_LOST_DATA}|{_REFUSED_FORGET}'),
     KnownFailure(
         'a node that hands over its data refuses its waiting clients', _moves_data_before_clients,
-        r'^quiet-requests-succeed: the (durable event|task) .* failed: wamp.error.unavailable'),
+        r'^quiet-requests-succeed: the (durable event|task) .* failed: wamp.error.unavailable|^quiet-requests-succeed: the MQTT message'),
     KnownFailure(
         'a node that has left serves its waiting clients without links to new nodes', _continues_after(Operation.LEAVE),
         f'{_LOST_DATA} retained event|^events-arrive: a quiet|^quiet-requests-succeed'),

@@ -1,6 +1,7 @@
 """The nodes of an episode, and the single steps that an operator takes on them. Each step is recorded in the ledger."""
 
 import contextlib
+import copy
 import json
 import os
 import secrets
@@ -105,7 +106,7 @@ class Site(contextlib.ExitStack):
     def leave(self, member: Member) -> None:
         self.note(f'cluster leave {member.name}')
         self._take_away(member, Cause.STOP)
-        self.serving[0].call('cluster.leave', node=member.name)
+        self._insist('cluster.leave', DEADLINE, node=member.name)
 
     def kill(self, member: Member) -> None:
         self.note(f'SIGKILL to {member.name}')
@@ -135,30 +136,34 @@ class Site(contextlib.ExitStack):
         return list(self.serving[0].call('cluster.members'))
 
     def forget_exited(self) -> None:
-        """Removes the members whose processes have exited. `cluster forget` refuses for a few seconds after an exit."""
-        refusals: list[RefusedError] = []
-
-        def forget() -> bool:
-            refusals.clear()
-            running = {member.name for member in self.members if member.is_running()}
-            for known in self.known_members():
-                if known['name'] not in running:
-                    try:
-                        self.serving[0].call('cluster.forget', known['id'])
-                        self.note(f'cluster forget {known["name"]}')
-                    except RefusedError as refusal:
-                        refusals.append(refusal)
-            return not refusals
-
-        until(forget, lambda: f'cluster forget succeeds: {refusals[0]}', FORGET_SECONDS, pause=0.5)
+        running = {member.name for member in self.members if member.is_running()}
+        for known in self.known_members():
+            if known['name'] not in running:
+                self._insist('cluster.forget', FORGET_SECONDS, known['id'])
+                self.note(f'cluster forget {known["name"]}')
 
     def inspect(self) -> None:
         """Records the nodes that have ended by themselves, and the errors in all logs."""
+        self._ledger.absences = list(map(copy.copy, self._ledger.absences))  # The kills of the cleanup must not change them.
         for member in self.members:
             if member.process:
                 if not member.is_running() and not member.absence:
                     self._ledger.crashes.append(f'{member.name} exited with {member.wait()}: {member.log().splitlines()[-1][:300]}')
                 self._ledger.logged_errors += (f'{member.name}: {error}' for error in _errors(member))
+
+    def _insist(self, procedure: str, deadline: float, *args: object, **kwargs: object) -> None:
+        """Repeats a refused command. `forget` refuses for a few seconds after an exit, and `leave` while the other nodes are busy."""
+        refusals: list[RefusedError] = []
+
+        def succeeds() -> bool:
+            try:
+                self.serving[0].call(procedure, *args, **kwargs)
+            except RefusedError as refusal:
+                refusals.append(refusal)
+                return False
+            return True
+
+        until(succeeds, lambda: f'{procedure.replace(".", " ")} succeeds: {refusals[-1]}', deadline, pause=0.5)
 
     def _cluster_address(self, member: Member) -> str:
         return f'{member.endpoint.host}:{Port.THROTTLE if self._combination.link else Port.CLUSTER}'
