@@ -56,7 +56,7 @@ TOOLS: list[Tool] = [
         arguments=[Parameter('MINUTES', 'minutes', 30)], reports='endurance-packaged.txt', details=ENDURANCE),
     Script(
         'scripts/combined-trial', 'Load, operations and the shipped settings together, judged by general rules',
-        Smallest('combined-trial-1', '--list 1/2', minutes=20, needs=COMBINED_TRIAL), has_help=True),
+        Smallest('combined-trial-1', '--list 1/2', minutes=14, needs=COMBINED_TRIAL), has_help=True),
     Script(
         'scripts/bad_week.py', 'Five nodes through a series of failures (needs root)',
         CoveredBy('suite-network')),

@@ -54,7 +54,7 @@ def _parts() -> dict[str, list[Step]]:
     for tool in TOOLS.values():
         if isinstance(tool.smallest, Smallest):
             parts.setdefault(tool.smallest.part, []).append(tool.smallest.step(tool.name))
-    parts['combined-trial-2'] = [Step('combined-trial-2', 'dev/run combined-trial --list 2/2', 20, COMBINED_TRIAL)]  # The catalog has the first half.
+    parts['combined-trial-2'] = [Step('combined-trial-2', 'dev/run combined-trial --list 2/2', 14, COMBINED_TRIAL)]  # The catalog has the first half.
     for part, tag in JAVA_TAGS.items():
         parts[part] = [Step(part, f'./mvnw -B -Plong verify -Dmaven.test.failure.ignore -Dgroups={tag} && {CHECK_REPORTS}', 25)]
     return {part: with_providers(steps) for part, steps in parts.items()}

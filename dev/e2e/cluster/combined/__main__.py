@@ -1,6 +1,6 @@
 """Combines load, operations and the shipped settings on packaged nodes, and judges each episode by general rules.
 
-    dev/run combined-trial --list                   the fixed list, in about 40 minutes
+    dev/run combined-trial --list                   the fixed list, in about 25 minutes
     dev/run combined-trial --case stop-after-burst  one episode of that list
     dev/run combined-trial --fresh 20               twenty new seeds
     dev/run combined-trial --seed 7 --heap 128      one seed, with one value replaced

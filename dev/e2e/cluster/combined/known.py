@@ -49,9 +49,6 @@ KNOWN_FAILURES = [
     KnownFailure(
         'a node that hands over its data refuses its waiting clients', _moves_data_before_clients,
         r'^quiet-requests-succeed: the (durable event|task) .* failed: wamp.error.unavailable|^quiet-requests-succeed: the MQTT message'),
-    KnownFailure(
-        'a node that has left serves its waiting clients without links to new nodes', _continues_after(Operation.LEAVE),
-        f'{_LOST_DATA} retained event|^events-arrive: a quiet|^quiet-requests-succeed'),
     KnownFailure('a lone node drains as long as one in a cluster', _has_long_drain_timeout, r'^stops-end-in-time: a lone node'),
     KnownFailure(
         "a cluster's only member holds back publications after its start", _restarts_only_member,
@@ -60,6 +57,9 @@ KNOWN_FAILURES = [
     KnownFailure('a late batch logs an error at a stop', lambda combination: bool(combination.operations), 'replica that cannot be opened'),
     KnownFailure("a replica that waits behind another realm's burst is given up", _has_backlog_between_nodes, _LOST_DATA),
     KnownFailure('realms share the queue between two nodes', _has_backlog_between_nodes, r'^quiet-requests-succeed|^events-arrive: a quiet|OutOfMemoryError'),
+    KnownFailure(
+        'a node that has left serves its waiting clients without links to new nodes', _continues_after(Operation.LEAVE),
+        f'{_LOST_DATA} retained event|^events-arrive: a quiet|^quiet-requests-succeed'),
 ]
 
 
