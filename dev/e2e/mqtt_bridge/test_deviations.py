@@ -49,6 +49,12 @@ def serve(accept, name, count, is_refused, refuse):
         broker.close()
 
 
+def refuse_all(broker, refuse):
+    with contextlib.suppress(OSError, ValueError, AssertionError):  # The test's end closes the connection.
+        while True:
+            refuse(broker, broker.take())
+
+
 def case(name, policy, refuse, is_long=True):
     return pytest.param(name, policy, refuse, id=name, marks=[pytest.mark.long] if is_long else [])
 
@@ -70,6 +76,18 @@ def test_a_message_that_the_broker_keeps_refusing_fails_alone(shop, accept, name
     accepted, _ = serve(accept, name, 20, lambda message: message.payload == b'bad', refuse)
     assert accepted == [b'%d' % number for number in range(20)]
     shop.await_status(name, sent=20, dead_letters=int(policy == 'letter'), lost=int(policy != 'letter'))
+
+
+@pytest.mark.long
+def test_a_series_of_refused_messages_does_not_stop_the_entry(shop, accept):
+    shop.load('series', 'played', out=[{'topic': 'durable.series', 'remote': 'out', **POLICIES['letter']}])
+    shop.publish('durable.series', ['bad'] * 12 + [1])
+
+    accepted, broker = serve(accept, 'series', 1, lambda message: message.payload == b'bad', refusal(0x97))
+    assert accepted == [b'1']
+    threading.Thread(target=refuse_all, args=(broker, refusal(0x97)), daemon=True).start()
+
+    shop.await_status('series', sent=1, dead_letters=12, lost=0)
 
 
 @pytest.mark.long

@@ -4,6 +4,7 @@ import contextlib
 import itertools
 import queue
 import shutil
+import time
 
 import pytest
 from paho.mqtt import client as paho
@@ -14,6 +15,7 @@ from e2e.mqtt_bridge.brokers import Aedes, Mosquitto, Nats
 from e2e.mqtt_bridge.packets import DEADLINE, Client
 from e2e.mqtt_bridge.shop import Shop
 from e2e.rabbitmq import broker as rabbitmq
+from harness.polling import until
 from harness.terminal import free_ports
 
 pytestmark = pytest.mark.long
@@ -148,6 +150,24 @@ def test_rabbitmq_turns_dots_into_slashes_and_shortens_the_session(ports, node):
         publisher.publish('v1.0/state', [b'1'])
 
     node.await_status('dots', state='blocked', problem='the topic v1/0/state,', lost=1)
+
+
+def test_events_wait_while_a_queue_of_rabbitmq_is_full():
+    """RabbitMQ refuses them with the code that EMQX uses for an invalid message."""
+    with Rabbit() as rabbit, Shop({'default': f'mqtt://127.0.0.1:{rabbit.mqtt_port}'}) as local:
+        channel = rabbit.channel()
+        channel.queue_declare('full', durable=True, arguments={'x-max-length': 5, 'x-overflow': 'reject-publish'})
+        channel.queue_bind('full', 'amq.topic', 'out')
+        local.load('full', 'default', out=[{'topic': 'durable.full', 'remote': 'out', 'durable': True, 'on_failure': 'drop'}])
+        local.publish('durable.full', range(30))
+        local.await_status('full', problem='implementation specific error')
+        end = time.monotonic() + 40
+
+        until(lambda: local.status('full')['lost'] or time.monotonic() > end, 'a long outage', pause=1)
+
+        assert local.status('full')['lost'] == 0
+        received = itertools.islice(channel.consume('full', auto_ack=True, inactivity_timeout=DEADLINE), 30)
+        assert sorted(int(body) for _, _, body in received) == list(range(30))
 
 
 def test_a_space_at_which_nats_disconnects_fails_alone(node):

@@ -7,13 +7,13 @@ import io.starling.kit.outbox.Pacing;
 import io.starling.kit.report.Contact;
 import io.starling.kit.report.Evidence;
 import io.starling.kit.report.LossCause;
+import io.starling.kit.rule.OutgoingEntry;
 import io.starling.kit.rule.OutgoingEntry.OnFailure;
 import io.starling.kit.rule.OutgoingEvents;
 import io.starling.kit.rule.OutgoingEvents.Item;
 import io.starling.kit.rule.RuleContext;
 import io.starling.kit.rule.RuleCounts;
 import io.starling.mqtt.bridge.RefusalJudge.Refused;
-import io.starling.mqtt.bridge.RefusalJudge.Verdict;
 import io.starling.mqtt.packet.BrokerCode.Fault;
 import io.starling.mqtt.packet.BrokerPacket;
 import io.starling.mqtt.packet.BrokerReason;
@@ -30,7 +30,6 @@ import io.starling.router.port.Outlet;
 import io.starling.wamp.retry.Backoff;
 import io.starling.wamp.text.DurationText;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,8 +54,6 @@ final class OutgoingTopic {
   static final Backoff AFTER_DISCONNECT =
       Backoff.doubling(Duration.ofMillis(500), Duration.ofMinutes(1));
 
-  private static final Backoff AFTER_REFUSAL =
-      Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(10));
   private static final Pacing PACING = new Pacing(1, 1, Duration.ofSeconds(30));
   private static final int DISCONNECTS_TO_FAIL = 3;
 
@@ -74,10 +71,7 @@ final class OutgoingTopic {
   /** The broker accepts the connection even if it then refuses or ignores every message. */
   private final Contact deliveries = Contact.onDemand(System::nanoTime);
 
-  /** The refused messages that wait for the answer to a later one, each with its problem. */
-  private final Map<Entry<Item>, String> aside = new LinkedHashMap<>();
-
-  private RefusalJudge judge = new RefusalJudge(System::nanoTime);
+  private RefusalJudge<Item> judge;
   private volatile OutgoingEvents events;
   private PacketEncoder encoder = PacketEncoder.of(Version.V5);
   private boolean canRetain;
@@ -109,6 +103,13 @@ final class OutgoingTopic {
     this.loop = loop;
     this.wake = wake;
     this.events = OutgoingEvents.open(context, entry, checkpoint, PACING, wake);
+    this.judge = judgeOf(events);
+  }
+
+  private static RefusalJudge<Item> judgeOf(OutgoingEvents events) {
+    OutgoingEntry entry = events.entry();
+    boolean keepsOrder = entry.deadLetter() == null && entry.onFailure() == OnFailure.RETRY;
+    return new RefusalJudge<>(events.outbox(), events::retry, keepsOrder, System::nanoTime);
   }
 
   OutgoingEvents events() {
@@ -129,10 +130,7 @@ final class OutgoingTopic {
 
   /** Returns the event to send now, or null. */
   @Nullable Entry<Item> next(long now) {
-    if (!aside.isEmpty() && !events.outbox().hasQueued() && events.outbox().inFlight() == 0) {
-      judge.resume(); // There is no later message to try.
-      requeueAside();
-    }
+    judge.checkIdle();
     return maySend(now) ? events.outbox().next() : null;
   }
 
@@ -217,8 +215,7 @@ final class OutgoingTopic {
     disconnects = 0;
     deliveries.succeeded();
     events.confirmed(item);
-    judge.accepted(item.number());
-    requeueAside();
+    judge.accepted(item);
   }
 
   /**
@@ -236,38 +233,15 @@ final class OutgoingTopic {
   }
 
   private void refused(Entry<Item> item, Refused refusal, String problem) {
-    Verdict verdict = judge.refused(item.number(), refusal);
-    if (verdict == Verdict.STEP_ASIDE && keepsFailedEvents()) {
-      judge.resume(); // It would be retried in any case, so nothing needs to overtake it.
-      verdict = Verdict.RETRY;
-      problem += ". If only this event is refused, set dead_letter in the rule";
-    }
-    if (verdict == Verdict.FAIL) {
-      fail(item, problem);
-      return;
-    }
-    context.counts().countResent();
-    aside.put(item, problem);
-    if (verdict == Verdict.STEP_ASIDE) {
-      events.outbox().hold(item);
+    if (judge.retries(item, refusal, problem)) {
+      context.counts().countResent();
     } else {
-      requeueAside();
-    }
-  }
-
-  private boolean keepsFailedEvents() {
-    return entry.deadLetter() == null && entry.onFailure() == OnFailure.RETRY;
-  }
-
-  private void requeueAside() {
-    if (!aside.isEmpty()) {
-      aside.forEach((item, problem) -> events.retry(item, problem, AFTER_REFUSAL));
-      aside.clear();
+      fail(item, problem);
     }
   }
 
   private void drop(Entry<Item> item, LossCause cause, String reason) {
-    judge.forget(item.number());
+    judge.forget(item);
     events.drop(item, cause, reason);
   }
 
@@ -277,16 +251,16 @@ final class OutgoingTopic {
   }
 
   private void setAside(Entry<Item> item, String reason) {
-    judge.forget(item.number());
+    judge.forget(item);
     if (entry.deadLetter() == null) {
-      var _ = events.fail(item, reason, AFTER_REFUSAL, loop);
+      var _ = events.fail(item, reason, RefusalJudge.AFTER_REFUSAL, loop);
       return;
     }
     deadLettersUnderWay++;
     events.outbox().hold(item);
     var _ =
         events
-            .fail(item, reason, AFTER_REFUSAL, loop)
+            .fail(item, reason, RefusalJudge.AFTER_REFUSAL, loop)
             .whenCompleteAsync(
                 (_, _) -> {
                   deadLettersUnderWay--;
@@ -353,8 +327,7 @@ final class OutgoingTopic {
       stalled.close();
       events = stalled.successor(wake);
       lastSuspect = -1; // The successor numbers its events from the start.
-      judge = new RefusalJudge(System::nanoTime);
-      aside.clear();
+      judge = judgeOf(events);
     }
   }
 

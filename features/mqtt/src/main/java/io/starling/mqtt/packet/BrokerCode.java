@@ -2,7 +2,6 @@ package io.starling.mqtt.packet;
 
 import static io.starling.mqtt.packet.BrokerCode.Fault.CONNECTION;
 import static io.starling.mqtt.packet.BrokerCode.Fault.MESSAGE;
-import static io.starling.mqtt.packet.BrokerCode.Fault.PROBABLY_MESSAGE;
 import static io.starling.mqtt.packet.BrokerCode.Fault.UNKNOWN;
 
 import java.util.Arrays;
@@ -18,7 +17,7 @@ public enum BrokerCode {
   MALFORMED_PACKET(0x81, MESSAGE),
   PROTOCOL_ERROR(0x82, MESSAGE),
   /** EMQX sends it for a message that violates a schema, and RabbitMQ for a full queue. */
-  IMPLEMENTATION_SPECIFIC_ERROR(0x83, PROBABLY_MESSAGE),
+  IMPLEMENTATION_SPECIFIC_ERROR(0x83, UNKNOWN),
   UNSUPPORTED_PROTOCOL_VERSION(0x84, CONNECTION),
   CLIENT_IDENTIFIER_NOT_VALID(0x85, CONNECTION),
   BAD_USER_NAME_OR_PASSWORD(0x86, CONNECTION),
@@ -57,8 +56,6 @@ public enum BrokerCode {
   public enum Fault {
     /** The same message or filter would be refused again. */
     MESSAGE,
-    /** The specification blames the message, but some brokers also throttle with the code. */
-    PROBABLY_MESSAGE,
     /** Only the answers to other messages can show it. */
     UNKNOWN,
     /** The state of the connection or of the broker, so any message would be refused now. */

@@ -2,54 +2,60 @@ package io.starling.mqtt.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.kit.outbox.Outbox;
+import io.starling.kit.outbox.Outbox.Entry;
+import io.starling.kit.outbox.Pacing;
 import io.starling.mqtt.bridge.RefusalJudge.Refused;
 import io.starling.mqtt.packet.BrokerReason;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.function.LongPredicate;
-import java.util.stream.LongStream;
+import java.util.Random;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RefusalJudgeTest {
 
-  private final List<Long> accepted = new ArrayList<>();
-  private final List<Long> failed = new ArrayList<>();
-  private long seconds;
+  private static final Duration ROUND_TRIP = Duration.ofMillis(1);
+
+  private final List<Integer> accepted = new ArrayList<>();
+  private final List<Integer> failed = new ArrayList<>();
+  private final Random random = new Random(1);
+  private Duration time = Duration.ZERO;
   private int refusals;
 
-  /** Sends numbered messages one by one for up to an hour. Each retry waits a second. */
-  private void send(int count, int code, LongPredicate isRefused) {
-    RefusalJudge judge = new RefusalJudge(() -> seconds * 1_000_000_000);
-    TreeSet<Long> open = new TreeSet<>(LongStream.range(0, count).boxed().toList());
-    long lastAside = -1;
-    while (!open.isEmpty() && seconds < 3600) {
-      Long number = open.higher(lastAside);
-      if (number == null) {
-        judge.resume();
-        lastAside = -1;
-        seconds++;
-      } else if (!isRefused.test(number)) {
-        judge.accepted(number);
-        accepted.add(number);
-        open.remove(number);
-        lastAside = -1;
-      } else {
-        refusals++;
-        switch (judge.refused(number, Refused.with(new BrokerReason(code, null, null)))) {
-          case STEP_ASIDE -> lastAside = number;
-          case RETRY -> {
-            lastAside = -1;
-            seconds++;
-          }
-          case FAIL -> {
-            judge.forget(number);
-            failed.add(number);
-            open.remove(number);
-          }
-        }
+  /** Sends numbered messages one by one for up to an hour. */
+  private void send(int count, int code, IntPredicate isRefused) {
+    time = Duration.ZERO;
+    Outbox<Integer, Void> outbox =
+        new Outbox<>(new Pacing(1, 1, Duration.ofSeconds(30)), () -> time.toNanos(), random);
+    RefusalJudge<Integer> judge =
+        new RefusalJudge<>(
+            outbox,
+            (item, problem, pauses) -> outbox.retry(item, pauses, problem),
+            false,
+            () -> time.toNanos());
+    IntStream.range(0, count).forEach(number -> outbox.add(number, 1, null));
+    Refused refusal = Refused.with(new BrokerReason(code, null, null));
+    while (outbox.size() > 0 && time.toHours() < 1) {
+      judge.checkIdle();
+      time = time.plus(outbox.pause()).plus(ROUND_TRIP);
+      Entry<Integer> item = outbox.next();
+      outbox.send(item);
+      if (!isRefused.test(item.message())) {
+        accepted.add(item.message());
+        outbox.done(item);
+        judge.accepted(item);
+        continue;
+      }
+      refusals++;
+      if (!judge.retries(item, refusal, "refused")) {
+        failed.add(item.message());
+        judge.forget(item);
+        outbox.done(item);
       }
     }
   }
@@ -59,33 +65,73 @@ class RefusalJudgeTest {
   void messagesThatAreAlwaysRefusedFailAndTheOthersKeepTheirOrder(int code) {
     send(8, code, number -> number >= 1 && number <= 3);
 
-    assertThat(failed).containsExactly(1L, 2L, 3L);
-    assertThat(accepted).containsExactly(0L, 4L, 5L, 6L, 7L);
+    assertThat(failed).containsExactly(1, 2, 3);
+    assertThat(accepted).containsExactly(0, 4, 5, 6, 7);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0x80, 0x89, 0x96, 0x97, 0xEE})
+  @ValueSource(ints = {0x80, 0x83, 0x89, 0x96, 0x97, 0xEE})
   void nothingFailsWhileEverythingIsRefused(int code) {
-    send(100, code, _ -> seconds < 1800);
+    send(2000, code, _ -> time.toMinutes() < 30);
 
     assertThat(failed).isEmpty();
-    assertThat(accepted).hasSize(100).isSorted();
+    assertThat(accepted).hasSize(2000).isSorted();
+    assertThat(refusals).as("refusals in 1,800 seconds").isLessThan(9000);
+  }
+
+  @Test
+  void anOutageRightAfterAnInvalidMessageFailsNothingElse() {
+    send(100, 0x83, number -> number == 0 || (number >= 10 && time.toMinutes() < 5));
+
+    assertThat(failed).containsExactly(0);
+    assertThat(accepted).hasSize(99).isSorted();
+  }
+
+  @Test
+  void anInvalidMessageFailsAfterAnOutage() {
+    send(100, 0x83, number -> number == 0 || time.toMinutes() < 5);
+
+    assertThat(failed).containsExactly(0);
+    assertThat(accepted).hasSize(99);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0x83, 0x97})
   void aRateLimitFailsAndReordersNothing(int code) {
-    send(500, code, _ -> accepted.size() >= 1 + seconds / 5);
+    send(300, code, _ -> accepted.size() >= 1 + time.toSeconds() / 5);
 
     assertThat(failed).isEmpty();
-    assertThat(accepted).hasSize(500).isSorted();
+    assertThat(accepted).hasSize(300).isSorted();
   }
 
-  @Test
-  void aSeriesOfInvalidMessagesIsNotRetriedOneByOne() {
-    send(1000, 0x83, number -> number < 999);
+  /** Other publishers take most of the room that a full queue gets. No rule can be certain here. */
+  @ParameterizedTest
+  @ValueSource(doubles = {0.02, 0.1, 0.3})
+  void refusalsAtRandomRarelyFailAMessage(double share) {
+    for (int run = 0; run < 200; run++) {
+      send(50, 0x83, _ -> random.nextDouble() >= share);
+    }
 
-    assertThat(accepted).containsExactly(999L);
-    assertThat(refusals).isLessThan(1100);
+    assertThat(failed.size()).isLessThan(accepted.size() / 500);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0x80, 0x83, 0x97})
+  void aSeriesOfInvalidMessagesIsNotRetriedOneByOne(int code) {
+    send(1000, code, number -> number < 999);
+
+    assertThat(accepted).containsExactly(999);
+    assertThat(failed).hasSize(999);
+    assertThat(time).isLessThan(Duration.ofMinutes(6));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 10})
+  void frequentInvalidMessagesHardlyDelayTheOthers(int period) {
+    send(1000, 0x83, number -> number % period == 0);
+
+    assertThat(accepted).hasSize(1000 - 1000 / period).isSorted();
+    assertThat(failed).hasSize(1000 / period);
+    assertThat(time).isLessThan(Duration.ofMinutes(1));
   }
 }
