@@ -106,6 +106,21 @@ def test_nothing_fails_while_the_broker_throttles_everything(shop, accept):
     shop.await_status('throttled', sent=20, lost=0)
 
 
+@pytest.mark.long
+def test_disconnects_for_a_quota_do_not_count_against_a_message(shop, accept):
+    shop.load('strikes', 'played', out=[{'topic': 'durable.strikes', 'remote': 'out', **POLICIES['drop']}])
+    shop.publish('durable.strikes', [1, 2])
+    for has_reason in (True, True, False):
+        with accept('strikes').connack() as broker:
+            assert broker.take().payload == b'1'
+            if has_reason:
+                broker.send(0xE0, b'\x97')
+
+    broker = accept('strikes').connack()
+
+    assert broker.take().payload == b'1'
+
+
 def test_messages_with_a_clear_meaning_are_accepted_and_the_others_fail_alone(shop, accept):
     shop.load('odd', 'played', incoming=[{'topic': 'durable.odd', 'remote': 'odd'}])
     broker, odd = accept('odd'), string('odd')

@@ -82,7 +82,7 @@ final class OutgoingTopic {
 
   private boolean sendsSuspectsAlone;
 
-  /** How many connections that event has ended alone. */
+  /** How many connections that event has ended alone, except those left to the judge. */
   private int strikes;
 
   /** How many connections have ended since the broker last accepted a message. */
@@ -277,13 +277,13 @@ final class OutgoingTopic {
    * @param stated the reason in its DISCONNECT; null if it has sent none
    */
   void blame(Entry<Item> item, @Nullable BrokerReason stated, String reason) {
-    strikes = item.number() == lastSuspect ? strikes + 1 : 1;
+    strikes = item.number() == lastSuspect ? strikes : 0;
     lastSuspect = item.number();
     sendsSuspectsAlone = true;
     pause(reason);
     if (stated != null && stated.fault() == Fault.UNKNOWN) {
       refused(item, Refused.with(stated), "each time it is sent, " + reason);
-    } else if (strikes >= DISCONNECTS_TO_FAIL) {
+    } else if (++strikes >= DISCONNECTS_TO_FAIL) {
       fail(item, "each time it is sent, " + reason);
     }
   }
