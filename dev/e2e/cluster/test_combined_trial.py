@@ -1,9 +1,11 @@
 """The parts of dev/run combined-trial that need no node: each rule can fail, and the fixed list covers the pairs."""
 
 import asyncio
+import contextlib
 import dataclasses
 import itertools
 import json
+import os
 import re
 import shutil
 import socket
@@ -12,7 +14,7 @@ import zlib
 
 import pytest
 
-from e2e.cluster.combined import fixed, known, rules, shipped
+from e2e.cluster.combined import apart, fixed, known, rules, shipped
 from e2e.cluster.combined.addresses import Endpoint
 from e2e.cluster.combined.client import PlainClient
 from e2e.cluster.combined.dimensions import Combination, Load, Operation, Settings, draw
@@ -201,6 +203,22 @@ def test_a_known_failure_hides_no_other_finding_and_no_other_combination(monkeyp
     assert Outcome('x', Combination(accident=True), changed([alarm])).verdict == 'known'
     assert Outcome('x', Combination(accident=True), changed([alarm, crash])).verdict == 'FAILED'
     assert Outcome('x', Combination(), changed([alarm])).verdict == 'FAILED'
+
+
+def test_a_process_that_dies_is_reported_with_the_step_that_needed_it():
+    with contextlib.closing(apart.Apart(3)) as process:
+        for _ in range(2):
+            with pytest.raises(ChildProcessError, match='the process for _exit has ended with 3'):
+                process.run(os._exit)
+
+
+def test_a_process_that_hangs_is_stopped(monkeypatch):
+    monkeypatch.setattr(apart, 'DEADLINE', 0)
+    with contextlib.closing(apart.Apart(3600)) as process:
+        with pytest.raises(TimeoutError, match='sleep did not return'):
+            process.run(asyncio.sleep)
+        with pytest.raises(ChildProcessError):
+            process.run(asyncio.sleep)
 
 
 def test_a_comparison_says_which_failures_are_new():

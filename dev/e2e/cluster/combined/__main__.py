@@ -90,7 +90,11 @@ def _choose(given: argparse.Namespace) -> dict[str, Combination]:
 
 
 def _play(name: str, combination: Combination, version: Version) -> Outcome:
-    outcome = Outcome(name, combination, episode.run(combination, version, LOGS / name))
+    try:
+        outcome = Outcome(name, combination, episode.run(combination, version, LOGS / name))
+    except Exception as failure:
+        failure.add_note(f'to repeat {name}: dev/run combined-trial {combination.options()}')
+        raise
     lines = list(outcome.lines())
     (LOGS / name / 'report.txt').write_text('\n'.join([*lines, '']), encoding='utf-8')
     print(*(lines if outcome.findings else lines[:1]), sep='\n', flush=True)

@@ -27,19 +27,27 @@ class Apart(Generic[Subject]):
         other_end.close()
 
     def run(self, method: Callable[Concatenate[Subject, Arguments], Awaitable[Result]], /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
-        self._pipe.send((method, args, kwargs))
-        if not self._pipe.poll(DEADLINE):
-            raise RuntimeError(f'{method.__qualname__} did not return within {DEADLINE} s')
         result: Result
-        result, failure = self._pipe.recv()
+        try:
+            self._pipe.send((method, args, kwargs))
+            if not self._pipe.poll(DEADLINE):
+                self._kill()  # Otherwise the next call would get this one's result.
+                raise TimeoutError(f'{method.__qualname__} did not return within {DEADLINE} s')
+            result, failure = self._pipe.recv()
+        except (EOFError, ConnectionError):
+            self._process.join()
+            raise ChildProcessError(f'the process for {method.__qualname__} has ended with {self._process.exitcode}') from None
         if failure:
             raise failure
         return result
 
     def close(self) -> None:
+        self._kill()
+        self._pipe.close()
+
+    def _kill(self) -> None:
         self._process.kill()
         self._process.join()
-        self._pipe.close()
 
 
 def _main(subject: object, pipe: Connection) -> None:

@@ -5,6 +5,8 @@ import pathlib
 import shutil
 import time
 
+import starling_wamp
+
 from e2e.cluster.combined import addresses, loads, quiet
 from e2e.cluster.combined.apart import Apart
 from e2e.cluster.combined.dimensions import MB, Combination
@@ -21,15 +23,15 @@ from harness.wire import Closed
 CALM_SECONDS = 2
 """How long the quiet realm works before the first burst, and after the last operation."""
 REST_SECONDS = 60
-OBSTACLES = (AssertionError, OSError, Closed)
-"""How the harness reports a refusal, a timeout, or a node that is gone."""
+OBSTACLES = (AssertionError, OSError, Closed, starling_wamp.WampError)
+"""How the harness and the shipped client report a refusal, a timeout, or a process that is gone."""
 
 
 def run(combination: Combination, version: Version, logs: pathlib.Path) -> Ledger:
     """Copies the nodes' logs to the folder `logs`."""
     with contextlib.ExitStack() as opened:
         episode = _Episode(combination, version, opened)
-        for phase in (episode.play, episode.audit, episode.rest):
+        for phase in (episode.play, episode.audit, episode.rest, episode.collect_noisy_traffic):
             try:
                 phase()
             except OBSTACLES as obstacle:
@@ -88,8 +90,10 @@ class _Episode:
             with contextlib.suppress(AssertionError):  # The rules judge what remains.
                 until(is_at_rest, 'the cluster comes to rest', REST_SECONDS, pause=1)
 
-    def inspect(self, logs: pathlib.Path) -> None:
+    def collect_noisy_traffic(self) -> None:
         self.ledger.noisy = self._noisy.run(NoisyRealm.traffic)
+
+    def inspect(self, logs: pathlib.Path) -> None:
         self._site.inspect()
         shutil.rmtree(logs, ignore_errors=True)
         logs.mkdir(parents=True)
