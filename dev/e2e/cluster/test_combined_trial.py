@@ -118,6 +118,7 @@ BREACHES = {
     'procedures-work': {
         'a timeout': [entry('obstacles', 'not within 120 s: c is ready')],
         'no load': [lambda ledger: ledger.noisy.streams.clear()],
+        'no crowd': [subscriber(Realm.NOISY, subscribed=NEVER, received={})],
     },
     'cluster-comes-to-rest': {'an alarm': [entry('unrest', 'alarm data_unreachable')]},
 }

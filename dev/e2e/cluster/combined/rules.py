@@ -173,6 +173,8 @@ def procedures_work(ledger: Ledger) -> Iterator[Breach]:
     yield from map(Breach, ledger.obstacles)
     if not ledger.obstacles and not (_has_published(ledger.quiet) and _has_published(ledger.noisy)):
         yield Breach('a realm had no acknowledged event, so the episode shows nothing')
+    elif not ledger.obstacles and all(visit.subscribed == NEVER for visit in ledger.noisy.visits):
+        yield Breach('no client of the crowd has subscribed, so the episode shows nothing')
 
 
 @rule
