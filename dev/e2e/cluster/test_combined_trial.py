@@ -227,6 +227,11 @@ def test_a_comparison_says_which_failures_are_new():
     assert ['NEW' in line for line in today.compare(released)] == [True, False]
 
 
+def test_a_replay_that_ended_early_calls_no_failure_new():
+    today, released = (Outcome('x', Combination(), changed([change])) for change in (failed(), entry('obstacles', 'a has exited before it was ready')))
+    assert list(today.compare(released)) == ['  quiet-requests-succeed: undecided, because the replay on the release ended early']
+
+
 @pytest.mark.parametrize('settings,file,old,new', [
     (Settings.SYSTEMD, 'distribution/packages/starling.service', 'SUPERVISOR=systemd', 'SUPERVISOR=edited'),
     (Settings.CHART, 'distribution/helm/starling/values.yaml', 'config: {}', 'config: {node: {instance: edited}}'),

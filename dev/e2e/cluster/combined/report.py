@@ -49,5 +49,6 @@ class Outcome:
     def compare(self, released: 'Outcome') -> Iterator[str]:
         """Says for each broken rule whether the release breaks it too."""
         broken_before = {finding.rule for finding in released.findings}
+        otherwise = 'undecided, because the replay on the release ended early' if released.ledger.obstacles else 'NEW, the release kept this rule in one replay'
         for name in dict.fromkeys(finding.rule for finding in self.findings):
-            yield f'  {name}: ' + ('the release breaks this rule too' if name in broken_before else 'NEW, the release kept this rule in one replay')
+            yield f'  {name}: ' + ('the release breaks this rule too' if name in broken_before else otherwise)
