@@ -19,7 +19,7 @@ from e2e.cluster.combined.addresses import Endpoint
 from e2e.cluster.combined.client import PlainClient
 from e2e.cluster.combined.dimensions import Combination, Load, Operation, Settings, draw
 from e2e.cluster.combined.framing import BrokenFrameError, BrowserFraming, RawFraming
-from e2e.cluster.combined.ledger import NEVER, Absence, Action, Cause, Ledger, Realm, Request, Traffic, Visit
+from e2e.cluster.combined.ledger import NEVER, Absence, Action, Burst, Cause, Ledger, Realm, Request, Traffic, Visit
 from e2e.cluster.combined.report import Outcome
 from harness import wire
 
@@ -35,7 +35,13 @@ def healthy():
         traffic.visits = [publisher, Visit(realm, 'b', subscribed=-5, received={'stream': [[0, SECONDS - 1]]})]
         traffic.streams['stream'] = [Request(Action.EVENT, publisher, second, answered=second + 0.1) for second in range(SECONDS)]
         traffic.requests = list(traffic.streams['stream'])
+    ledger.noisy.bursts = [Burst(0, 1, {'events': ledger.noisy.requests[:1]})]
     return ledger
+
+
+def burst(crowd=1, **values):
+    call = Request(Action.CALL, Visit(Realm.NOISY, 'a'), LOST_AT, answered=LOST_AT + 1, **values)
+    return lambda ledger: ledger.noisy.bursts.append(Burst(LOST_AT, crowd, {'results': [call]}))
 
 
 def subscriber(realm, **values):
@@ -117,8 +123,10 @@ BREACHES = {
     },
     'procedures-work': {
         'a timeout': [entry('obstacles', 'not within 120 s: c is ready')],
-        'no load': [lambda ledger: ledger.noisy.streams.clear()],
-        'no crowd': [subscriber(Realm.NOISY, subscribed=NEVER, received={})],
+        'no quiet event': [lambda ledger: ledger.quiet.streams.clear()],
+        'no burst': [lambda ledger: ledger.noisy.bursts.clear()],
+        'half a crowd': [burst(crowd=0.5)],
+        'only refused calls in a later burst': [burst(error='wamp.error.no_such_procedure')],
     },
     'cluster-comes-to-rest': {'an alarm': [entry('unrest', 'alarm data_unreachable')]},
 }
@@ -134,6 +142,7 @@ EXCUSED = {
     "an error in a session's last seconds": [failed(ended=LOST_AT + 2)],
     "an error in the callee's last seconds": [failed(callee=Visit(Realm.QUIET, 'b', ended=LOST_AT + 2))],
     'an error of the noisy realm': [failed(realm=Realm.NOISY)],
+    'a load that reached its callee before it failed': [burst(error='wamp.error.canceled', invoked=LOST_AT)],
     'MQTT with one node left': [failed(action=Action.MQTT_MESSAGE), absence(Cause.STOP), entry('serving', (LOST_AT - 1, 1))],
     'the shipped client without a node': [failed(node=None), entry('serving', (LOST_AT, 0))],
     'a long stop in a cluster': [absence(Cause.STOP, seconds=60)],

@@ -60,10 +60,25 @@ class Request:
     callee: Visit | None = None
     item: str | None = None
     """The name under which the cluster must keep it, once it is acknowledged."""
+    invoked: float = NEVER
+    """When the noisy realm's callee read it."""
 
     @property
     def is_acknowledged(self) -> bool:
         return self.answered < NEVER and self.error is None
+
+    @property
+    def has_taken_effect(self) -> bool:
+        return self.is_acknowledged or self.invoked < NEVER
+
+
+@dataclasses.dataclass
+class Burst:
+    start: float
+    crowd: float
+    """The share of the crowd that had subscribed."""
+    requests: dict[str, list[Request]]
+    """For each load."""
 
 
 @dataclasses.dataclass
@@ -74,6 +89,7 @@ class Traffic:
     requests: list[Request] = dataclasses.field(default_factory=list)
     streams: dict[str, list[Request]] = dataclasses.field(default_factory=dict)
     """Each publisher's events for the realm's subscribers. An event's number is its index."""
+    bursts: list[Burst] = dataclasses.field(default_factory=list)
 
 
 class Cause(enum.StrEnum):

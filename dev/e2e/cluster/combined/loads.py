@@ -13,7 +13,7 @@ from e2e.cluster.combined.addresses import Endpoint
 from e2e.cluster.combined.client import PlainClient, Response
 from e2e.cluster.combined.dimensions import Combination, Load, Placement, Transport
 from e2e.cluster.combined.framing import BrowserFraming, RawFraming
-from e2e.cluster.combined.ledger import Action, Realm, Traffic
+from e2e.cluster.combined.ledger import Action, Burst, Realm, Traffic
 from harness import wire
 
 TOPICS, PROCEDURE = 'noisy.topic.', 'noisy.serve'
@@ -66,20 +66,27 @@ class NoisyRealm:
         await self._await_routes([client for client in self._crowd if client.node in nodes])
 
     async def burst(self) -> None:
-        """Sends all loads. Returns when the publications are acknowledged, or are taking long."""
+        """Sends all loads. Returns when the publications are acknowledged or are taking long, but not before each load has begun."""
+        burst = Burst(time.monotonic(), len(self._crowd) / self._combination.crowd, {load: [] for load in self._combination.loads})
+        self._traffic.bursts.append(burst)
         publications = []
         for message in range(self._combination.burst):
             for load in self._combination.loads:
                 if message < self._combination.messages(load):
+                    recorded = len(self._traffic.requests)
                     if publication := self._publish(load, message):
                         publications.append(publication)
                     elif self._crowd:
                         self._responses.append(self._call(load, message))
+                    burst.requests[load] += self._traffic.requests[recorded:]
             if message == 0:
                 await asyncio.sleep(FIRST_MESSAGE_SECONDS)
         self._responses += publications
         if publications:
             await asyncio.wait(publications, timeout=ACKNOWLEDGEMENT_SECONDS)
+        deadline = time.monotonic() + ROUTE_SECONDS
+        while time.monotonic() < deadline and not all(any(request.has_taken_effect for request in load) for load in burst.requests.values()):
+            await asyncio.sleep(FIRST_MESSAGE_SECONDS)
 
     async def settle(self) -> None:
         """Waits until all responses and events have arrived, or nothing arrives any more."""
@@ -129,13 +136,13 @@ class NoisyRealm:
         return None
 
     def _call(self, load: Load, message: int) -> Response:
-        caller, size = self._crowd[message % len(self._crowd)], self._combination.size(message)
-        args = [size, 0, ''] if load is Load.RESULTS else [0, SLOW_CALL_SECONDS if load is Load.SLOW_CALLS else 0, _padding(size)]
+        caller, size, number = self._crowd[message % len(self._crowd)], self._combination.size(message), len(self._traffic.requests)
+        args = [number, size, 0, ''] if load is Load.RESULTS else [number, 0, SLOW_CALL_SECONDS if load is Load.SLOW_CALLS else 0, _padding(size)]
         if load is Load.TASKS:
             return caller.ask(wire.CALL, {}, 'starling.task.start', [PROCEDURE, args, {}], request=caller.record(Action.TASK, size))
         return caller.ask(wire.CALL, {}, PROCEDURE, args, request=caller.record(Action.CALL, size))
 
-    @staticmethod
-    def _serve(callee: PlainClient, invocation: int, args: list[Any]) -> None:
-        result_size, seconds, _ = args
+    def _serve(self, callee: PlainClient, invocation: int, args: list[Any]) -> None:
+        number, result_size, seconds, _ = args
+        self._traffic.requests[number].invoked = time.monotonic()
         asyncio.get_running_loop().call_later(seconds, callee.reply, invocation, [_padding(result_size)])

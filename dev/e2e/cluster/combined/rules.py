@@ -16,6 +16,7 @@ EDGE_SECONDS = 3
 WAIT_SECONDS_MAX = 8
 """Many of the node's timeouts are 10 s, and a request must not succeed only because one of them has expired."""
 LONE_STOP_SECONDS_MAX = 15
+CROWD_SHARE_MIN = 0.9
 QUEUE_BYTES = 8 * 2**20
 """`limits.outbound-soft`, the smallest limit at which the manual lets a node drop events."""
 MESSAGE_OVERHEAD_BYTES = 100
@@ -171,10 +172,15 @@ def stops_end_in_time(ledger: Ledger) -> Iterator[Breach]:
 @rule
 def procedures_work(ledger: Ledger) -> Iterator[Breach]:
     yield from map(Breach, ledger.obstacles)
-    if not ledger.obstacles and not (_has_published(ledger.quiet) and _has_published(ledger.noisy)):
-        yield Breach('a realm had no acknowledged event, so the episode shows nothing')
-    elif not ledger.obstacles and all(visit.subscribed == NEVER for visit in ledger.noisy.visits):
-        yield Breach('no client of the crowd has subscribed, so the episode shows nothing')
+    if not ledger.obstacles and not (_has_published(ledger.quiet) and ledger.noisy.bursts):
+        yield Breach('a realm had no traffic, so the episode shows nothing')
+    for burst in ledger.noisy.bursts:
+        if burst.crowd < CROWD_SHARE_MIN:
+            yield Breach(f'the load did not happen: less than {CROWD_SHARE_MIN:.0%} of the crowd had subscribed', burst.start)
+        for load, requests in burst.requests.items():
+            if not any(request.has_taken_effect for request in requests):
+                error = next((request.error for request in requests if request.error), 'no response')
+                yield Breach(f'the load did not happen: all messages of {load} failed: {_without_numbers(error)[:200]}', burst.start)
 
 
 @rule
