@@ -10,13 +10,14 @@ import re
 import shutil
 import socket
 import subprocess
+import unittest.mock
 import zlib
 
 import pytest
 
 from e2e.cluster.combined import apart, fixed, known, rules, shipped
 from e2e.cluster.combined.addresses import Endpoint
-from e2e.cluster.combined.client import PlainClient
+from e2e.cluster.combined.client import PlainClient, repeat_login
 from e2e.cluster.combined.dimensions import Combination, Load, Operation, Settings, draw
 from e2e.cluster.combined.framing import BrokenFrameError, BrowserFraming, RawFraming
 from e2e.cluster.combined.ledger import NEVER, Absence, Action, Burst, Cause, Ledger, Realm, Request, Traffic, Visit
@@ -229,6 +230,16 @@ def test_a_process_that_hangs_is_stopped(monkeypatch):
             process.run(asyncio.sleep)
         with pytest.raises(ChildProcessError):
             process.run(asyncio.sleep)
+
+
+@pytest.mark.parametrize('seconds,outcome,attempts', [(60, contextlib.nullcontext(), 3), (0, pytest.raises(AssertionError, match='a refuses'), 1)])
+def test_a_refused_quiet_login_is_repeated_until_its_deadline(monkeypatch, seconds, outcome, attempts):
+    log_in = unittest.mock.AsyncMock(side_effect=[False, False, True])
+    monkeypatch.setattr('e2e.cluster.combined.client.RETRY_SECONDS', 0)
+    monkeypatch.setattr('e2e.cluster.combined.client.REFUSAL_SECONDS', seconds)
+    with outcome:
+        asyncio.run(repeat_login(log_in, Endpoint('a', '127.0.0.1')))
+    assert log_in.await_count == attempts
 
 
 def test_a_comparison_says_which_failures_are_new():

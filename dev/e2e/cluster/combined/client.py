@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from typing import Any, cast
 
 from e2e.cluster.combined.addresses import Endpoint
@@ -11,8 +11,18 @@ from e2e.cluster.combined.ledger import Action, Realm, Request, Traffic, Visit
 from harness import wire
 
 LOGIN_SECONDS = 30
+REFUSAL_SECONDS = 15
+RETRY_SECONDS = 0.5
 Response = asyncio.Future[Message | None]
 """Its result is None if the connection ends first."""
+
+
+async def repeat_login(log_in: Callable[[Endpoint], Awaitable[bool]], node: Endpoint) -> None:
+    """Each attempt needs a new client."""
+    deadline = time.monotonic() + REFUSAL_SECONDS
+    while not await log_in(node):
+        assert time.monotonic() < deadline, f'{node.name} refuses logins for more than {REFUSAL_SECONDS} s'
+        await asyncio.sleep(RETRY_SECONDS)
 
 
 class PlainClient(asyncio.Protocol):

@@ -12,7 +12,7 @@ import starling_wamp
 
 from e2e.cluster.combined import audit, devices
 from e2e.cluster.combined.addresses import Endpoint, Port
-from e2e.cluster.combined.client import PlainClient, Response
+from e2e.cluster.combined.client import PlainClient, Response, repeat_login
 from e2e.cluster.combined.framing import RawFraming
 from e2e.cluster.combined.ledger import Action, Ledger, Realm, Request, Traffic, Visit
 from harness import wire
@@ -58,11 +58,7 @@ class QuietRealm:
     async def attach(self, nodes: Sequence[Endpoint]) -> None:
         """Adds a plain client to each node. It works until the node closes its connection."""
         for node in nodes:
-            name = f'client{len(self._traffic.visits)}'
-            client = PlainClient(self._traffic, Realm.QUIET, node, RawFraming())
-            if await client.join(LIVE, ECHO + name):
-                self._callees[ECHO + name] = client
-                self._start(self._work_as_plain_client(name, client))
+            await repeat_login(self._add_plain_client, node)
 
     async def finish(self, node: Endpoint | None) -> Ledger:
         """Stops the requests, and looks for every acknowledged item on a node. Returns the quiet realm's part of the ledger."""
@@ -81,6 +77,14 @@ class QuietRealm:
             kept = [request for request in stored if request.action is Action.DURABLE_EVENT and request.item not in lost]
             ledger.unfollowed = await audit.await_items(kept, self._followed)
         return ledger
+
+    async def _add_plain_client(self, node: Endpoint) -> bool:
+        name = f'client{len(self._traffic.visits)}'
+        client = PlainClient(self._traffic, Realm.QUIET, node, RawFraming())
+        if has_joined := await client.join(LIVE, ECHO + name):
+            self._callees[ECHO + name] = client
+            self._start(self._work_as_plain_client(name, client))
+        return has_joined
 
     def _start(self, work: Coroutine[Any, Any, None]) -> None:
         self._tasks.append(asyncio.create_task(work))
