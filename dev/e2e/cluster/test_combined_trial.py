@@ -83,6 +83,10 @@ BREACHES = {
     'acknowledged-data-survives': {
         'a durable event, in spite of a kill': [entry('missing', stored(Action.DURABLE_EVENT)), absence(Cause.KILL)],
         'a retained event after a stop': [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.STOP)],
+        'a retained event before a pause': [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.PAUSE)],
+        'a retained event after a kill': [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.KILL, start=LOST_AT - 6)],
+        'a retained event long before a kill': [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.KILL, start=LOST_AT + 2)],
+        "a retained event before another node's kill": [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.KILL, node='b')],
         "the shipped client's subscription": [entry('unfollowed', stored(Action.DURABLE_EVENT))],
     },
     'events-arrive': {

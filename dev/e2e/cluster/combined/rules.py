@@ -64,7 +64,7 @@ def judge(ledger: Ledger) -> list[Finding]:
 def acknowledged_data_survives(ledger: Ledger) -> Iterator[Breach]:
     for request in ledger.missing:
         # A retained event is acknowledged before it is stored or replicated.
-        if not (request.action is Action.RETAINED_EVENT and _is_disturbed(ledger, request.sent, request.sent + EDGE_SECONDS, request.visit.node)):
+        if not (request.action is Action.RETAINED_EVENT and _precedes_kill(ledger, request)):
             yield Breach(f'an acknowledged {request.action} of {request.visit.node or "the shipped client"} is missing', request.sent)
     for request in ledger.unfollowed:
         yield Breach('the shipped client did not get a stored durable event', request.sent)
@@ -222,6 +222,11 @@ def _is_disturbed(ledger: Ledger, start: float, end: float, *nodes: str | None) 
     """Returns whether the time touches a kill or a pause, or its recovery. Without `nodes`, any node counts."""
     failures = (absence for absence in ledger.absences if absence.cause is not Cause.STOP)
     return any(failure.start <= end and start <= failure.end + RECOVERY_SECONDS and (not nodes or failure.node in nodes) for failure in failures)
+
+
+def _precedes_kill(ledger: Ledger, request: Request) -> bool:
+    kills = (absence for absence in ledger.absences if absence.cause is Cause.KILL and absence.node == request.visit.node)
+    return any(request.sent <= kill.end and kill.start <= request.answered + EDGE_SECONDS for kill in kills)
 
 
 def _fewest_nodes(ledger: Ledger, start: float, end: float) -> int:
