@@ -33,7 +33,9 @@ def healthy():
     ledger = Ledger(serving=[(-10, 2)], grace_seconds=70, timeline=[(0, 'start a')])
     for realm, traffic in ((Realm.QUIET, ledger.quiet), (Realm.NOISY, ledger.noisy)):
         publisher = Visit(realm, 'a')
-        traffic.visits = [publisher, Visit(realm, 'b', subscribed=-5, received={'stream': [[0, SECONDS - 1]]})]
+        traffic.visits = [publisher, Visit(realm, 'b', subscribed=-5)]
+        for second in range(SECONDS):
+            traffic.visits[1].receive('stream', second, second)
         traffic.streams['stream'] = [Request(Action.EVENT, publisher, second, answered=second + 0.1) for second in range(SECONDS)]
         traffic.requests = list(traffic.streams['stream'])
     ledger.noisy.bursts = [Burst(0, 1, {'events': ledger.noisy.requests[:1]})]
@@ -63,8 +65,32 @@ def failed(**values):
     return request(answered=LOST_AT + 1, error='wamp.error.unavailable', **values)
 
 
-def overload(realm):
-    return request(realm, answered=LOST_AT, size=rules.QUEUE_BYTES)
+def overload(realm, mebibytes=8, at=LOST_AT - 5, until=LOST_AT + 1):
+    """One event is large, and the subscriber reads nothing for a while."""
+    def change(ledger):
+        traffic = getattr(ledger, realm)
+        traffic.streams['stream'][at].size = mebibytes << 20
+        for second in range(at, until):
+            del traffic.visits[1].progress[second]
+    return change
+
+
+def large_call(caller, callee=None, **values):
+    def change(ledger):
+        visits = ledger.noisy.visits
+        ledger.noisy.requests.append(Request(Action.CALL, visits[caller], LOST_AT - 15, 16 << 20, callee=callee and visits[callee], **values))
+    return change
+
+
+def outbound_size(mebibytes):
+    return lambda ledger: setattr(ledger, 'outbound_size', mebibytes << 20)
+
+
+def second_subscriber(ledger):
+    ledger.noisy.visits.append(dataclasses.replace(ledger.noisy.visits[1], ended=NEVER))
+
+
+DISCONNECT = subscriber(Realm.NOISY, ended=LOST_AT)
 
 
 def absence(cause, node='a', start=LOST_AT - 1, seconds=1, **values):
@@ -94,6 +120,10 @@ BREACHES = {
         'the last events': [subscriber(Realm.NOISY, received={'stream': [[0, LOST_AT]]})],
         'all events': [subscriber(Realm.QUIET, received={})],
         "another realm's limit": [loss(Realm.QUIET), overload(Realm.NOISY)],
+        'less than the limit': [loss(Realm.NOISY), overload(Realm.NOISY, 7)],
+        'a burst that it has read': [loss(Realm.NOISY), overload(Realm.NOISY, until=LOST_AT - 3)],
+        'a later burst': [loss(Realm.NOISY), overload(Realm.NOISY, at=LOST_AT + 3, until=SECONDS)],
+        "another client's results": [loss(Realm.NOISY), large_call(0, answered=SECONDS)],
         'a limit without a gap notice': [loss(Realm.NOISY, gap_notices=0), overload(Realm.NOISY)],
         'a kill without a gap notice': [loss(Realm.QUIET, gap_notices=0), absence(Cause.KILL)],
         'a graceful stop': [loss(Realm.NOISY), absence(Cause.STOP)],
@@ -106,7 +136,12 @@ BREACHES = {
     },
     'readers-stay-connected': {
         'a small burst': [subscriber(Realm.NOISY, ended=SECONDS)],
-        "another realm's limit": [subscriber(Realm.QUIET, ended=SECONDS), overload(Realm.NOISY)],
+        "another realm's limit": [subscriber(Realm.QUIET, ended=LOST_AT), overload(Realm.NOISY, 16)],
+        'only the soft limit': [DISCONNECT, overload(Realm.NOISY, 15)],
+        'a burst that it has read': [subscriber(Realm.NOISY, ended=SECONDS), overload(Realm.NOISY, 16)],
+        'a burst that was dropped long ago': [subscriber(Realm.NOISY, ended=SECONDS), overload(Realm.NOISY, 16, until=SECONDS)],
+        'results that it has read': [DISCONNECT, large_call(1, answered=LOST_AT - 14)],
+        'small queues that add up': [DISCONNECT, overload(Realm.NOISY, 7), second_subscriber, outbound_size(10)],
         "another node's stop": [subscriber(Realm.NOISY, ended=LOST_AT), absence(Cause.STOP)],
     },
     'frames-are-whole': {'a broken frame': [subscriber(Realm.NOISY, violations=['a frame starts with 0x7b'])]},
@@ -141,7 +176,10 @@ EXCUSED = {
     "a loss at the realm's own limit": [loss(Realm.NOISY), overload(Realm.NOISY)],
     'a loss at a kill': [loss(Realm.QUIET), absence(Cause.KILL)],
     "a loss of the noisy realm's backlog at a later kill": [loss(Realm.NOISY), absence(Cause.KILL, start=LOST_AT + 20)],
-    "a disconnect at the realm's own limit": [subscriber(Realm.NOISY, ended=SECONDS), overload(Realm.NOISY)],
+    "a disconnect at the realm's own limit": [DISCONNECT, overload(Realm.NOISY, 16)],
+    "a disconnect at the node's limit": [DISCONNECT, overload(Realm.NOISY, 9), second_subscriber, outbound_size(17)],
+    'a disconnect with unread results': [DISCONNECT, large_call(1)],
+    'a disconnect with unread invocations': [DISCONNECT, large_call(0, callee=1, answered=LOST_AT, error='wamp.error.canceled')],
     "a session's last events": [subscriber(Realm.QUIET, received={'stream': [[0, LOST_AT - 3]]}, ended=LOST_AT), absence(Cause.STOP, node='b')],
     'an error after a pause': [failed(), absence(Cause.PAUSE, start=LOST_AT - 12, seconds=6)],
     "an error in a session's last seconds": [failed(ended=LOST_AT + 2)],
@@ -176,8 +214,11 @@ def test_an_excused_failure_breaks_no_rule(case):
     assert rules.judge(changed(EXCUSED[case])) == []
 
 
-def test_the_limit_that_excuses_a_loss_is_the_documented_one():
-    assert f'| `limits.outbound-soft` | `{rules.QUEUE_BYTES >> 20}MiB` |' in (shipped.ROOT / 'docs/configuration.md').read_text(encoding='utf-8')
+def test_the_limits_that_excuse_are_the_documented_ones():
+    page = (shipped.ROOT / 'docs/configuration.md').read_text(encoding='utf-8')
+    assert f'| `limits.outbound-soft` | `{rules.OUTBOUND_SOFT_BYTES >> 20}MiB` |' in page
+    assert f'| `limits.outbound-hard` | `{rules.OUTBOUND_HARD_BYTES >> 20}MiB` |' in page
+    assert '| `limits.outbound-size` | `0` | 0 (a quarter of the heap)' in page
 
 
 def test_the_fixed_list_covers_every_pair():
@@ -313,4 +354,5 @@ def test_a_plain_client_records_events_gaps_errors_and_second_responses():
     assert [(each.error, each.answered < NEVER) for each in traffic.requests] == [('wamp.error.canceled', True), (None, False)]
     assert (client.visit.received, client.visit.gap_notices) == ({'stream': [[0, 1], [3, 3]]}, 1)
     assert client.visit.violations == ['a message of type 50 answers no open request']
+    assert list(client.visit.progress.values())[-1] == ('stream', 3)
     assert client.visit.ended < NEVER

@@ -31,9 +31,9 @@ class PlainClient(asyncio.Protocol):
         self.visit = Visit(realm, node.name)
         self.is_connected = False
         self.on_invocation: Callable[[int, list[Any]], None] = lambda invocation, args: self.reply(invocation, args)
-        self.on_event: Callable[..., None] = lambda stream, number, *_: self.visit.receive(stream, number)
+        self.on_event: Callable[..., None] = lambda stream, number, *_: self.visit.receive(stream, number, self._read_second)
         self._traffic, self._framing = traffic, framing
-        self._last_id = 0
+        self._last_id = self._read_second = 0
         self._open: dict[int, tuple[Request | None, Response]] = {}
         self._transport: asyncio.Transport
         traffic.visits.append(self.visit)
@@ -92,7 +92,7 @@ class PlainClient(asyncio.Protocol):
         self._transport.write(self._framing.greeting(self.node.host))
 
     def data_received(self, data: bytes) -> None:
-        was_open = self._framing.is_open
+        was_open, self._read_second = self._framing.is_open, int(time.monotonic())
         try:
             for message in self._framing.feed(data):
                 self._handle(message)

@@ -23,7 +23,7 @@ class Action(enum.StrEnum):
     USER = 'user'
 
 
-@dataclasses.dataclass
+@dataclasses.dataclass(eq=False)
 class Visit:
     """One session of a client."""
 
@@ -37,11 +37,14 @@ class Visit:
     """The reason in the node's GOODBYE or ABORT."""
     received: dict[str, list[list[int]]] = dataclasses.field(default_factory=dict)
     """For each stream, the first and last numbers of its runs of consecutive events."""
+    progress: dict[int, tuple[str, int]] = dataclasses.field(default_factory=dict)
+    """For each second in which it read events, the stream and number of the last one."""
     gap_notices: int = 0
     violations: list[str] = dataclasses.field(default_factory=list)
     """Frames that were not whole, and responses without an open request."""
 
-    def receive(self, stream: str, number: int) -> None:
+    def receive(self, stream: str, number: int, second: int) -> None:
+        self.progress[second] = stream, number
         runs = self.received.setdefault(stream, [])
         if runs and runs[-1][1] == number - 1:
             runs[-1][1] = number
@@ -55,6 +58,7 @@ class Request:
     visit: Visit
     sent: float
     size: int = 0
+    """Of its payload, which goes to the subscribers, to `callee`, or otherwise back to the caller."""
     answered: float = NEVER
     error: str | None = None
     callee: Visit | None = None
@@ -122,6 +126,8 @@ class Ledger:
     serving: list[tuple[float, int]] = dataclasses.field(default_factory=list)
     """Each change in the number of serving nodes."""
     grace_seconds: float | None = None
+    outbound_size: float = math.inf
+    """Each node's `limits.outbound-size`, in bytes."""
     missing: list[Request] = dataclasses.field(default_factory=list)
     """Acknowledged requests whose items the cluster did not have at the end."""
     unfollowed: list[Request] = dataclasses.field(default_factory=list)

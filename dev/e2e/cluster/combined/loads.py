@@ -47,6 +47,7 @@ class NoisyRealm:
         self._crowd: list[PlainClient] = []
         self._deaf: list[PlainClient] = []
         self._publisher: PlainClient
+        self._callee: PlainClient
         self._stream = ''
         self._responses: list[Response] = []
 
@@ -57,7 +58,7 @@ class NoisyRealm:
         for client in await self._refill([], self._combination.deaf, homes):  # The earlier ones cannot notice that their node has stopped.
             client.stop_reading()
             self._deaf.append(client)
-        callee = PlainClient(self._traffic, Realm.NOISY, nodes[0], RawFraming())
+        self._callee = callee = PlainClient(self._traffic, Realm.NOISY, nodes[0], RawFraming())
         callee.on_invocation = functools.partial(self._serve, callee)
         await callee.join(procedure=PROCEDURE)
         self._publisher = PlainClient(self._traffic, Realm.NOISY, nodes[0], RawFraming())
@@ -138,9 +139,10 @@ class NoisyRealm:
     def _call(self, load: Load, message: int) -> Response:
         caller, size, number = self._crowd[message % len(self._crowd)], self._combination.size(message), len(self._traffic.requests)
         args = [number, size, 0, ''] if load is Load.RESULTS else [number, 0, SLOW_CALL_SECONDS if load is Load.SLOW_CALLS else 0, _padding(size)]
+        callee = None if load is Load.RESULTS else self._callee.visit
         if load is Load.TASKS:
-            return caller.ask(wire.CALL, {}, 'starling.task.start', [PROCEDURE, args, {}], request=caller.record(Action.TASK, size))
-        return caller.ask(wire.CALL, {}, PROCEDURE, args, request=caller.record(Action.CALL, size))
+            return caller.ask(wire.CALL, {}, 'starling.task.start', [PROCEDURE, args, {}], request=caller.record(Action.TASK, size, callee=callee))
+        return caller.ask(wire.CALL, {}, PROCEDURE, args, request=caller.record(Action.CALL, size, callee=callee))
 
     def _serve(self, callee: PlainClient, invocation: int, args: list[Any]) -> None:
         number, result_size, seconds, _ = args

@@ -7,6 +7,7 @@ import itertools
 import re
 from collections.abc import Callable, Iterator, Sequence
 
+from e2e.cluster.combined.backlog import Backlogs
 from e2e.cluster.combined.ledger import NEVER, Action, Cause, Ledger, Realm, Request, Traffic, Visit
 
 RECOVERY_SECONDS = 7
@@ -17,9 +18,8 @@ WAIT_SECONDS_MAX = 8
 """Many of the node's timeouts are 10 s, and a request must not succeed only because one of them has expired."""
 LONE_STOP_SECONDS_MAX = 15
 CROWD_SHARE_MIN = 0.9
-QUEUE_BYTES = 8 * 2**20
-"""`limits.outbound-soft`, the smallest limit at which the manual lets a node drop events."""
-MESSAGE_OVERHEAD_BYTES = 100
+OUTBOUND_SOFT_BYTES = 8 * 2**20
+OUTBOUND_HARD_BYTES = 16 * 2**20
 
 
 @dataclasses.dataclass(frozen=True)
@@ -72,28 +72,31 @@ def acknowledged_data_survives(ledger: Ledger) -> Iterator[Breach]:
 
 @rule
 def events_arrive(ledger: Ledger) -> Iterator[Breach]:
-    """A loss needs a gap notice. It also needs a reason: a failed node, or a limit that the subscriber's own realm has reached."""
+    """A loss needs a gap notice. It also needs a reason: a failed node, or a backlog of this subscriber at the soft limit."""
     for traffic in (ledger.quiet, ledger.noisy):
-        overload = _overload_time(traffic)
+        backlogs = Backlogs(traffic)
         for stream, events in traffic.streams.items():
             sent = [event.sent for event in events]
             for visit in traffic.visits:
                 for first, last in _holes(visit, stream, sent):
                     if lost := [event for event in events[first:last] if event.is_acknowledged]:
-                        yield from _judge_loss(ledger, visit, lost, overload)
+                        yield from _judge_loss(ledger, visit, lost, backlogs)
 
 
-def _judge_loss(ledger: Ledger, visit: Visit, lost: list[Request], overload: float) -> Iterator[Breach]:
+def _judge_loss(ledger: Ledger, visit: Visit, lost: list[Request], backlogs: Backlogs) -> Iterator[Breach]:
     # The noisy realm's events can wait in its own backlog for any time, and are lost with a connection or a node.
     if visit.realm is Realm.NOISY and visit.ended < NEVER:
         return
     in_flight = NEVER if visit.realm is Realm.NOISY else EDGE_SECONDS
     if not visit.gap_notices:
         yield Breach(f'a {visit.realm} subscriber missed an event without a gap notice', lost[0].sent, len(lost))
-    elif overload == NEVER:
+    else:
         publisher = lost[0].visit.node
-        if unexplained := [event for event in lost if not _is_disturbed(ledger, event.sent, event.sent + in_flight, publisher, visit.node)]:
-            yield Breach(f'a {visit.realm} subscriber missed an event, although its realm reached no limit', unexplained[0].sent, len(unexplained))
+        for second, together in itertools.groupby(lost, lambda event: int(event.sent)):
+            if backlogs.bytes_around(visit, second) >= OUTBOUND_SOFT_BYTES:
+                continue
+            if unexplained := [event for event in together if not _is_disturbed(ledger, event.sent, event.sent + in_flight, publisher, visit.node)]:
+                yield Breach(f'a {visit.realm} subscriber missed an event, although its backlog reached no limit', unexplained[0].sent, len(unexplained))
 
 
 @rule
@@ -106,13 +109,24 @@ def events_keep_their_order(ledger: Ledger) -> Iterator[Breach]:
 
 @rule
 def readers_stay_connected(ledger: Ledger) -> Iterator[Breach]:
-    """A client that keeps reading is not slow, unless its own realm has sent more than a queue holds."""
+    """A client that keeps reading is not slow, unless it has been sent more than its queue may hold."""
     for traffic in (ledger.quiet, ledger.noisy):
-        overload = _overload_time(traffic)
+        backlogs = Backlogs(traffic)
         for visit in traffic.visits:
             is_taken_away = any(absence.node == visit.node and absence.start <= visit.ended <= absence.end + RECOVERY_SECONDS for absence in ledger.absences)
-            if visit.ended < overload and not is_taken_away:
+            if visit.ended < NEVER and not is_taken_away and not _was_too_far_behind(ledger, visit, backlogs):
                 yield Breach(f'a node disconnected a {visit.realm} client that kept reading {visit.farewell}'.strip(), visit.ended)
+
+
+def _was_too_far_behind(ledger: Ledger, visit: Visit, backlogs: Backlogs) -> bool:
+    """Looks back a few seconds, because a client reads what is on its way before it sees the end."""
+    for second in range(int(visit.ended) - RECOVERY_SECONDS, int(visit.ended)):
+        own = backlogs.bytes_around(visit, second)
+        if own >= OUTBOUND_HARD_BYTES:
+            return True
+        if own >= OUTBOUND_SOFT_BYTES and backlogs.bytes_on_node(visit.node, second) >= ledger.outbound_size:
+            return True
+    return False
 
 
 @rule
@@ -209,13 +223,6 @@ def _holes(visit: Visit, stream: str, sent: Sequence[float]) -> Iterator[tuple[i
         if owed < min(first, end):
             yield owed, min(first, end)
         owed = max(owed, last + 1)
-
-
-def _overload_time(traffic: Traffic) -> float:
-    """Returns when a realm had sent enough to fill a queue, if it ever had."""
-    messages = [request for request in traffic.requests if request.action is not Action.LOGIN]
-    totals = itertools.accumulate(message.size + MESSAGE_OVERHEAD_BYTES for message in messages)
-    return next((message.sent for message, total in zip(messages, totals, strict=True) if total > QUEUE_BYTES), NEVER)
 
 
 def _is_disturbed(ledger: Ledger, start: float, end: float, *nodes: str | None) -> bool:

@@ -55,6 +55,7 @@ class Site(contextlib.ExitStack):
         self._secret = secrets.token_hex(16)
         self.is_cluster = combination.nodes > 1 or Operation.ADD in combination.operations or 'cluster' in self._shipped.config
         ledger.grace_seconds = self._shipped.grace_seconds
+        ledger.outbound_size = combination.heap * 2**20 / 4
 
     def note(self, text: str) -> None:
         self._ledger.timeline.append((time.monotonic(), text))
