@@ -254,11 +254,44 @@ def test_an_impossible_episode_is_refused(arguments, message):
 
 
 def test_a_known_failure_hides_no_other_finding_and_no_other_combination(monkeypatch):
-    monkeypatch.setattr(known, 'KNOWN_FAILURES', [known.KnownFailure('late alarm', lambda each: each.accident, 'comes-to-rest: alarm')])
+    monkeypatch.setattr(known, 'KNOWN_FAILURES', [known.KnownFailure('late alarm', lambda each: each.combination.accident, 'comes-to-rest: alarm')])
     alarm, crash = entry('unrest', 'alarm data_unreachable'), entry('crashes', 'a exited with 3')
     assert Outcome('x', Combination(accident=True), changed([alarm])).verdict == 'known'
     assert Outcome('x', Combination(accident=True), changed([alarm, crash])).verdict == 'FAILED'
     assert Outcome('x', Combination(), changed([alarm])).verdict == 'FAILED'
+
+
+def lost(sent=LOST_AT + 1, node='a'):
+    return entry('missing', Request(Action.DURABLE_EVENT, Visit(Realm.QUIET, node), sent, answered=sent, item='item'))
+
+
+BACKLOG, OVERLAPS = fixed.CASES['disk-lost-behind-backlog'], fixed.CASES['overlapping-replacements']
+KILL, DRAIN = absence(Cause.KILL, start=LOST_AT + 6), absence(Cause.STOP, start=LOST_AT, seconds=20)
+NEXT_DRAIN = absence(Cause.STOP, node='b', start=LOST_AT + 7, seconds=20)
+VERDICTS = {
+    "a kill during the origin's backlog": ('known', BACKLOG, [lost(), KILL]),
+    'a backlog without a kill': ('FAILED', BACKLOG, [lost(), DRAIN]),
+    'a kill of another node': ('FAILED', BACKLOG, [lost(node='b'), KILL]),
+    'a kill after the backlog': ('FAILED', BACKLOG, [lost(), absence(Cause.KILL, start=LOST_AT + 60)]),
+    'one more loss before the backlog': ('FAILED', BACKLOG, [lost(), lost(LOST_AT - 10), KILL]),
+    'a loss after the kill': ('FAILED', BACKLOG, [lost(LOST_AT + 10), KILL]),
+    'an error during the backlog': ('known', BACKLOG, [failed()]),
+    'an error long before a backlog': ('FAILED', BACKLOG, [failed(), lambda ledger: setattr(ledger.noisy.bursts[-1], 'start', LOST_AT + 10)]),
+    'two drains at once': ('known', OVERLAPS, [lost(), DRAIN, NEXT_DRAIN]),
+    'two drains in turn': ('FAILED', OVERLAPS, [lost(), absence(Cause.STOP), NEXT_DRAIN]),
+    'a loss after both drains': ('FAILED', OVERLAPS, [lost(LOST_AT + 40), DRAIN, NEXT_DRAIN]),
+    'the second node keeps its disk': (
+        'FAILED', dataclasses.replace(OVERLAPS, operations=(Operation.OVERLAP, Operation.RESTART)), [lost(), DRAIN, NEXT_DRAIN]),
+    'a refusal during a hand-over': ('known', fixed.CASES['paced-leave'], [failed(action=Action.TASK), DRAIN]),
+    'a refusal before a hand-over': ('FAILED', fixed.CASES['paced-leave'], [failed(action=Action.TASK), NEXT_DRAIN]),
+}
+
+
+@pytest.mark.parametrize('case', VERDICTS)
+def test_a_failure_is_known_only_under_the_conditions_of_its_fault(case):
+    verdict, combination, changes = VERDICTS[case]
+    ledger = changed([burst(), lambda ledger: ledger.noisy.bursts.pop(0), *changes])
+    assert Outcome('x', combination, ledger).verdict == verdict
 
 
 def test_a_process_that_dies_is_reported_with_the_step_that_needed_it():

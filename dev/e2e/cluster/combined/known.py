@@ -1,68 +1,123 @@
 """Faults of the product that are not repaired yet. The trial reports them by name, and does not fail. Delete each with its repair."""
 
 import dataclasses
+import functools
+import itertools
 import re
 from collections.abc import Callable
 
 from e2e.cluster.combined.dimensions import DELIVERIES_MAX, EVENT_LOADS, MB, Combination, Operation, Settings
-from e2e.cluster.combined.rules import Finding
+from e2e.cluster.combined.ledger import Absence, Cause, Ledger
+from e2e.cluster.combined.rules import EDGE_SECONDS, Breach, Finding
+
+DIRECT_MB_PER_SECOND = 16
+BACKLOG_MARGIN = 3
+"""A burst can cross a link as events and as replicas, and other data waits with it."""
+RESTART_SECONDS = 30
+
+
+@dataclasses.dataclass(frozen=True)
+class Occasion:
+    """One breach in its episode."""
+
+    combination: Combination
+    ledger: Ledger
+    breach: Breach
+
+    def is_between(self, start: float, end: float) -> bool:
+        """A breach without a time may have happened at any time."""
+        return self.breach.time is None or start <= self.breach.time <= end
+
+    def absences(self, cause: Cause) -> list[Absence]:
+        return [absence for absence in self.ledger.absences if absence.cause is cause]
+
+    def backlogs(self) -> list[tuple[float, float]]:
+        """Returns when a request could have waited behind a burst between two nodes."""
+        seconds = _backlog_seconds(self.combination)
+        return [(burst.start - EDGE_SECONDS, burst.start + seconds) for burst in self.ledger.noisy.bursts if seconds]
 
 
 @dataclasses.dataclass(frozen=True)
 class KnownFailure:
     name: str
-    can_occur: Callable[[Combination], bool]
+    can_occur: Callable[[Occasion], bool]
     symptom: str
     """A regular expression for `RULE: WHAT`."""
 
 
-def _continues_after(operation: Operation) -> Callable[[Combination], bool]:
-    return lambda combination: operation in combination.operations[:-1]
-
-
-def _moves_data_before_clients(combination: Combination) -> bool:
-    stops = {Operation.RESTART, Operation.REPLACE, Operation.REMOVE, Operation.OVERLAP} if combination.settings is Settings.COMPOSE else set()
-    return not {Operation.LEAVE, *stops}.isdisjoint(combination.operations)
-
-
-def _has_long_drain_timeout(combination: Combination) -> bool:
-    return combination.settings is not Settings.DEFAULTS
-
-
-def _restarts_only_member(combination: Combination) -> bool:
-    return (Operation.RESTART, 1) in combination.steps()
-
-
-def _has_backlog_between_nodes(combination: Combination) -> bool:
-    """Returns whether a burst can occupy a link, or the node at its end, for about a second."""
-    sent_bytes = sum(map(combination.burst_bytes, combination.loads))
-    deliveries = combination.crowd * combination.burst * len(EVENT_LOADS.intersection(combination.loads))
+@functools.cache
+def _backlog_seconds(combination: Combination) -> float:
+    """Returns 0 unless a burst can occupy a link, or the node at its end, for about a second."""
+    sending = sum(map(combination.burst_bytes, combination.loads)) / ((combination.link or DIRECT_MB_PER_SECOND) * MB)
+    delivering = combination.crowd * combination.burst * len(EVENT_LOADS.intersection(combination.loads)) / DELIVERIES_MAX
     is_cluster = combination.nodes > 1 or Operation.ADD in combination.operations
-    return is_cluster and (sent_bytes >= (combination.link or 16) * MB or deliveries > DELIVERIES_MAX)
+    return BACKLOG_MARGIN * (sending + delivering) + EDGE_SECONDS if is_cluster and (sending >= 1 or delivering > 1) else 0
+
+
+def _second_disk_goes_during_drain(occasion: Occasion) -> bool:
+    discarding = {Operation.OVERLAP, Operation.REPLACE, Operation.LOSE_DISK, Operation.REMOVE}
+    combination, absences = occasion.combination, occasion.ledger.absences
+    return (combination.settings is not Settings.COMPOSE
+            and any(first is Operation.OVERLAP and second in discarding for first, second in itertools.pairwise(combination.operations))
+            and any(drain.start < other.start < drain.end + 1 and occasion.is_between(0, max(drain.end, other.end))
+                    for drain in occasion.absences(Cause.STOP) for other in absences))
+
+
+def _is_during_hand_over(occasion: Occasion) -> bool:
+    hands_over = occasion.combination.settings is Settings.COMPOSE or Operation.LEAVE in occasion.combination.operations
+    return hands_over and any(occasion.is_between(stop.start - 1, stop.end) for stop in occasion.absences(Cause.STOP))
+
+
+def _has_long_drain_timeout(occasion: Occasion) -> bool:
+    return occasion.combination.settings is not Settings.DEFAULTS
+
+
+def _follows_restart_of_only_member(occasion: Occasion) -> bool:
+    return any(stop.others == 0 and occasion.is_between(stop.end, stop.end + RESTART_SECONDS) for stop in occasion.absences(Cause.STOP))
+
+
+def _is_during_backlog(occasion: Occasion) -> bool:
+    return any(occasion.is_between(start, end) for start, end in occasion.backlogs())
+
+
+def _origin_is_killed_during_backlog(occasion: Occasion) -> bool:
+    kills = [kill for kill in occasion.absences(Cause.KILL) if occasion.breach.origin in (None, kill.node)]
+    return any(start <= kill.start <= end and occasion.is_between(start, kill.end) for start, end in occasion.backlogs() for kill in kills)
+
+
+def _node_starts_during_leave(occasion: Occasion) -> bool:
+    starting = set(Operation) - {Operation.PAUSE, Operation.REMOVE, Operation.LEAVE}
+    bursts = [burst.start for burst in occasion.ledger.noisy.bursts]  # A burst precedes each operation.
+    return (any(first is Operation.LEAVE and second in starting for first, second in itertools.pairwise(occasion.combination.operations))
+            and any(stop.start < burst and occasion.is_between(burst, stop.end) for stop in occasion.absences(Cause.STOP) for burst in bursts))
 
 
 _LOST_DATA = r'^acknowledged-data-survives: an acknowledged'
 _REFUSED_FORGET = r'^procedures-work: .*cluster forget.* could lose data'
 
 KNOWN_FAILURES = [
-    KnownFailure('a draining node counts as a replica', _continues_after(Operation.OVERLAP), f'{_LOST_DATA}|{_REFUSED_FORGET}'),
+    KnownFailure('a draining node counts as a replica', _second_disk_goes_during_drain, f'{_LOST_DATA}|{_REFUSED_FORGET}'),
     KnownFailure(
-        'a node that hands over its data refuses its waiting clients', _moves_data_before_clients,
+        'a node that hands over its data refuses its waiting clients', _is_during_hand_over,
         r'^quiet-requests-succeed: the (durable event|task) .* failed: wamp.error.unavailable|^quiet-requests-succeed: the MQTT message'),
     KnownFailure('a lone node drains as long as one in a cluster', _has_long_drain_timeout, r'^stops-end-in-time: a lone node'),
     KnownFailure(
-        "a cluster's only member holds back publications after its start", _restarts_only_member,
+        "a cluster's only member holds back publications after its start", _follows_restart_of_only_member,
         r'^quiet-requests-succeed: the (durable |retained )?event .* took more than'),
-    KnownFailure('data seems unreachable after a first start is killed', lambda combination: combination.accident, f'{_REFUSED_FORGET}|data_unreachable'),
-    KnownFailure('a late batch logs an error at a stop', lambda combination: bool(combination.operations), 'replica that cannot be opened'),
-    KnownFailure("a replica that waits behind another realm's burst is given up", _has_backlog_between_nodes, _LOST_DATA),
-    KnownFailure('realms share the queue between two nodes', _has_backlog_between_nodes, r'^quiet-requests-succeed|^events-arrive: a quiet|OutOfMemoryError'),
     KnownFailure(
-        'a node that has left serves its waiting clients without links to new nodes', _continues_after(Operation.LEAVE),
+        'data seems unreachable after a first start is killed', lambda occasion: occasion.combination.accident, f'{_REFUSED_FORGET}|data_unreachable'),
+    KnownFailure('a late batch logs an error at a stop', lambda occasion: bool(occasion.absences(Cause.STOP)), 'replica that cannot be opened'),
+    KnownFailure("a replica that waits behind another realm's burst is given up", _origin_is_killed_during_backlog, _LOST_DATA),
+    KnownFailure('realms share the queue between two nodes', _is_during_backlog, r'^quiet-requests-succeed|^events-arrive: a quiet|OutOfMemoryError'),
+    KnownFailure(
+        'a node that has left serves its waiting clients without links to new nodes', _node_starts_during_leave,
         f'{_LOST_DATA} retained event|^events-arrive: a quiet|^quiet-requests-succeed'),
 ]
 
 
-def name_of(finding: Finding, combination: Combination) -> str | None:
-    text = f'{finding.rule}: {finding.what}'
-    return next((known.name for known in KNOWN_FAILURES if known.can_occur(combination) and re.search(known.symptom, text)), None)
+def name_of(finding: Finding, combination: Combination, ledger: Ledger) -> str | None:
+    """Returns the names of the faults behind a finding, or None if one of its breaches fits no fault."""
+    candidates = [known for known in KNOWN_FAILURES if re.search(known.symptom, f'{finding.rule}: {finding.what}')]
+    occasions = (Occasion(combination, ledger, breach) for breach in finding.breaches)
+    names = [next((known.name for known in candidates if known.can_occur(occasion)), '') for occasion in occasions]
+    return '; '.join(dict.fromkeys(names)) if all(names) else None

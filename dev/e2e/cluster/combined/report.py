@@ -23,7 +23,7 @@ class Outcome:
 
     @property
     def unknown(self) -> list[Finding]:
-        return [finding for finding in self.findings if not known.name_of(finding, self.combination)]
+        return [finding for finding in self.findings if not known.name_of(finding, self.combination, self.ledger)]
 
     @property
     def verdict(self) -> str:
@@ -36,9 +36,10 @@ class Outcome:
         acknowledged = sum(request.is_acknowledged for request in self.ledger.quiet.requests)
         delivered = sum(last - first + 1 for visit in self.ledger.noisy.visits for runs in visit.received.values() for first, last in runs)
         yield f'{self.verdict:6} {self.name}: {timeline[-1][0] - start:.0f} s, {acknowledged} quiet requests succeeded, {delivered} noisy events arrived'
-        for finding in sorted(self.findings, key=lambda each: each not in self.unknown)[:FINDINGS_SHOWN]:
-            times = f' at {finding.times[0] - start:.1f} to {finding.times[1] - start:.1f} s' if finding.times else ''
-            name = known.name_of(finding, self.combination)
+        unknown = self.unknown
+        for finding in sorted(self.findings, key=lambda each: each not in unknown)[:FINDINGS_SHOWN]:
+            times = f' at {finding.times[0] - start:.1f} to {finding.times[-1] - start:.1f} s' if finding.times else ''
+            name = known.name_of(finding, self.combination, self.ledger)
             yield f'    {finding.rule}: {finding.what} ({finding.count} times{times})' + (f' [known: {name}]' if name else '')
         if len(self.findings) > FINDINGS_SHOWN:
             yield f'    and {len(self.findings) - FINDINGS_SHOWN} more findings'

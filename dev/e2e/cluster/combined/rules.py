@@ -28,15 +28,23 @@ class Breach:
     """Equal breaches are reported once, so it has no numbers that vary."""
     time: float | None = None
     count: int = 1
+    origin: str | None = None
+    """The node that first stored a lost item, if the ledger tells."""
 
 
 @dataclasses.dataclass(frozen=True)
 class Finding:
     rule: str
     what: str
-    count: int
-    times: tuple[float, float] | None
-    """The first and the last."""
+    breaches: Sequence[Breach]
+
+    @property
+    def count(self) -> int:
+        return sum(breach.count for breach in self.breaches)
+
+    @property
+    def times(self) -> list[float]:
+        return sorted(breach.time for breach in self.breaches if breach.time is not None)
 
 
 Rule = Callable[[Ledger], Iterator[Breach]]
@@ -49,14 +57,12 @@ def rule(check: Rule) -> Rule:
 
 
 def judge(ledger: Ledger) -> list[Finding]:
-    findings = []
+    findings: list[Finding] = []
     for name, check in RULES.items():
         equal: dict[str, list[Breach]] = collections.defaultdict(list)
         for breach in check(ledger):
             equal[breach.what].append(breach)
-        for what, breaches in equal.items():
-            times = [breach.time for breach in breaches if breach.time is not None]
-            findings.append(Finding(name, what, sum(breach.count for breach in breaches), (min(times), max(times)) if times else None))
+        findings += [Finding(name, what, breaches) for what, breaches in equal.items()]
     return findings
 
 
@@ -65,7 +71,8 @@ def acknowledged_data_survives(ledger: Ledger) -> Iterator[Breach]:
     for request in ledger.missing:
         # A retained event is acknowledged before it is stored or replicated.
         if not (request.action is Action.RETAINED_EVENT and _precedes_kill(ledger, request)):
-            yield Breach(f'an acknowledged {request.action} of {request.visit.node or "the shipped client"} is missing', request.sent)
+            origin = None if request.action in (Action.TASK, Action.MQTT_MESSAGE) else request.visit.node  # Their owner stores them.
+            yield Breach(f'an acknowledged {request.action} of {request.visit.node or "the shipped client"} is missing', request.sent, origin=origin)
     for request in ledger.unfollowed:
         yield Breach('the shipped client did not get a stored durable event', request.sent)
 
