@@ -102,6 +102,15 @@ def test_a_java_step_fails_on_a_failed_test_or_an_unlisted_skip(execute, tmp_pat
     assert execute(STEPS['volumes'])[0] == expected
 
 
+@pytest.mark.parametrize('position', range(3))
+def test_a_step_can_run_alone(tmp_path, capsys, position):
+    steps = [Step(name, f'true {name}', 1) for name in ('one', 'two')]
+    steps.insert(position, Step('alone', 'true alone', 1, runs_alone=True))
+    assert run_steps(steps, tmp_path, jobs=3) == 0
+    starts_and_ends = [line.split()[-1] for line in capsys.readouterr().out.splitlines()[:6]]
+    assert ['alone', 'alone'] in (starts_and_ends[:2], starts_and_ends[4:])
+
+
 def test_a_step_that_hangs_times_out(execute, monkeypatch):
     monkeypatch.setattr(Step, 'timeout_seconds', 0.1)
     exit_code, output = execute(Step('hanging', 'sleep 100', 1))

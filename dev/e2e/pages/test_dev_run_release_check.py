@@ -69,6 +69,10 @@ def test_independent_steps_run_at_once(shell):
     assert shell('mkfifo target/pipe; echo "echo >target/pipe" >target/use; echo "cat target/pipe" >target/other; dev/run release-check')[0] == 0
 
 
+def test_the_combined_trial_runs_alone():
+    assert STEPS['combined-trial'].runs_alone
+
+
 def test_the_named_suites_and_tools_exist():
     commands = '\n'.join(step.command for step in STEPS.values())
     assert {*(name for name in STEPS if name.startswith('suite-')), *re.findall(r'dev/run (\S+)', commands)} <= set(parts.STEPS)

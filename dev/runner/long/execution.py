@@ -75,14 +75,15 @@ def run_steps(steps: Iterable[Step], root: pathlib.Path, folder: str = OUTPUT, j
 
 
 def _schedule(steps: Iterable[Step], root: pathlib.Path, folder: str, jobs: int) -> Generator[tuple[_Run, Result], None, None]:
-    """Starts the steps in their order, but each only after its providers have ended."""
+    """Starts the steps in their order, but each only after its providers have ended. A step that runs alone waits until no other runs."""
     unfinished = {step.name: step for step in steps}
     running: dict[str, _Run] = {}
     with contextlib.ExitStack() as stack:
         while unfinished:
             for name, step in unfinished.items():
                 must_wait = any(need.provider and need.provider.name in unfinished for need in step.needs)
-                if name not in running and len(running) < jobs and not must_wait:
+                has_room = not running or (len(running) < jobs and not step.runs_alone and not any(run.step.runs_alone for run in running.values()))
+                if name not in running and has_room and not must_wait:
                     running[name] = stack.enter_context(contextlib.closing(_Run(step, root, folder)))
             for name, run in list(running.items()):
                 if result := run.poll():

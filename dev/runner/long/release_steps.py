@@ -73,11 +73,11 @@ def _steps() -> list[Step]:
         _suite('starter', 8, passed(node), NAMESPACES, prefix=OWN_NETWORK),
         samples,
         _java_tests('fresh-seeds', f"-Dgroups=sweep -Dseeds=3 -Dtest='{SIMULATIONS}'", 5, passed(node), ended(maven), ended(samples)),
-        Step('combined-trial', f'{USE_BUILD} dev/run combined-trial --case {EPISODES}', 4, [passed(node), PYTHON_CLIENT, HELM]),
         _suite('kubernetes', 5, passed(image), only='test_kubernetes.py'),
         _suite('docker', 5, passed(image), only='test_one_command or test_named_volumes'),
         _suite('shipped', 3, passed(image), only='not backlog'),
         _suite('client-python', 1, passed(node), only='git_url'),
+        Step('combined-trial', f'{USE_BUILD} dev/run combined-trial --case {EPISODES}', 4, [passed(node), PYTHON_CLIENT, HELM], runs_alone=True),
     ]
 
 

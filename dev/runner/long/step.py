@@ -22,6 +22,8 @@ class Step:
     minutes: float
     """The expected wall time on two slow cores."""
     needs: Sequence[Prerequisite] = ()
+    runs_alone: bool = False
+    """For a step with time limits, which other steps could make it miss."""
 
     @property
     def timeout_seconds(self) -> float:
