@@ -25,6 +25,7 @@ RELEASED_SUITES = {
     'compatibility-protocols': {'mqtt': 4, 'gateway': 2, 'graphql': 1, 'rabbitmq': 3, 'postgres': 2, 'network': 7},
     'compatibility-cluster': {'cluster': 10, 'faults': 10},
     'compatibility-examples': {'pages': 7, 'examples': 8, 'workspace': 6},
+    'compatibility-bridge-and-accounts': {'mqtt-bridge': 7, 'accounts': 12},
 }
 # Otherwise each suite would replace the reports of the one before it.
 KEEP_REPORTS = 'STARLING_E2E_RESULTS="$PWD/{work}"'
