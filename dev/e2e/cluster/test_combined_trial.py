@@ -21,6 +21,7 @@ from e2e.cluster.combined.client import PlainClient, repeat_login
 from e2e.cluster.combined.dimensions import Combination, Load, Operation, Settings, draw
 from e2e.cluster.combined.framing import BrokenFrameError, BrowserFraming, RawFraming
 from e2e.cluster.combined.ledger import NEVER, Absence, Action, Burst, Cause, Ledger, Realm, Request, Traffic, Visit
+from e2e.cluster.combined.operations import Operator
 from e2e.cluster.combined.report import Outcome
 from harness import wire
 
@@ -230,6 +231,14 @@ def test_the_fixed_list_covers_every_pair():
 
 def test_the_parts_of_the_list_contain_each_episode_once():
     assert sorted([*fixed.part('1/2'), *fixed.part('2/2')]) == sorted(fixed.episodes())
+
+
+@pytest.mark.parametrize('keeps_names,name', [(True, 'a'), (False, None)])
+def test_a_stopped_node_is_replaced_under_its_own_name_or_a_new_one(keeps_names, name):
+    site = unittest.mock.Mock(serving=[Endpoint('a', '127.0.0.1')])
+    Operator(site, has_accidents=False, keeps_names=keeps_names).perform(Operation.REPLACE, 0)
+    assert [call[0] for call in site.method_calls] == ['terminate', 'await_exit', 'create', 'start', 'forget_exited']
+    site.create.assert_called_once_with(name)
 
 
 def test_seeds_vary_every_dimension():

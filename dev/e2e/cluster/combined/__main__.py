@@ -62,6 +62,7 @@ def _parser() -> argparse.ArgumentParser:
     values.add_argument('--operations', type=_several(Operation), help=f'comma-separated: {", ".join(Operation)}')
     values.add_argument('--target', type=int, help="the position of the first operation's node, from 0")
     values.add_argument('--delay', type=int, help='the seconds between a burst and its operation')
+    values.add_argument('--same-name', action=argparse.BooleanOptionalAction, help="replace a node under its own name")
     values.add_argument('--accident', action=argparse.BooleanOptionalAction, help='kill the first start of each empty node')
     values.add_argument('--alarms', action=argparse.BooleanOptionalAction, help='wait for the alarms to clear')
     return parser

@@ -93,6 +93,8 @@ class Combination:
     """The position of the first operation's node. Each further operation takes the next node."""
     delay: int = 0
     """The seconds between a burst and its operation."""
+    same_name: bool = False
+    """Whether the empty node of a `replace` takes the stopped node's name."""
     accident: bool = False
     """Whether the first start of each empty node is killed."""
     alarms: bool = False
@@ -130,7 +132,7 @@ class Combination:
         words = []
         for name, value in dataclasses.asdict(self).items():
             if isinstance(value, bool):
-                words.append(f'--{name}' if value else f'--no-{name}')
+                words.append(('--' if value else '--no-') + name.replace('_', '-'))
             else:
                 words.append(f'--{name}={",".join(map(str, value)) if isinstance(value, tuple) else value}')
         return ' '.join(words)
@@ -141,7 +143,7 @@ def draw(seed: int) -> Combination:
     while True:
         combination = _draw_once(choices)
         if not combination.impossibility() and (bounded := _with_affordable_burst(combination)):
-            return bounded
+            return dataclasses.replace(bounded, same_name=Operation.REPLACE in bounded.operations and choices.random() < 0.5)
 
 
 def _extreme(choices: random.Random, values: Sequence[Value]) -> Value:

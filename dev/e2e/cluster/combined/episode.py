@@ -58,7 +58,7 @@ class _Episode:
         combination, site = self._combination, self._site
         self._start_nodes()
         self._quiet.run(QuietRealm.open, site.serving[0].endpoint)
-        operator = Operator(site, has_accidents=combination.accident)
+        operator = Operator(site, has_accidents=combination.accident, keeps_names=combination.same_name)
         self._load(is_first=True)
         for number, operation in enumerate(combination.operations):
             if number > 0:

@@ -21,6 +21,7 @@ CASES = {
     'lone-restart-with-open-calls': Combination(nodes=1, settings=Settings.SYSTEMD, loads=(Load.SLOW_CALLS,), operations=(Operation.RESTART,)),
     'first-replacement-dies': Combination(operations=(Operation.LOSE_DISK,), accident=True, alarms=True),
     'every-node-replaced': Combination(nodes=3, operations=(Operation.REPLACE, Operation.LOSE_DISK, Operation.REPLACE, Operation.ADD, Operation.REMOVE)),
+    'replaced-under-same-name': Combination(operations=(Operation.REPLACE, Operation.REPLACE), same_name=True),
     'disk-lost-behind-backlog': Combination(link=1, sizes=(MB,), burst=12, operations=(Operation.LOSE_DISK,), delay=6),
     'large-results-on-slow-link': Combination(heap=512, link=12, crowd=150, loads=(Load.RESULTS,), sizes=(MB,), burst=150),
 }

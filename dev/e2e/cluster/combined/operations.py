@@ -12,9 +12,9 @@ PAUSE_SECONDS = 6
 
 
 class Operator:
-    def __init__(self, site: Site, *, has_accidents: bool) -> None:
+    def __init__(self, site: Site, *, has_accidents: bool, keeps_names: bool) -> None:
         self._site = site
-        self._has_accidents = has_accidents
+        self._has_accidents, self._keeps_names = has_accidents, keeps_names
         self._has_operated = False
 
     def perform(self, operation: Operation, position: int) -> None:
@@ -62,7 +62,7 @@ class Operator:
         self._await_replicas(member)
         self._site.terminate(member)
         self._site.await_exit(member)
-        self._start_empty(position)
+        self._start_empty(position, member.name if self._keeps_names else None)
         self._site.forget_exited()
 
     def _lose_disk(self, member: Member, position: int) -> None:
