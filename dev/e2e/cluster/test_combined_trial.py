@@ -15,7 +15,7 @@ import zlib
 
 import pytest
 
-from e2e.cluster.combined import apart, fixed, known, rules, shipped
+from e2e.cluster.combined import apart, fixed, known, rules, shipped, typescript
 from e2e.cluster.combined.addresses import Endpoint
 from e2e.cluster.combined.client import PlainClient, repeat_login
 from e2e.cluster.combined.dimensions import Combination, Load, Operation, Settings, draw
@@ -114,7 +114,7 @@ BREACHES = {
         'a retained event after a kill': [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.KILL, start=LOST_AT - 6)],
         'a retained event long before a kill': [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.KILL, start=LOST_AT + 2)],
         "a retained event before another node's kill": [entry('missing', stored(Action.RETAINED_EVENT)), absence(Cause.KILL, node='b')],
-        "the shipped client's subscription": [entry('unfollowed', stored(Action.DURABLE_EVENT))],
+        "the shipped client's subscription": [entry('unfollowed', ('the TypeScript client', stored(Action.DURABLE_EVENT)))],
     },
     'events-arrive': {
         'no limit': [loss(Realm.NOISY)],
@@ -327,6 +327,24 @@ def test_a_refused_quiet_login_is_repeated_until_its_deadline(monkeypatch, secon
     with outcome:
         asyncio.run(repeat_login(log_in, Endpoint('a', '127.0.0.1')))
     assert log_in.await_count == attempts
+
+
+@pytest.mark.skipif(not shutil.which('node'), reason='no Node.js')
+def test_the_typescript_client_reports_events_errors_and_its_exit(tmp_path):
+    async def converse(client):
+        await client.open(['ws://127.0.0.1:1/ws'], 'quiet', 'topic')
+        assert (await client.request('publish', 'item1'), client.followed) == (None, {'item1'})
+        assert await client.request('call', 'missing') == 'wamp.error.no_such_procedure: missing'
+        assert await client.request('call', 'exit') == 'its process has exited'
+
+    (tmp_path / 'package').mkdir()
+    (tmp_path / 'package/index.js').write_text("""exports.createClient = () => ({
+      async subscribe(topic, handler) { this.handler = handler },
+      async publish(topic, args) { this.handler({ args }) },
+      async call(name) { throw name === 'exit' ? process.exit() : { uri: 'wamp.error.no_such_procedure', message: name } },
+    })""")
+    shutil.move(shutil.make_archive(tmp_path / 'clients/packed', 'gztar', tmp_path, 'package'), tmp_path / 'clients/starling-wamp-client-1.tgz')
+    asyncio.run(converse(typescript.TypeScriptClient(typescript.install(tmp_path, tmp_path))))
 
 
 def test_a_comparison_says_which_failures_are_new():

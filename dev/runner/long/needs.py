@@ -51,7 +51,7 @@ RABBITMQ = _file('dev/e2e/target/rabbitmq/bin/rabbitmq-server', SETUP)
 LIBRARIES = Prerequisite(
     f"Debian's Python libraries (run {SETUP})", lambda: _succeeds(PYTHON, '-c', 'import autobahn, cbor2, cryptography, msgpack, paho.mqtt, pika'))
 HELM = Prerequisite(f'helm (run {SETUP})', lambda: shutil.which('helm') is not None or (ROOT / 'dev/e2e/target/helm/bin/helm').exists())
-COMBINED_TRIAL = (NODE, PYTHON_CLIENT, HELM)
+COMBINED_TRIAL = (NODE, PYTHON_CLIENT, HELM, program('node'))
 
 _HISTORY = Prerequisite(f'commit {LAST_RELEASE} (run git fetch --unshallow)', lambda: _succeeds('git', 'cat-file', '-e', LAST_RELEASE))
 RELEASE = _output(

@@ -13,7 +13,7 @@ from harness import wire
 
 DURABLE, RETAINED = 'quiet.durable', 'quiet.retained.'
 IDLE_SECONDS = 15
-"""An item counts as missing when none has been found for this long. The shipped client pauses up to 10 s between its attempts."""
+"""An item counts as missing when none has been found for this long. A shipped client pauses up to 10 s between its attempts."""
 POLL_SECONDS = 0.1
 
 

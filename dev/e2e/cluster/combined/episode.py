@@ -3,11 +3,12 @@
 import contextlib
 import pathlib
 import shutil
+import tempfile
 import time
 
 import starling_wamp
 
-from e2e.cluster.combined import addresses, loads, quiet
+from e2e.cluster.combined import addresses, loads, quiet, typescript
 from e2e.cluster.combined.apart import Apart
 from e2e.cluster.combined.dimensions import MB, Combination
 from e2e.cluster.combined.ledger import Action, Ledger, Realm, Request, Visit
@@ -49,7 +50,8 @@ class _Episode:
         if combination.link:
             opened.enter_context(contextlib.closing(Apart(Throttle(combination.link * MB)))).run(Throttle.open, hosts)
         has_mqtt = combination.nodes > 1 or not self._site.is_cluster  # A cluster's only member refuses persistent sessions.
-        self._quiet = opened.enter_context(contextlib.closing(Apart(QuietRealm(hosts, has_mqtt=has_mqtt))))
+        program = typescript.install(version.command.parents[1], pathlib.Path(opened.enter_context(tempfile.TemporaryDirectory())))
+        self._quiet = opened.enter_context(contextlib.closing(Apart(QuietRealm(hosts, program, has_mqtt=has_mqtt))))
         self._noisy = opened.enter_context(contextlib.closing(Apart(NoisyRealm(combination))))
         self._users: list[Request] = []
         self._usual_alarms: set[str] = set()

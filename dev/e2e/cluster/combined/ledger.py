@@ -29,7 +29,8 @@ class Visit:
 
     realm: Realm
     node: str | None
-    """None for the shipped client, which chooses its nodes itself."""
+    """None for a shipped client, which chooses its nodes itself."""
+    client: str = 'a plain client'
     subscribed: float = NEVER
     ended: float = NEVER
     """When the node closed the connection."""
@@ -130,8 +131,8 @@ class Ledger:
     """Each node's `limits.outbound-size`, in bytes."""
     missing: list[Request] = dataclasses.field(default_factory=list)
     """Acknowledged requests whose items the cluster did not have at the end."""
-    unfollowed: list[Request] = dataclasses.field(default_factory=list)
-    """Durable events that the cluster has, but that the shipped client's subscription did not get."""
+    unfollowed: list[tuple[str, Request]] = dataclasses.field(default_factory=list)
+    """A shipped client, and a durable event that the cluster has but that this client's subscription did not get."""
     logged_errors: list[str] = dataclasses.field(default_factory=list)
     crashes: list[str] = dataclasses.field(default_factory=list)
     unrest: list[str] = dataclasses.field(default_factory=list)

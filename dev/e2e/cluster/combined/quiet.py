@@ -3,9 +3,10 @@
 import asyncio
 import contextlib
 import logging
+import pathlib
 import random
 import time
-from collections.abc import Awaitable, Coroutine, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from typing import Any
 
 import starling_wamp
@@ -15,6 +16,7 @@ from e2e.cluster.combined.addresses import Endpoint, Port
 from e2e.cluster.combined.client import PlainClient, Response, repeat_login
 from e2e.cluster.combined.framing import RawFraming
 from e2e.cluster.combined.ledger import Action, Ledger, Realm, Request, Traffic, Visit
+from e2e.cluster.combined.typescript import TypeScriptClient
 from harness import wire
 
 LIVE, ECHO, WORK, SERVICE = 'quiet.live.', 'quiet.echo.', 'quiet.work', 'quiet.service'
@@ -29,10 +31,11 @@ PAUSE_SECONDS = 0.5
 ROUND_SECONDS = 1
 ROUTE_SECONDS = 1
 RESPONSE_SECONDS = 15
+PYTHON, TYPESCRIPT = 'the Python client', 'the TypeScript client'
 
 
 class QuietRealm:
-    def __init__(self, hosts: Sequence[str], *, has_mqtt: bool) -> None:
+    def __init__(self, hosts: Sequence[str], typescript_program: pathlib.Path, *, has_mqtt: bool) -> None:
         self._hosts, self._has_mqtt = hosts, has_mqtt
         self._traffic = Traffic()
         self._callees: dict[str, PlainClient] = {}
@@ -42,18 +45,22 @@ class QuietRealm:
         self._tasks: list[asyncio.Task[None]] = []
         self._is_working = True
         self._shipped: starling_wamp.Client
+        self._typescript = TypeScriptClient(typescript_program)
 
     async def open(self, node: Endpoint) -> None:
-        """Creates the sleeping MQTT session, and starts the shipped client. It runs the tasks, and follows the durable events."""
+        """Creates the sleeping MQTT session, and starts the shipped clients. Both follow the durable events, and the Python client runs the tasks."""
         if self._has_mqtt:
             await devices.create_session(node)
         logging.getLogger('starling_wamp').setLevel(logging.CRITICAL)
-        self._shipped = starling_wamp.connect([f'ws://{host}:{Port.HTTP}/ws' for host in self._hosts], realm=Realm.QUIET, proxy=False, connect_timeout=60)
+        urls = [f'ws://{host}:{Port.HTTP}/ws' for host in self._hosts]
+        self._shipped = starling_wamp.connect(urls, realm=Realm.QUIET, proxy=False, connect_timeout=60)
         await self._shipped.__aenter__()
         for procedure in (WORK, SERVICE):
             await self._shipped.register(procedure, _echo, invoke='roundrobin')
         await self._shipped.subscribe(audit.DURABLE, lambda event: self._followed.add(event.args[0]), after='earliest')
-        self._start(self._work_as_shipped_client())
+        await self._typescript.open(urls, Realm.QUIET, audit.DURABLE)
+        self._start(self._work_as_shipped_client(PYTHON, self._request_in_python))
+        self._start(self._work_as_shipped_client(TYPESCRIPT, self._typescript.request))
 
     async def attach(self, nodes: Sequence[Endpoint]) -> None:
         """Adds a plain client to each node. It works until the node closes its connection."""
@@ -75,7 +82,8 @@ class QuietRealm:
             ledger.missing = await audit.missing(node, stored)
             lost = {request.item for request in ledger.missing}
             kept = [request for request in stored if request.action is Action.DURABLE_EVENT and request.item not in lost]
-            ledger.unfollowed = await audit.await_items(kept, self._followed)
+            for client, followed in ((PYTHON, self._followed), (TYPESCRIPT, self._typescript.followed)):
+                ledger.unfollowed += [(client, request) for request in await audit.await_items(kept, followed)]
         return ledger
 
     async def _add_plain_client(self, node: Endpoint) -> bool:
@@ -144,21 +152,29 @@ class QuietRealm:
         visit.ended = time.monotonic()
         self._traffic.visits.append(visit)
 
-    async def _work_as_shipped_client(self) -> None:
-        visit, topic = Visit(Realm.QUIET, None), starling_wamp.Topic(audit.DURABLE, exclude_me=False)
+    async def _work_as_shipped_client(self, client: str, make_request: Callable[[str, str], Awaitable[str | None]]) -> None:
+        visit = Visit(Realm.QUIET, None, client)
         while self._is_working:
             item = self._new_item()
-            await self._record(Request(Action.DURABLE_EVENT, visit, time.monotonic(), item=item), self._shipped.publish(topic, item))
-            await self._record(Request(Action.CALL, visit, time.monotonic()), self._shipped.call(SERVICE, 0))
+            await self._record(Request(Action.DURABLE_EVENT, visit, time.monotonic(), item=item), make_request('publish', item))
+            await self._record(Request(Action.CALL, visit, time.monotonic()), make_request('call', SERVICE))
             await asyncio.sleep(PAUSE_SECONDS)
 
-    async def _record(self, request: Request, response: Awaitable[object]) -> None:
+    async def _record(self, request: Request, error: Awaitable[str | None]) -> None:
         self._traffic.requests.append(request)
-        try:
-            await response
-        except starling_wamp.WampError as failure:
-            request.error = str(failure)
+        request.error = await error
         request.answered = time.monotonic()
+
+    async def _request_in_python(self, name: str, argument: str) -> str | None:
+        """Equals `TypeScriptClient.request`."""
+        try:
+            if name == 'publish':
+                await self._shipped.publish(starling_wamp.Topic(audit.DURABLE, exclude_me=False), argument)
+            else:
+                await self._shipped.call(argument, 0)
+        except starling_wamp.WampError as failure:
+            return str(failure)
+        return None
 
 
 async def _echo(value: int) -> int:

@@ -72,9 +72,9 @@ def acknowledged_data_survives(ledger: Ledger) -> Iterator[Breach]:
         # A retained event is acknowledged before it is stored or replicated.
         if not (request.action is Action.RETAINED_EVENT and _precedes_kill(ledger, request)):
             origin = None if request.action in (Action.TASK, Action.MQTT_MESSAGE) else request.visit.node  # Their owner stores them.
-            yield Breach(f'an acknowledged {request.action} of {request.visit.node or "the shipped client"} is missing', request.sent, origin=origin)
-    for request in ledger.unfollowed:
-        yield Breach('the shipped client did not get a stored durable event', request.sent)
+            yield Breach(f'an acknowledged {request.action} of {request.visit.node or request.visit.client} is missing', request.sent, origin=origin)
+    for client, request in ledger.unfollowed:
+        yield Breach(f'{client} did not get a stored durable event', request.sent)
 
 
 @rule
@@ -154,7 +154,7 @@ def quiet_requests_succeed(ledger: Ledger) -> Iterator[Breach]:
     for request in ledger.quiet.requests:
         end = min(request.answered, request.visit.ended)
         if end < NEVER and not _is_excused(ledger, request, end):
-            client = 'a plain client' if request.visit.node else 'the shipped client'
+            client = request.visit.client
             if request.error:
                 yield Breach(f'the {request.action} of {client} failed: {_without_numbers(request.error)[:200]}', request.sent)
             elif request.answered == NEVER:
@@ -165,7 +165,7 @@ def quiet_requests_succeed(ledger: Ledger) -> Iterator[Breach]:
 
 def _is_excused(ledger: Ledger, request: Request, end: float) -> bool:
     sessions = [request.visit, *([request.callee] if request.callee else [])]
-    # The shipped client waits for a node, and a cluster stores MQTT messages only while it has two.
+    # A shipped client waits for a node, and a cluster stores MQTT messages only while it has two.
     nodes_needed = 1 if request.visit.node is None else 2 if request.action is Action.MQTT_MESSAGE and ledger.absences else 0
     return (any(request.sent > session.ended - EDGE_SECONDS for session in sessions)
             or _is_disturbed(ledger, request.sent, end)
