@@ -277,7 +277,19 @@ def lost(sent=LOST_AT + 1, node='a'):
 BACKLOG, OVERLAPS = fixed.CASES['disk-lost-behind-backlog'], fixed.CASES['overlapping-replacements']
 KILL, DRAIN = absence(Cause.KILL, start=LOST_AT + 6), absence(Cause.STOP, start=LOST_AT, seconds=20)
 NEXT_DRAIN = absence(Cause.STOP, node='b', start=LOST_AT + 7, seconds=20)
+LONE = fixed.CASES['lone-restart-with-open-calls']
+
+
+def late_client_after_lone_drain(seconds):
+    def change(ledger):
+        ledger.absences.append(Absence('a', Cause.STOP, LOST_AT - 9 - seconds, LOST_AT - 9, others=0, exit_code=0))
+        ledger.quiet.requests.append(Request(Action.CALL, Visit(Realm.QUIET, None, 'the Python client'), LOST_AT, answered=LOST_AT + 9))
+    return change
+
+
 VERDICTS = {
+    'a late client after a long drain': ('known', LONE, [late_client_after_lone_drain(20)]),
+    'a late client after a short drain': ('FAILED', LONE, [late_client_after_lone_drain(4)]),
     "a kill during the origin's backlog": ('known', BACKLOG, [lost(), KILL]),
     'a backlog without a kill': ('FAILED', BACKLOG, [lost(), DRAIN]),
     'a kill of another node': ('FAILED', BACKLOG, [lost(node='b'), KILL]),

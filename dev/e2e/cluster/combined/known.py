@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 from e2e.cluster.combined.dimensions import DELIVERIES_MAX, EVENT_LOADS, MB, Combination, Operation, Settings
 from e2e.cluster.combined.ledger import Absence, Cause, Ledger
-from e2e.cluster.combined.rules import EDGE_SECONDS, Breach, Finding
+from e2e.cluster.combined.rules import EDGE_SECONDS, LONE_STOP_SECONDS_MAX, Breach, Finding
 
 DIRECT_MB_PER_SECOND = 16
 BACKLOG_MARGIN = 3
@@ -72,6 +72,12 @@ def _has_long_drain_timeout(occasion: Occasion) -> bool:
     return occasion.combination.settings is not Settings.DEFAULTS
 
 
+def _follows_long_lone_drain(occasion: Occasion) -> bool:
+    """After such an outage, a shipped client waits up to 10 s before each of its URLs."""
+    return any(stop.others == 0 and stop.end - stop.start > LONE_STOP_SECONDS_MAX and occasion.is_between(stop.end, stop.end + RESTART_SECONDS)
+               for stop in occasion.absences(Cause.STOP))
+
+
 def _follows_restart_of_only_member(occasion: Occasion) -> bool:
     return any(stop.others == 0 and occasion.is_between(stop.end, stop.end + RESTART_SECONDS) for stop in occasion.absences(Cause.STOP))
 
@@ -101,6 +107,7 @@ KNOWN_FAILURES = [
         'a node that hands over its data refuses its waiting clients', _is_during_hand_over,
         r'^quiet-requests-succeed: the (durable event|task) .* failed: wamp.error.unavailable|^quiet-requests-succeed: the MQTT message'),
     KnownFailure('a lone node drains as long as one in a cluster', _has_long_drain_timeout, r'^stops-end-in-time: a lone node'),
+    KnownFailure('a lone node drains as long as one in a cluster', _follows_long_lone_drain, r'^quiet-requests-succeed: .* the (Python|TypeScript) client'),
     KnownFailure(
         "a cluster's only member holds back publications after its start", _follows_restart_of_only_member,
         r'^quiet-requests-succeed: the (durable |retained )?event .* took more than'),
