@@ -32,9 +32,9 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
-# Starling's addition to the wrapper: prefer a JDK 25 to an older default JDK.
-jdk=$(sh "$(dirname "$0")/.mvn/find-jdk.sh")
-[ -z "$jdk" ] || export JAVA_HOME="$jdk"
+# Starling's addition to the wrapper: run Maven in a JDK 25, whatever the default JDK is.
+JAVA_HOME=$(sh "$(dirname "$0")/.mvn/find-jdk.sh" --required)
+export JAVA_HOME
 
 # OS specific support.
 native_path() { printf %s\\n "$1"; }

@@ -816,7 +816,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- mvnw found no JDK 25, or Maven was started without it. Compilers and tests then run in a toolchain. -->
+      <!-- Maven was started without mvnw, in another JDK. Compilers and tests then run in a toolchain. -->
       <id>maven-on-another-jdk</id>
       <activation>
         <jdk>!25</jdk>
