@@ -1,9 +1,15 @@
 package io.starling.distribution;
 
+import io.starling.cli.ExitCode;
 import io.starling.cli.Terminal;
 import io.starling.cli.launch.CommandLines;
 import io.starling.distribution.cli.AllCommands;
+import io.starling.settings.ProcessText;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The {@code starling} command. */
 public final class Starling {
@@ -16,6 +22,29 @@ public final class Starling {
   public static void main(String[] arguments) {
     String[] line =
         Boolean.getBoolean(SCRIPT) ? Arrays.copyOfRange(arguments, 1, arguments.length) : arguments;
-    System.exit(CommandLines.run(AllCommands.SET, Terminal.ofProcess(), line));
+    Terminal terminal = Terminal.ofProcess();
+    List<String> problems = undecodedInput(line);
+    problems.forEach(terminal::complain);
+    System.exit(
+        problems.isEmpty() ? CommandLines.run(AllCommands.SET, terminal, line) : ExitCode.USAGE);
+  }
+
+  /** The messages quote no value, because any of them can be a secret. */
+  private static List<String> undecodedInput(String[] line) {
+    List<String> problems = new ArrayList<>();
+    for (int i = 0; i < line.length; i++) {
+      Optional<String> cause = ProcessText.argumentProblem(line[i]);
+      if (cause.isPresent()) {
+        problems.add("starling: cannot decode argument " + (i + 1) + ": " + cause.get());
+      }
+    }
+    for (Map.Entry<String, String> variable : System.getenv().entrySet()) {
+      if (variable.getKey().startsWith("STARLING_")) {
+        ProcessText.variableProblem(variable.getValue())
+            .map(cause -> "starling: cannot decode " + variable.getKey() + ": " + cause)
+            .ifPresent(problems::add);
+      }
+    }
+    return problems;
   }
 }

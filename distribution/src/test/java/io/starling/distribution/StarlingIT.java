@@ -248,6 +248,45 @@ class StarlingIT {
     assertThat(shown.output()).contains("data-dir: \"gr\u00f6\u00dfe\"");
   }
 
+  /** The shell writes the bytes. 366 is an o with two dots in Latin-1, and 303 266 in UTF-8. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          "$starling" publish a "$latin"             | 2 | cannot decode argument 3: it is not valid UTF-8
+          STARLING_AUTHID=$latin "$starling" call a  | 2 | cannot decode STARLING_AUTHID: it is not valid UTF-8
+          KEY=$latin start --set secrets.key.env=KEY | 2 | cannot decode KEY: it is not valid UTF-8
+          in_ascii publish a "$utf8"                 | 2 | instead of UTF-8; set LC_ALL
+          in_ascii config check file.yaml            | 2 | instead of UTF-8; set LC_ALL
+          OTHER=$latin "$starling" version           | 0 | ``
+          "$starling" config show --data-dir "$fffd" | 0 | ``
+          """)
+  void textThatCannotBeDecodedIsRefusedWithTheCause(String line, int exitCode, String error)
+      throws Exception {
+    Path script =
+        Files.writeString(
+            directory.resolve("script"),
+            """
+            #!/bin/sh
+            tree=$1 starling=$1/bin/starling
+            latin=$(printf '\\366') utf8=$(printf '\\303\\266') fffd=$(printf '\\357\\277\\275')
+            echo "node: {data-dir: $utf8}" >file.yaml
+            start() { "$starling" start "$@"; }
+            in_ascii() { LC_ALL=C "$tree/runtime/bin/java" -cp "$tree/lib/*" io.starling.distribution.Starling "$@"; }
+            """
+                + line);
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+    Path tree = PackagedCommand.launcher().toRealPath().getParent().getParent();
+
+    PackagedCommand command = PackagedCommand.start(script, directory, tree.toString());
+    started.add(command);
+
+    assertThat(command.exitCode()).as(command.errors()).isEqualTo(exitCode);
+    assertThat(command.errors()).contains(error);
+  }
+
   @Test
   @LongTier
   void aMovedTreeStartsWithItsCache() throws Exception {

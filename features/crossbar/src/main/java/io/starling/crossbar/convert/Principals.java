@@ -1,9 +1,11 @@
 package io.starling.crossbar.convert;
 
+import io.starling.settings.ProcessText;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the credentials of static principals. */
@@ -35,6 +37,14 @@ final class Principals {
       principal.omit(
           "a principal whose " + key + " is the variable " + written + ", which is not set",
           "Set the variable, and import again.");
+      return null;
+    }
+    Optional<String> undecoded =
+        secret.equals(written) ? Optional.empty() : ProcessText.variableProblem(secret);
+    if (undecoded.isPresent()) {
+      principal.omit(
+          "a principal whose " + key + " " + written + " cannot be decoded: " + undecoded.get(),
+          "Correct that, and import again.");
       return null;
     }
     if (secret.isEmpty() || secret.length() > PASSWORD_MAX) {

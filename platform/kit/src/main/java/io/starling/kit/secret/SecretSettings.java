@@ -2,6 +2,7 @@ package io.starling.kit.secret;
 
 import io.starling.settings.ConfigException;
 import io.starling.settings.Key;
+import io.starling.settings.ProcessText;
 import io.starling.settings.Secret;
 import io.starling.settings.binding.SecretFile;
 import io.starling.wamp.uri.Uri;
@@ -37,13 +38,17 @@ public record SecretSettings(
    * Reads the value.
    *
    * @param key this entry's key in the configuration, for errors
-   * @throws ConfigException if the value is missing or empty
+   * @throws ConfigException if the value is missing, empty or not UTF-8
    */
   Secret read(String key, Map<String, String> environment) {
     if (file == null) {
       String value = environment.getOrDefault(env, "");
       if (value.isBlank()) {
         throw ConfigException.of(key + ".env", "the variable " + env + " is not set, or is empty");
+      }
+      Optional<String> cause = ProcessText.variableProblem(value);
+      if (cause.isPresent()) {
+        throw ConfigException.of(key + ".env", "cannot decode " + env + ": " + cause.get());
       }
       return Secret.of(value);
     }
