@@ -4,7 +4,9 @@ import hashlib
 import json
 import os
 import pathlib
+import re
 import shlex
+import shutil
 import subprocess
 import tarfile
 import tempfile
@@ -197,6 +199,20 @@ def test_a_runtime_for_other_processors_makes_packages_for_these(tmp_path):
     package, = (tmp_path / 'made').glob('starling_*_arm64.deb')
     assert subprocess.run(['dpkg-deb', '--field', package, 'Architecture'], capture_output=True, text=True, check=True).stdout == 'arm64\n'
     assert list((tmp_path / 'made').glob('starling-*-linux-arm64.tar.gz'))
+
+
+def test_a_runtime_that_needs_a_newer_glibc_is_refused_with_the_cause(tmp_path):
+    runtime, made = shutil.copytree(TREE / 'runtime', tmp_path / 'runtime'), tmp_path / 'made'
+    library = runtime / 'lib/server/libjvm.so'
+    library.write_bytes(re.sub(rb'GLIBC_2\.\d\d\0', b'GLIBC_2.99\0', library.read_bytes()))
+    subprocess.run([PACKAGES / 'build', made], env={**os.environ, 'LEVEL': '0', 'RUNTIME': str(runtime)}, check=True, timeout=4 * DEADLINE, stdout=subprocess.DEVNULL)
+
+    assert 'libc6 (>= 2.99)' in subprocess.check_output(['dpkg-deb', '--field', *made.glob('*.deb'), 'Depends'], text=True)
+
+    subprocess.run(['tar', '--extract', '--strip-components=1', '--file', *made.glob('*.tar.gz')], cwd=made, check=True, timeout=DEADLINE)
+    refused = subprocess.run([made / 'bin/starling', 'version'], capture_output=True, text=True, timeout=DEADLINE, check=False)
+    assert refused.returncode == 1
+    assert f'needs glibc 2.99 or later, but this system has {os.confstr("CS_GNU_LIBC_VERSION")}.' in refused.stderr
 
 
 def test_the_archive_lists_all_that_it_has(packages):
