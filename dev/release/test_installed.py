@@ -16,12 +16,16 @@ import uuid
 import pytest
 from stamp import python_version
 
+from harness import installed_trial
+from harness.installed_trial import InstalledNode
+
 HERE = pathlib.Path(__file__).resolve().parent
 RELEASE = pathlib.Path(os.environ['RELEASE'])
 VERSION = next(RELEASE.glob('starling-chart-*.tgz')).stem.removeprefix('starling-chart-')
 DEADLINE = 600
 REGISTER = ('register', 'com.example.echo', '--echo')
 CALL = ('call', 'com.example.echo', '2', 'hello')
+TRIAL_FILES = '/srv/übung'
 ECHOED = '{"args":[2,"hello"],"kwargs":{}}\n'
 
 
@@ -86,14 +90,19 @@ def starling(tmp_path_factory):
     return folder / 'bin/starling'
 
 
-@pytest.fixture(scope='module')
-def listeners(starling, tmp_path_factory):
-    """Runs the archive's node on free ports."""
-    folder = tmp_path_factory.mktemp('node')
+@contextlib.contextmanager
+def node_of_archive(starling, folder):
+    """Runs the node on free ports, and yields their addresses."""
     ports = [f'--set=listeners.{name}.bind=127.0.0.1:0' for name in ('http', 'admin-http', 'raw-tcp')]
-    with running(starling, 'start', '--ready-file=ready.json', *ports, until='Ready.', cwd=folder):
+    with running(*starling, 'start', '--ready-file=ready.json', *ports, until='Ready.', cwd=folder):
         await_success('test', '-s', folder / 'ready.json')
         yield json.loads((folder / 'ready.json').read_text())['listeners']
+
+
+@pytest.fixture(scope='module')
+def listeners(starling, tmp_path_factory):
+    with node_of_archive([starling], tmp_path_factory.mktemp('node')) as addresses:
+        yield addresses
 
 
 @pytest.fixture
@@ -105,8 +114,13 @@ def test_checksums():
     assert len(run('sha256sum', '--check', 'SHA256SUMS', cwd=RELEASE).splitlines()) == len(list(RELEASE.iterdir())) - 1
 
 
-def test_archive(starling, url):
+def test_archive(starling, url, tmp_path):
     quick_start([starling], ['--url', url])
+
+    files = str(installed_trial.write_files(tmp_path))
+    without_locale = ('env', '--ignore-environment', 'PATH=/usr/bin:/bin', f'HOME={tmp_path}')  # As under cron.
+    with node_of_archive([*without_locale, *map('='.join, installed_trial.variables(files).items()), starling], tmp_path) as addresses:
+        installed_trial.run_trial(InstalledNode(lambda variable: [*without_locale, variable, starling], files, addresses['http']))
 
 
 def test_site(listeners, tmp_path):
@@ -153,16 +167,20 @@ def test_image(tmp_path):
         with container('--read-only', '--cap-drop=all', image) as inside:
             await_success('podman', 'healthcheck', 'run', inside[-1])
             quick_start([*inside, 'starling'], ['--realm=realm1', '--authid=app', '--secret-file=/data/first-password'])
+        variables = [f'--env={name}={value}' for name, value in installed_trial.variables(TRIAL_FILES).items()]
+        with container('--read-only', f'--volume={installed_trial.write_files(tmp_path)}:{TRIAL_FILES}:ro', *variables, image) as inside:
+            installed_trial.run_trial(InstalledNode.in_container(inside[-1], TRIAL_FILES))
     finally:
         run('podman', 'rmi', image)
 
 
 @needs('podman')
 @pytest.mark.skipif(os.geteuid() != 0, reason='NOT RUN: only root can start a container from the files of this machine')
-def test_debian_package():
+def test_debian_package(tmp_path):
     """The container sees this machine's files through an overlay, so the installation changes nothing here."""
     package = file(f'starling_{VERSION.replace("-", "~")}_*.deb')
     mounts = [f'--mount=type=tmpfs,destination={folder},notmpcopyup' for folder in ('/run', '/tmp')]
+    mounts.append(f'--volume={installed_trial.write_files(tmp_path)}:{TRIAL_FILES}:ro')
     with container(f'--volume={package}:/starling.deb:ro', '--systemd=always', *mounts,
                    '--rootfs', '/:O', '/lib/systemd/systemd', '--unit=sysinit.target', '--show-status=false') as inside:
         await_success(*inside, 'systemctl', 'is-active', 'sysinit.target')
@@ -172,6 +190,10 @@ def test_debian_package():
         run(*inside, 'starling', 'config', 'reload', '--data-dir=/var/lib/starling')
         quick_start([*inside, 'starling'])
         assert VERSION in run(*inside, 'curl', '--silent', '--fail', 'http://127.0.0.1:18081/manual/')
+
+        variables = [f"{name}='{value}'" for name, value in installed_trial.variables(TRIAL_FILES).items()]
+        run(*inside, 'sh', '-c', 'printf "%s\\n" "$@" >/etc/default/starling && systemctl restart starling', 'sh', *variables)
+        installed_trial.run_trial(InstalledNode.in_container(inside[-1], TRIAL_FILES))
 
 
 @needs('helm')
