@@ -1,7 +1,9 @@
 # A temporary cluster on one machine: three nodes that find each other by the name of their service.
-# After `docker compose down`, it starts empty. To keep the data, use compose-persistent.yaml; see docs/install.md.
+# After `docker compose down`, it starts empty, and a node gets another port each time it starts.
+# To keep the data and the ports, use compose-persistent.yaml; see docs/install.md.
 #
 #   docker compose -f docker/compose.yaml up -d                         the nodes, on ports 18080 to 18089 of this machine
+#   docker compose -f docker/compose.yaml ps                            their current ports
 #   docker compose -f docker/compose.yaml up -d --scale node=5          more nodes
 #   docker compose -f docker/compose.yaml --profile monitoring up -d    with Prometheus on 9090 and Grafana on 3000
 #   docker compose -f docker/compose.yaml --profile examples up -d      with services in JavaScript and Python

@@ -14,7 +14,7 @@ class Apart:
     def __init__(self, programs, **environment):
         self._folder = tempfile.TemporaryDirectory(prefix='starling-apart')
         self.folder = pathlib.Path(self._folder.name)
-        self._environment = {**os.environ, 'PATH': os.pathsep.join(map(str, [*programs, os.environ['PATH']])), **environment}
+        self.environment = {**os.environ, 'PATH': os.pathsep.join(map(str, [*programs, os.environ['PATH']])), **environment}
         # The first process of the new world, with which all others end, ends itself when nobody holds its input any more.
         self._world = subprocess.Popen(
             ['unshare', '--net', '--mount', '--pid', '--fork', '--mount-proc', '--kill-child', 'sh', '-c', 'ip link set lo up && echo up && exec cat'],
@@ -26,7 +26,7 @@ class Apart:
     def start(self, *command):
         """Starts a program that goes on, and writes its log into the folder."""
         with self.log(command[0]).open('w') as log:
-            subprocess.Popen([*self._enter, *map(str, command)], env=self._environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            subprocess.Popen([*self._enter, *map(str, command)], env=self.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def log(self, program):
         return self.folder / f'{program}.txt'
@@ -34,7 +34,7 @@ class Apart:
     def run(self, *command, check=True, text=None):
         """Runs a command, and returns what it has printed."""
         ended = subprocess.run(
-            [*self._enter, *map(str, command)], env=self._environment, input=text or '', capture_output=True, text=True, timeout=DEADLINE, check=False)
+            [*self._enter, *map(str, command)], env=self.environment, input=text or '', capture_output=True, text=True, timeout=DEADLINE, check=False)
         assert ended.returncode == 0 or not check, f'{command}: {ended.returncode}\n{ended.stdout}{ended.stderr}'
         return ended.stdout
 

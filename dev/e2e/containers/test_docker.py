@@ -1,19 +1,14 @@
 """The Compose files and their examples in the manual, run by Docker and its `compose`."""
 
-import contextlib
 import json
 import shutil
-import time
 
 import pytest
-from e2e.containers.apart import Apart
+from e2e.containers.docker_engine import COMPOSE, docker_engine
 from e2e.containers.manual import example
-from e2e.containers.podman import DEADLINE, IMAGE, ROOT, podman, starling_command
+from e2e.containers.podman import DEADLINE, ROOT, starling_command
 from harness.polling import until
 
-DOCKER = ROOT / 'dev/e2e/target/docker/usr'
-COMPOSE = ROOT / 'dev/e2e/target/docker-compose/bin/docker-compose'
-SOCKET = 'docker.sock'
 # Compose is not installed as a plugin here.
 PROLOG = f'''set -e
 docker() {{ if [ "$1" = compose ]; then shift; {COMPOSE} "$@"; else command docker "$@"; fi; }}
@@ -23,19 +18,9 @@ export COMPOSE_FILE=docker/compose-persistent.yaml
 
 @pytest.fixture
 def docker(image):
-    with contextlib.ExitStack() as opened:
-        apart = Apart([DOCKER / 'sbin', DOCKER / 'bin'], DOCKER_HOST=f'unix://{SOCKET}', STARLING_IMAGE=image)
-        opened.callback(apart.stop)
-        folder = apart.folder
-        apart.start('dockerd', f'--data-root={folder}/data', f'--exec-root={folder}/exec', f'--pidfile={folder}/pid', f'--host=unix://{folder}/{SOCKET}')
-        deadline = time.monotonic() + DEADLINE
-        while not (folder / SOCKET).exists():
-            time.sleep(0.1)
-            assert time.monotonic() < deadline, apart.log('dockerd').read_text()
-        podman('save', '--quiet', '--format=docker-archive', f'--output={folder}/image.tar', IMAGE)
-        apart.run('docker', 'load', '--input=image.tar')
-        shutil.copytree(ROOT / 'docker', folder / 'docker', ignore=shutil.ignore_patterns('target'))
-        yield apart
+    with docker_engine(image) as engine:
+        shutil.copytree(ROOT / 'docker', engine.folder / 'docker', ignore=shutil.ignore_patterns('target'))
+        yield engine
 
 
 def compose(docker, *arguments):
@@ -55,8 +40,11 @@ def test_one_command_starts_a_cluster_and_another_adds_a_node(docker):
     compose(docker, 'up', '--detach', '--wait', '--scale=node=4')
     assert members(docker) == ['up'] * 4
 
-    page = docker.run('curl', '--silent', '--fail', 'http://127.0.0.1:18080/')
-    assert 'This is a router for WAMP' in page
+    assert 'This is a router for WAMP' in docker.run('curl', '--silent', '--fail', 'http://127.0.0.1:18080/')
+
+    compose(docker, 'up', '--detach', '--wait', '--force-recreate', '--timeout=0')
+    address = shell(docker, example('install.md', 'port --index')).strip()
+    assert 'This is a router for WAMP' in docker.run('curl', '--silent', '--fail', f'http://{address}/')
     compose(docker, 'down', '--volumes')
 
 
@@ -119,11 +107,13 @@ def test_named_volumes_keep_the_data_through_down_an_upgrade_and_a_restore(docke
     before = nodes()
     assert [name for name, _, state in before if state == 'up'] == ['node1', 'node2', 'node3']
 
-    shell(docker, f'docker compose down; {start}')
-    until(lambda: nodes() == before, 'the same members', DEADLINE, pause=2)
-    assert events() == 3
-    for port in 18080, 18180, 18280:
-        docker.run('curl', '--silent', '--fail', f'http://127.0.0.1:{port}/')
+    for stop in 'restart', 'down':
+        shell(docker, f'docker compose {stop}; {start}')
+        until(lambda: nodes() == before, 'the same members', DEADLINE, pause=2)
+        assert events() == 3
+        for index, port in enumerate((18080, 18180, 18280), start=1):
+            assert shell(docker, f'docker compose port node{index} 18080') == f'127.0.0.1:{port}\n'
+            docker.run('curl', '--silent', '--fail', f'http://127.0.0.1:{port}/')
 
     shell(docker, example('install.md', '--force-recreate'))
     shell(docker, example('backups.md', 'exec node1'))
