@@ -7,7 +7,7 @@
 FROM eclipse-temurin:25-jdk AS root
 RUN apt-get update && apt-get install --yes --no-install-recommends binutils unzip
 # Node.js with npm makes the console and the manual. The build fails rather than leaves them out.
-COPY --from=node:22-bookworm-slim /usr/local /usr/local
+COPY --from=node:24-slim /usr/local /usr/local
 COPY . /source
 WORKDIR /source
 ENV STARLING_REQUIRE_NPM=true

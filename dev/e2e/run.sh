@@ -405,6 +405,22 @@ run_docker() {
   run_pytest
 }
 
+run_dockerfiles() {
+  local reason
+  reason=$(lacking docker/usr/sbin/dockerd docker-compose/bin/docker-compose caddy/bin/caddy node24/bin/node)
+  [[ -z $reason ]] || { missing dockerfiles "$reason"; return; }
+  command -v debootstrap >/dev/null || { missing dockerfiles "no debootstrap"; return; }
+  has_postgres || { missing dockerfiles "no PostgreSQL"; return; }
+  run_pytest
+}
+
+run_portability() {
+  [[ $(id -u) == 0 ]] || { missing portability "not root"; return; }
+  command -v busybox >/dev/null || { missing portability "no BusyBox"; return; }
+  command -v mount.exfat-fuse >/dev/null || { missing portability "no exfat-fuse"; return; }
+  run_pytest
+}
+
 run_kubernetes() {
   local reason
   reason=$(lacking docker/usr/bin/containerd docker/usr/lib/cni/bridge kubernetes/bin/kubelet)

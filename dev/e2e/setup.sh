@@ -46,7 +46,7 @@ case ${1:-} in
 esac
 ! $for_all_suites || debian_packages+=(aardvark-dns binutils buildah gcc libc6-dev lintian netavark podman prometheus runc)
 [[ ${1:-} != release ]] || debian_packages+=(docker-registry pydoctor)
-[[ ${1:-} != long ]] || debian_packages+=(debootstrap docker-registry libfaketime nats-server nginx pydoctor python3-cryptography redis-server wrk)
+[[ ${1:-} != long ]] || debian_packages+=(busybox debootstrap docker-registry exfat-fuse exfatprogs libfaketime nats-server nginx pydoctor python3-cryptography redis-server wrk)
 
 missing_packages() {
   local package

@@ -40,7 +40,7 @@ def starling_command(*arguments: object) -> tuple[object, ...]:
 
 
 def build_image():
-    """The image as users get it, without a network: the tree is built."""
+    """Builds the image of the packaged tree, as a release does. test_dockerfiles.py builds it from the sources."""
     subprocess.run(
         [ROOT / 'docker/build', IMAGE], check=True, timeout=4 * DEADLINE, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
         env={**os.environ, 'CONTAINERS_CONF': str(HERE / 'containers.conf'), 'BUILDER': 'podman'})
@@ -51,13 +51,13 @@ class Container:
 
     RESTRICTED = ('--read-only', '--read-only-tmpfs=false', '--cap-drop=all', '--security-opt=no-new-privileges')
 
-    def __init__(self, *options, name=None, arguments=()):
+    def __init__(self, *options, name=None, arguments=(), image=IMAGE):
         self.name = name or f'starling-e2e-{uuid.uuid4().hex[:8]}'
-        self._options, self._arguments = options, arguments
+        self._options, self._image, self._arguments = options, image, arguments
         self._starts = 0
 
     def __enter__(self):
-        podman('run', '--detach', '--name', self.name, *self.RESTRICTED, *self._options, IMAGE, *self._arguments)
+        podman('run', '--detach', '--name', self.name, *self.RESTRICTED, *self._options, self._image, *self._arguments)
         return self
 
     def __exit__(self, *_):

@@ -14,6 +14,7 @@ SUITES = {
     'fault-suites': {'faults': 10, 'network': 10},
     'container-suites': {'containers': 12, 'packages': 10, 'shipped': 6},
     'engine-suites': {'docker': 6, 'kubernetes': 20},
+    'source-suites': {'dockerfiles': 15, 'portability': 8},
     'example-suites': {'examples': 12, 'workspace': 6, 'frameworks': 3, 'site': 4},
     'tutorial-suites': {'starter': 10, 'spring': 6, 'tutorial': 10},
     'account-suites': {'accounts': 12},

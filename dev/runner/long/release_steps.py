@@ -65,6 +65,7 @@ def _steps() -> list[Step]:
     upgrade = f'STARLING_E2E_NODE_OPTS=-XX:TieredStopAtLevel=1 {OWN_NETWORK} dev/run rolling-upgrade {RELEASED_TREE} {SOURCES}/{TREE}'
     return [
         clone, node, maven, site, image, packages,
+        _suite('dockerfiles', 15, passed(node)),
         _suite('packages', 10, passed(site)),
         _suite('containers', 10, passed(image)),
         Step('installations', f'{BUILD} checksums && {try_files}', 5, [passed(packages), passed(image), PYTHON_CLIENT, program('docker-registry')]),
