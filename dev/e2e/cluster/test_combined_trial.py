@@ -290,12 +290,7 @@ def late_client_after_lone_drain(seconds):
 VERDICTS = {
     'a late client after a long drain': ('known', LONE, [late_client_after_lone_drain(20)]),
     'a late client after a short drain': ('FAILED', LONE, [late_client_after_lone_drain(4)]),
-    "a kill during the origin's backlog": ('known', BACKLOG, [lost(), KILL]),
-    'a backlog without a kill': ('FAILED', BACKLOG, [lost(), DRAIN]),
-    'a kill of another node': ('FAILED', BACKLOG, [lost(node='b'), KILL]),
-    'a kill after the backlog': ('FAILED', BACKLOG, [lost(), absence(Cause.KILL, start=LOST_AT + 60)]),
-    'one more loss before the backlog': ('FAILED', BACKLOG, [lost(), lost(LOST_AT - 10), KILL]),
-    'a loss after the kill': ('FAILED', BACKLOG, [lost(LOST_AT + 10), KILL]),
+    "a kill during the origin's backlog": ('FAILED', BACKLOG, [lost(), KILL]),
     'an error during the backlog': ('known', BACKLOG, [failed()]),
     'an error long before a backlog': ('FAILED', BACKLOG, [failed(), lambda ledger: setattr(ledger.noisy.bursts[-1], 'start', LOST_AT + 10)]),
     'two drains at once': ('known', OVERLAPS, [lost(), DRAIN, NEXT_DRAIN]),

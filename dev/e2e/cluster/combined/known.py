@@ -86,11 +86,6 @@ def _is_during_backlog(occasion: Occasion) -> bool:
     return any(occasion.is_between(start, end) for start, end in occasion.backlogs())
 
 
-def _origin_is_killed_during_backlog(occasion: Occasion) -> bool:
-    kills = [kill for kill in occasion.absences(Cause.KILL) if occasion.breach.origin in (None, kill.node)]
-    return any(start <= kill.start <= end and occasion.is_between(start, kill.end) for start, end in occasion.backlogs() for kill in kills)
-
-
 def _node_starts_during_leave(occasion: Occasion) -> bool:
     starting = set(Operation) - {Operation.PAUSE, Operation.REMOVE, Operation.LEAVE}
     bursts = [burst.start for burst in occasion.ledger.noisy.bursts]  # A burst precedes each operation.
@@ -114,8 +109,9 @@ KNOWN_FAILURES = [
     KnownFailure(
         'data seems unreachable after a first start is killed', lambda occasion: occasion.combination.accident, f'{_REFUSED_FORGET}|data_unreachable'),
     KnownFailure('a late batch logs an error at a stop', lambda occasion: bool(occasion.absences(Cause.STOP)), 'replica that cannot be opened'),
-    KnownFailure("a replica that waits behind another realm's burst is given up", _origin_is_killed_during_backlog, _LOST_DATA),
-    KnownFailure('realms share the queue between two nodes', _is_during_backlog, r'^quiet-requests-succeed|^events-arrive: a quiet|OutOfMemoryError'),
+    KnownFailure(
+        'realms share the queue between two nodes', _is_during_backlog,
+        f'^quiet-requests-succeed|^events-arrive: a quiet|OutOfMemoryError|{_LOST_DATA} retained event'),
     KnownFailure(
         'a node that has left serves its waiting clients without links to new nodes', _node_starts_during_leave,
         f'{_LOST_DATA} retained event|^events-arrive: a quiet|^quiet-requests-succeed'),

@@ -28,8 +28,6 @@ class Breach:
     """Equal breaches are reported once, so it has no numbers that vary."""
     time: float | None = None
     count: int = 1
-    origin: str | None = None
-    """The node that first stored a lost item, if the ledger tells."""
 
 
 @dataclasses.dataclass(frozen=True)
@@ -71,8 +69,7 @@ def acknowledged_data_survives(ledger: Ledger) -> Iterator[Breach]:
     for request in ledger.missing:
         # A retained event is acknowledged before it is stored or replicated.
         if not (request.action is Action.RETAINED_EVENT and _precedes_kill(ledger, request)):
-            origin = None if request.action in (Action.TASK, Action.MQTT_MESSAGE) else request.visit.node  # Their owner stores them.
-            yield Breach(f'an acknowledged {request.action} of {request.visit.node or request.visit.client} is missing', request.sent, origin=origin)
+            yield Breach(f'an acknowledged {request.action} of {request.visit.node or request.visit.client} is missing', request.sent)
     for client, request in ledger.unfollowed:
         yield Breach(f'{client} did not get a stored durable event', request.sent)
 

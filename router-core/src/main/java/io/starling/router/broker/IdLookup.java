@@ -72,7 +72,7 @@ final class IdLookup {
             topicsOf(names),
             names.stream().map(Name::text).toList());
     NodeRequests requests = Objects.requireNonNull(procedures).requests().waiting(DISK_TIME);
-    requests.ask(
+    requests.askPatiently(
         List.of(node),
         request,
         replies -> {

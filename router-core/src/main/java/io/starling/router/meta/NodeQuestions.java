@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The questions of this loop that other nodes have not answered yet. A node that takes longer than
  * two seconds is left out, and so is one whose answer cannot be read: whoever asks always goes on.
+ * For a patient question, a {@link ReplyDeadline} decides when those seconds are over.
  *
  * <p>Threads: belongs to one loop.
  */
@@ -30,6 +31,9 @@ public final class NodeQuestions {
   private static final Logger LOG = LoggerFactory.getLogger(NodeQuestions.class);
 
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** A patient question causes no further messages if it is answered within this time. */
+  private static final Duration USUAL_REPLY_TIME = Duration.ofMillis(500);
 
   /** What a number says beside the count: its loop. */
   private static final int LOOP_BITS = 6;
@@ -91,6 +95,9 @@ public final class NodeQuestions {
     private final List<Reply<T>> replies = new ArrayList<>();
     private final Consumer<List<Reply<T>>> then;
 
+    /** Takes each node that has not answered when the timer expires. */
+    private Consumer<RemoteNode> onLate = this::isSilent;
+
     Question(
         long number,
         Uri procedure,
@@ -131,7 +138,9 @@ public final class NodeQuestions {
     }
 
     void isSilent(RemoteNode node) {
-      answered(node, silent(node.name()));
+      if (missing.contains(node)) {
+        answered(node, silent(node.name()));
+      }
     }
 
     private Reply<T> silent(String node) {
@@ -148,8 +157,7 @@ public final class NodeQuestions {
 
     @Override
     public void expired(long nowNanos) {
-      missing.forEach(node -> replies.add(silent(node.name())));
-      end();
+      List.copyOf(missing).forEach(onLate);
     }
 
     private void end() {
@@ -200,12 +208,41 @@ public final class NodeQuestions {
       Duration longer,
       Reader<T> reader,
       Consumer<List<Reply<T>>> then) {
-    Question<T> question =
-        new Question<>((++count << LOOP_BITS) | loop.index(), procedure, nodes, reader, then);
+    Question<T> question = newQuestion(nodes, procedure, reader, then);
+    send(question, realm, arguments, longer.plusNanos(PATIENCE_NANOS));
+  }
+
+  /** Like {@link #ask}, but the time that messages wait on a link does not count. */
+  <T> void askPatiently(
+      List<RemoteNode> nodes,
+      Uri realm,
+      Uri procedure,
+      Payload arguments,
+      Duration longer,
+      Reader<T> reader,
+      Consumer<List<Reply<T>>> then) {
+    Question<T> question = newQuestion(nodes, procedure, reader, then);
+    Duration rest = longer.plusNanos(PATIENCE_NANOS).minus(USUAL_REPLY_TIME);
+    question.onLate = node -> whenOverdue(node, realm, rest, () -> question.isSilent(node));
+    send(question, realm, arguments, USUAL_REPLY_TIME);
+  }
+
+  /** Starts a {@link ReplyDeadline} for the messages that this loop has sent in a realm. */
+  void whenOverdue(RemoteNode node, Uri realm, Duration replyTime, Runnable then) {
+    NodeRequests requests = new NodeRequests(this, realm, Duration.ZERO);
+    new ReplyDeadline(loop, requests, node, replyTime, then).start();
+  }
+
+  private <T> Question<T> newQuestion(
+      List<RemoteNode> nodes, Uri procedure, Reader<T> reader, Consumer<List<Reply<T>>> then) {
+    return new Question<>((++count << LOOP_BITS) | loop.index(), procedure, nodes, reader, then);
+  }
+
+  private void send(Question<?> question, Uri realm, Payload arguments, Duration untilLate) {
     open.put(question.number, question);
-    loop.timers().schedule(question, loop.now() + PATIENCE_NANOS + longer.toNanos());
-    Asked message = new Asked(question.number, realm, procedure, arguments);
-    for (RemoteNode node : nodes) {
+    loop.timers().schedule(question, loop.now() + untilLate.toNanos());
+    Asked message = new Asked(question.number, realm, question.procedure, arguments);
+    for (RemoteNode node : List.copyOf(question.missing)) {
       if (node.isReachable()) {
         node.send(loop.index(), message);
       } else {

@@ -31,17 +31,46 @@ public record NodeRequests(NodeQuestions questions, Uri realm, Duration patience
     return new NodeRequests(questions, realm, longer);
   }
 
-  /** Collects one reply for each node, even a silent one. Without nodes, it continues at once. */
-  @SuppressWarnings("unchecked") // The codec returns the declared type of the reply.
+  /**
+   * Collects one reply for each node, even a silent one. Without nodes, it continues at once. A
+   * backlog on the link makes a healthy node seem silent, so silence must lead to no conclusion.
+   */
   public <R> void ask(
       List<RemoteNode> nodes, NodeRequest<R> request, Consumer<List<Reply<R>>> then) {
     if (nodes.isEmpty()) {
       then.accept(List.of());
       return;
     }
+    questions.ask(
+        nodes, realm, request.procedure(), request.payload(), patience, readerOf(request), then);
+  }
+
+  /**
+   * Like {@link #ask}, but it waits for a link's backlog. A silent node is then down, or has had
+   * the request for the whole time. See {@link ReplyDeadline}.
+   */
+  public <R> void askPatiently(
+      List<RemoteNode> nodes, NodeRequest<R> request, Consumer<List<Reply<R>>> then) {
+    if (nodes.isEmpty()) {
+      then.accept(List.of());
+      return;
+    }
+    questions.askPatiently(
+        nodes, realm, request.procedure(), request.payload(), patience, readerOf(request), then);
+  }
+
+  /**
+   * Runs an action once a node has had some time to reply to this loop's messages so far, and such
+   * replies would have arrived. See {@link ReplyDeadline}.
+   */
+  public void whenOverdue(RemoteNode node, Duration replyTime, Runnable then) {
+    questions.whenOverdue(node, realm, replyTime, then);
+  }
+
+  @SuppressWarnings("unchecked") // The codec returns the declared type of the reply.
+  private static <R> NodeQuestions.Reader<R> readerOf(NodeRequest<R> request) {
     RequestType type = RequestType.of(request);
-    NodeQuestions.Reader<R> reader = args -> (R) RecordCodec.decode(type.reply(), args, Map.of());
-    questions.ask(nodes, realm, type.name(), request.payload(), patience, reader, then);
+    return args -> (R) RecordCodec.decode(type.reply(), args, Map.of());
   }
 
   /** Sends a request, and ignores any reply. */

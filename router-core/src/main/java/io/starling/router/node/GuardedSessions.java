@@ -77,7 +77,7 @@ final class GuardedSessions {
       choose();
     }
     if (node.has(Capability.SESSION_GUARDS)) {
-      requests.ask(
+      requests.askPatiently(
           List.of(node),
           new Revive(loop.index()),
           replies -> Reply.results(replies).forEach(this::revive));

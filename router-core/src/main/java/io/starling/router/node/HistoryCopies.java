@@ -55,7 +55,7 @@ final class HistoryCopies {
   void copy(RemoteNode to, Copy copy, LongConsumer then) {
     requests
         .in(copy.realm())
-        .ask(
+        .askPatiently(
             List.of(to),
             new CopyEvents(copy.match(), copy.uri(), copy.events()),
             replies -> {

@@ -1,13 +1,13 @@
 package io.starling.router.node;
 
 import io.starling.router.loop.Loop;
-import io.starling.router.meta.NodeQuestions;
 import io.starling.router.meta.NodeRequests;
 import io.starling.router.port.NodeChannel;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,12 +21,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class NodeChannels {
 
   private final Loop loop;
-  private final NodeQuestions questions;
+  private final NodeRequests requests;
   private final Map<Uri, NodeChannel.Listener> listeners = new ConcurrentHashMap<>();
 
-  NodeChannels(Loop loop, NodeQuestions questions) {
+  NodeChannels(Loop loop, NodeRequests requests) {
     this.loop = loop;
-    this.questions = questions;
+    this.requests = requests;
   }
 
   NodeChannel open(Uri name) {
@@ -42,7 +42,12 @@ final class NodeChannels {
       @Override
       public void send(RemoteNode node, List<?> values) {
         Payload payload = Payload.of(values, Map.of());
-        post(() -> questions.tell(List.of(node), NodeRequests.NO_REALM, name, payload));
+        post(() -> requests.questions().tell(List.of(node), requests.realm(), name, payload));
+      }
+
+      @Override
+      public void whenOverdue(RemoteNode node, Duration replyTime, Runnable then) {
+        post(() -> requests.whenOverdue(node, replyTime, then));
       }
     };
   }

@@ -36,6 +36,7 @@ import io.starling.router.protocol.NodeRequest.Gaps;
 import io.starling.router.protocol.NodeRequest.Guard;
 import io.starling.router.protocol.NodeRequest.KeepUp;
 import io.starling.router.protocol.NodeRequest.MissingRetained;
+import io.starling.router.protocol.NodeRequest.Ping;
 import io.starling.router.protocol.NodeRequest.PushEvents;
 import io.starling.router.protocol.NodeRequest.RequestPushes;
 import io.starling.router.protocol.NodeRequest.RetainedSums;
@@ -108,7 +109,7 @@ public final class NodeInbox {
     this.pushes = new HistoryPushes(loop, requests, this::realm);
     this.gaps = new GapExchange(loop, requests, nodes, this::realm);
     this.traffic = new SessionTraffic(loop, requests, nodes, realms);
-    this.channels = new NodeChannels(loop, calls.questions());
+    this.channels = new NodeChannels(loop, requests);
     sessions.observe(guarded::changed);
     serveRequests();
   }
@@ -135,6 +136,7 @@ public final class NodeInbox {
     served.add(Stranded.class, (offer, _, _) -> calls.outgoing().stranded(offer.call()));
     served.add(
         Flush.class, (_, _, reply) -> nodes.afterMail(() -> post(_ -> reply.accept(new Done()))));
+    served.add(Ping.class, (_, _, reply) -> post(_ -> reply.accept(new Done())));
     served.add(
         SessionMessage.class,
         (request, from, _) -> nodes.sessionPeers().received(from.node().name(), request.message()));

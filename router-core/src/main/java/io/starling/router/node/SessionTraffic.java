@@ -17,6 +17,7 @@ import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,11 +48,20 @@ final class SessionTraffic implements SessionPeers.Services {
 
   @Override
   public void send(String node, byte[] message) {
+    post(() -> requests.tell(named(node).toList(), new SessionMessage(message)));
+  }
+
+  @Override
+  public void whenOverdue(String node, Duration replyTime, Runnable then) {
     post(
         () ->
-            requests.tell(
-                peers().stream().filter(peer -> peer.name().equals(node)).toList(),
-                new SessionMessage(message)));
+            named(node)
+                .findFirst()
+                .ifPresentOrElse(peer -> requests.whenOverdue(peer, replyTime, then), then));
+  }
+
+  private Stream<RemoteNode> named(String node) {
+    return peers().stream().filter(peer -> peer.name().equals(node));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.starling.router.port;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -31,4 +32,11 @@ public interface NodeChannel {
 
   /** Sends application values, which the caller must not change afterward. */
   void send(RemoteNode node, List<?> values);
+
+  /**
+   * Runs an action on an event loop when a node's replies to the messages so far are overdue. The
+   * time that messages wait on the link does not count, while the node sends heartbeats. This costs
+   * four messages, so call it only when a reply is already late.
+   */
+  void whenOverdue(RemoteNode node, Duration replyTime, Runnable then);
 }

@@ -2,6 +2,7 @@ package io.starling.router.port;
 
 import io.starling.wamp.message.Publish;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 
 /**
  * Keeps client sessions that move between nodes, such as MQTT's, and talks to its counterparts on
@@ -28,6 +29,9 @@ public interface SessionPeers {
 
     /** Sends bytes to a node. They can be lost, but are not reordered. */
     void send(String node, byte[] message);
+
+    /** Like {@link NodeChannel#whenOverdue}. */
+    void whenOverdue(String node, Duration replyTime, Runnable then);
 
     /** Returns whether all members of the cluster are reachable. */
     boolean isClusterComplete();

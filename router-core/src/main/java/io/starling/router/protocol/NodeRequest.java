@@ -63,6 +63,10 @@ public sealed interface NodeRequest<R> {
   @Declared("starling.nodes.flush")
   record Flush() implements NodeRequest<Done> {}
 
+  /** Is answered without delay, after the earlier messages of its realm. */
+  @Declared("starling.nodes.ping")
+  record Ping() implements NodeRequest<Done> {}
+
   /** Drains a session, and returns its details if the receiver has it. */
   @Declared("starling.nodes.drain")
   record DrainSession(long session) implements NodeRequest<Map<?, ?>> {}

@@ -261,7 +261,8 @@ public final class SimulatedCluster implements AutoCloseable {
     run();
     network.checkRoutes();
     routers.forEach(SimulatedRouter::loseClients);
-    after(Duration.ofMinutes(30));
+    after(Duration.ofMinutes(20));
+    after(Duration.ofMinutes(10)); // A late reply starts a deadline of its own.
     List<String> left = new ArrayList<>();
     expect(left, "internal errors", internalErrorsExpected, count(Counter.INTERNAL_ERRORS));
     running().forEach(router -> router.addLeftovers(left));

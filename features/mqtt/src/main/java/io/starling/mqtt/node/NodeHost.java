@@ -45,6 +45,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The clocks, network and disk of a running node, for its session store. */
@@ -184,6 +186,13 @@ final class NodeHost implements Host {
   @Override
   public void send(String to, byte[] message) {
     services().send(to, message);
+  }
+
+  @Override
+  public BooleanSupplier replyDeadline(String node, long replyMillis) {
+    AtomicBoolean isOverdue = new AtomicBoolean();
+    services().whenOverdue(node, Duration.ofMillis(replyMillis), () -> isOverdue.set(true));
+    return isOverdue::get;
   }
 
   @Override

@@ -33,8 +33,8 @@ public interface LogNetwork {
    * Passes a message to {@link ReplicatedLog#receive} on another node. That node must refuse it if
    * its log has another {@linkplain ReplicatedLog#generation generation}.
    *
-   * @param answer takes the answer once, on any thread; {@link #REFUSED} if none arrives within
-   *     seconds
+   * @param answer takes the answer once, on any thread; {@link #REFUSED} if the node is down, or
+   *     has had the message for seconds. A backlog on the way only delays the answer
    */
   void send(RemoteNode to, long generation, byte[] message, LongConsumer answer);
 }

@@ -35,8 +35,8 @@ final class LogWriter<T> implements Replicator.Listener {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
   private static final Duration VERDICT_PAUSE = Duration.ofMillis(10);
 
-  /** How long a silent replica can delay a write. */
-  private static final Duration AHEAD_MAX = Duration.ofSeconds(1);
+  /** How long a replica behind a backlog can delay a write, or the answer to a waiter. */
+  private static final int REPLICA_WAIT_SECONDS = 10;
 
   /** A batch whose write has not been confirmed by the disk, and its first number. */
   private record Attempt(long first, List<JournalEntry> entries) {
@@ -207,7 +207,8 @@ final class LogWriter<T> implements Replicator.Listener {
     LogScheduler scheduler = context.scheduler();
     var _ =
         scheduler
-            .withTimeout(replicator.sendAhead(log, entries), AHEAD_MAX)
+            .withTimeout(
+                replicator.sendAhead(log, entries), Duration.ofSeconds(REPLICA_WAIT_SECONDS))
             .whenComplete((_, _) -> scheduler.write(() -> appendSent(log, entries)));
   }
 
@@ -433,13 +434,18 @@ final class LogWriter<T> implements Replicator.Listener {
 
   // ----------------------------------------------------------------------------- maintenance
 
-  /** Measures the room again, and ends the waits that too few nodes would prolong. */
+  /** Measures the room again, and ends the waits that missing or late nodes would prolong. */
   void tick() {
     if (isFull() || !user.hold().equals(RetentionHold.NONE)) {
       scheduleWrite();
     }
+    replicated.tick();
     if (!replicator.canConfirm()) {
       replicated.delayAll("too few nodes or zones can be reached");
+    } else if (replicator.awaitsAnswer()) {
+      replicated.delayAfter(
+          REPLICA_WAIT_SECONDS,
+          "another node has not confirmed its replica within " + REPLICA_WAIT_SECONDS + " seconds");
     }
   }
 

@@ -53,6 +53,12 @@ final class ReplicaTracker {
   /** The number of the first entry that no other zone is known to have. */
   private long neededInOtherZone;
 
+  /** The sequence that {@link #oldUpTo} belongs to. */
+  private long oldSequence;
+
+  /** The number of the last entry that was confirmed, or that was on disk at the start. */
+  private long oldUpTo;
+
   /** The number of replicas for which {@link #needed} holds. */
   private int counted;
 
@@ -111,6 +117,14 @@ final class ReplicaTracker {
   void add(Batch batch) {
     unconfirmed.add(batch);
     hasForeignBatch |= batch.sequence() != sequence;
+    if (batch.bytes() == 0) {
+      markOld(batch);
+    }
+  }
+
+  private void markOld(Batch batch) {
+    oldSequence = batch.sequence();
+    oldUpTo = batch.last();
   }
 
   /** Notes that the entries of ended sequences are on enough nodes. */
@@ -179,6 +193,11 @@ final class ReplicaTracker {
         .anyMatch(
             node ->
                 node.last == ReplicationBatch.DIVERGED || Math.max(node.last, node.claimed) > last);
+  }
+
+  /** Returns whether this process has written an entry, and has not confirmed it yet. */
+  boolean isNew(long ofSequence, long number) {
+    return ofSequence != oldSequence || number > oldUpTo;
   }
 
   boolean hasUnconfirmed() {
@@ -289,6 +308,7 @@ final class ReplicaTracker {
     List<Batch> confirmed = new ArrayList<>();
     while (!unconfirmed.isEmpty() && unconfirmed.getFirst().last() <= upTo) {
       confirmed.add(unconfirmed.remove());
+      markOld(confirmed.getLast());
     }
     return confirmed;
   }

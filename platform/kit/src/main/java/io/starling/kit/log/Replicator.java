@@ -42,7 +42,7 @@ final class Replicator {
   /**
    * Messages that were written together.
    *
-   * @param bytes their size in the queue
+   * @param bytes their size in the queue; 0 for what was on disk at the start
    * @param last the number of the last one in the sequence
    * @param entries the encoded messages; none if they are unknown
    */
@@ -75,6 +75,11 @@ final class Replicator {
   /** Returns false while the policy forbids a confirmation by the nodes that are there. */
   boolean canConfirm() {
     return tracker.canConfirm(context.quorum());
+  }
+
+  /** Returns whether a node has yet to answer a message. */
+  synchronized boolean awaitsAnswer() {
+    return tracker.nodes().stream().anyMatch(node -> node.batchesInFlight > 0);
   }
 
   synchronized boolean lacksReplicas() {
@@ -285,7 +290,7 @@ final class Replicator {
       ReplicationBatch batch = question == null ? nextEntries(log, node) : question;
       if (question != null || batch.entries().isEmpty()) {
         context.send(node.node, batch.encode(), reached -> answered(node, batch, reached));
-      } else if (hasEnoughNodes() || node.node.keepsUp()) {
+      } else if (hasEnoughNodes() || node.node.keepsUp() || isNew(batch)) {
         context.send(node.node, batch.encode(), reached -> stored(node, reached));
       } else { // Other logs are catching up. The next tick tries again.
         stored(node, LogNetwork.REFUSED);
@@ -297,6 +302,11 @@ final class Replicator {
           .log("cannot replicate durable events to another node");
       stored(node, LogNetwork.REFUSED);
     }
+  }
+
+  /** Holding such a batch back would confirm its entries without a node that is up to date. */
+  private synchronized boolean isNew(ReplicationBatch batch) {
+    return tracker.isNew(batch.sequence(), batch.first());
   }
 
   /** Asks for a node's last number, or has it compare its last entry; null if neither is due. */

@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Waiters {
 
-  private record Waiter(long count, Consumer<@Nullable String> then) {}
+  private record Waiter(long count, long since, Consumer<@Nullable String> then) {}
 
   private final Deque<Waiter> waiting = new ArrayDeque<>();
   private long reached;
+  private long ticks;
 
   /**
    * Waits for a count, which must be at least that of the earlier waiters.
@@ -28,7 +29,7 @@ final class Waiters {
     if (reached >= count) {
       return false;
     }
-    waiting.add(new Waiter(count, then));
+    waiting.add(new Waiter(count, ticks, then));
     return true;
   }
 
@@ -43,12 +44,23 @@ final class Waiters {
     served.forEach(waiter -> waiter.then.accept(null));
   }
 
+  /** Makes all waits one tick older. */
+  synchronized void tick() {
+    ticks++;
+  }
+
   /** Ends all waits with the reason for a delay. */
   void delayAll(String reason) {
-    List<Waiter> delayed;
+    delayAfter(0, reason);
+  }
+
+  /** Ends the waits that have lasted for a number of ticks, with the reason for a delay. */
+  void delayAfter(int age, String reason) {
+    List<Waiter> delayed = new ArrayList<>();
     synchronized (this) {
-      delayed = List.copyOf(waiting);
-      waiting.clear();
+      while (!waiting.isEmpty() && ticks - waiting.getFirst().since >= age) {
+        delayed.add(waiting.removeFirst());
+      }
     }
     delayed.forEach(waiter -> waiter.then.accept(reason));
   }

@@ -3,6 +3,7 @@ package io.starling.kit.member;
 import io.starling.router.port.NodeChannel;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -34,7 +36,11 @@ public final class Peers implements NodeChannel.Listener {
   private static final String QUESTION = "question";
   private static final String ANSWER = "answer";
 
-  private record Question(RemoteNode to, long deadline, Consumer<List<?>> answer) {}
+  /** The last part of a timeout, which the channel measures. */
+  private static final Duration WATCHED_TIME = Duration.ofSeconds(2);
+
+  private record Question(
+      RemoteNode to, long deadline, Consumer<List<?>> answer, AtomicBoolean isWatched) {}
 
   private final NodeChannel channel;
   private final Predicate<RemoteNode> hasFeature;
@@ -67,24 +73,27 @@ public final class Peers implements NodeChannel.Listener {
   /**
    * Passes a message to the {@link Handler} of a peer.
    *
+   * @param timeoutMillis does not include the time that messages wait on the link
    * @param answer is called once, on any thread. It gets an empty list if the peer does not answer
    */
   public void ask(
       RemoteNode to, Uri realm, List<?> message, long timeoutMillis, Consumer<List<?>> answer) {
     long number = numbers.incrementAndGet();
-    open.put(
-        number,
-        new Question(to, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis), answer));
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    open.put(number, new Question(to, deadline, answer, new AtomicBoolean()));
     channel.send(to, List.of(QUESTION, number, realm.text(), message));
   }
 
-  /** Ends the questions that will get no answer in time. Call it regularly. */
+  /** Ends the questions that will get no answer in time. Call it once a second. */
   public void expire() {
     long now = System.nanoTime();
     open.forEach(
         (number, question) -> {
-          if (now - question.deadline >= 0 || !question.to.isReachable()) {
+          Duration left = Duration.ofNanos(Math.max(0, question.deadline - now));
+          if (!question.to.isReachable()) {
             complete(number, List.of());
+          } else if (left.compareTo(WATCHED_TIME) <= 0 && !question.isWatched.getAndSet(true)) {
+            channel.whenOverdue(question.to, left, () -> complete(number, List.of()));
           }
         });
   }

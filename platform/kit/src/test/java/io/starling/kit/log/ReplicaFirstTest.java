@@ -45,10 +45,10 @@ class ReplicaFirstTest {
   }
 
   @Test
-  void aFrozenReplicaDelaysTheWriteByASecond() {
+  void aReplicaDelaysTheWriteUntilTheNetworkGivesItUp() {
     replica.freeze(10_000);
 
-    write(AHEAD, 900);
+    write(AHEAD, 1_900);
     assertThat(origin.hasOpen(AHEAD)).isFalse();
 
     time.advance(500);

@@ -6,6 +6,7 @@ import io.starling.kit.log.StubPeer;
 import io.starling.router.port.NodeChannel;
 import io.starling.router.port.RemoteNode;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ class PeersTest implements NodeChannel {
   private final RemoteNode older = new StubPeer(1);
   private final RemoteNode current = new StubPeer(2);
   private final Queue<Runnable> inFlight = new ArrayDeque<>();
+  private final Queue<Runnable> deadlines = new ArrayDeque<>();
   private final Peers peers =
       new Peers(this, current::equals, (_, _, message, answer) -> answer.accept(message));
 
@@ -44,9 +46,24 @@ class PeersTest implements NodeChannel {
     peers.ask(current, Uri.of("shop"), List.of("late"), 0, answers::add);
 
     peers.expire();
+    deadlines.remove().run();
     deliver();
 
     assertThat(answers).containsExactly(List.of(), List.of("patient"));
+  }
+
+  @Test
+  void aLateAnswerCountsUntilTheChannelCallsItOverdue() {
+    List<List<?>> answers = new ArrayList<>();
+    peers.ask(current, Uri.of("shop"), List.of("late"), 0, answers::add);
+
+    peers.expire();
+    peers.expire();
+    deliver();
+    deadlines.remove().run();
+
+    assertThat(answers).containsExactly(List.of("late"));
+    assertThat(deadlines).isEmpty();
   }
 
   private void deliver() {
@@ -61,5 +78,10 @@ class PeersTest implements NodeChannel {
   @Override
   public void send(RemoteNode node, List<?> values) {
     inFlight.add(() -> peers.received(node, values));
+  }
+
+  @Override
+  public void whenOverdue(RemoteNode node, Duration replyTime, Runnable then) {
+    deadlines.add(then);
   }
 }

@@ -2,6 +2,7 @@ package io.starling.mqtt.persistent.replica;
 
 import io.starling.store.log.Journal;
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 
 /** The clocks, the network and the disk of one process. */
 public interface Environment {
@@ -34,6 +35,16 @@ public interface Environment {
 
   /** Sends bytes to another node. They can be lost, but are not reordered. */
   void send(String node, byte[] message);
+
+  /**
+   * Returns a condition that becomes true when a node's replies to the messages so far are overdue.
+   * See {@link io.starling.router.port.NodeChannel#whenOverdue}. The default suits a network that
+   * has no backlogs.
+   */
+  default BooleanSupplier replyDeadline(String node, long replyMillis) {
+    long deadline = uptimeMillis() + replyMillis;
+    return () -> uptimeMillis() >= deadline;
+  }
 
   /** Returns whether the journal exists. */
   boolean hasJournal();

@@ -83,6 +83,10 @@ final class Peer {
   private String zone = "";
 
   private long heardMillis;
+
+  /** Null until an answer is late. */
+  private @Nullable BooleanSupplier isOverdue;
+
   private boolean isWaiting;
   private boolean owesStatus;
   private boolean isPingDue;
@@ -116,11 +120,24 @@ final class Peer {
 
   void heard() {
     heardMillis = environment.uptimeMillis();
+    isOverdue = null;
   }
 
   /** Returns for how long this node has waited without hearing from the peer. */
   long silentMillis() {
     return isWaiting ? environment.uptimeMillis() - heardMillis : 0;
+  }
+
+  /** Returns whether the peer has had so long to answer, not counting a backlog on the link. */
+  boolean hasMissedDeadline(long millis) {
+    long waited = silentMillis();
+    if (waited < millis / 2) {
+      return false;
+    }
+    if (isOverdue == null) {
+      isOverdue = environment.replyDeadline(name, Math.max(0, millis - waited));
+    }
+    return isOverdue.getAsBoolean();
   }
 
   boolean isWaiting() {

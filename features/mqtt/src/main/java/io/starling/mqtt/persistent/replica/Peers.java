@@ -210,7 +210,7 @@ public final class Peers {
 
   private void review() {
     responsive =
-        all.values().stream().filter(peer -> peer.silentMillis() < SILENCE_MILLIS).toList();
+        all.values().stream().filter(peer -> !peer.hasMissedDeadline(SILENCE_MILLIS)).toList();
     List<Long> current = responsive.stream().map(Peer::origin).toList();
     if (!current.equals(origins)) {
       origins = current;
