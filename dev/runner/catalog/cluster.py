@@ -73,7 +73,10 @@ TOOLS: list[Tool] = [
         'bench/partition_healing.py', 'Time until five nodes with a tenth of a core each heal a partition (needs root)',
         Smallest('cluster-benchmarks', '--seconds 10', minutes=4, needs=[NODE, LIBRARIES, NAMESPACES, CPU_LIMITS]), has_help=True),
     Script(
-        'bench/cluster.sh', 'CPU time of a call between two nodes',
+        'bench/realm_isolation.py', "A quiet realm's losses and waits beside other realms' load on a link, compared with NATS",
+        Smallest('cluster-benchmarks', '--load large-results replay --link 100 --seconds 1', minutes=2, needs=[NODE, GENERATOR, NATS]), has_help=True),
+    Script(
+        'bench/cluster.sh', 'CPU time of calls and fan-out between two nodes, compared with NATS',
         Smallest('routing-benchmarks', '{work}/results.jsonl', minutes=2,
                  variables='REPETITIONS=1 DURATION=1 WARMUP=1', needs=[NODE, GENERATOR, NATS])),
     Script(

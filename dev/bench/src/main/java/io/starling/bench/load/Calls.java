@@ -37,6 +37,11 @@ final class Calls extends SteadyScenario {
   int payloadBytes = 16;
 
   @Option(
+      names = "--result-payload",
+      description = "Bytes of payload in each result, if it differs.")
+  @Nullable Integer resultPayloadBytes;
+
+  @Option(
       names = "--records",
       description = "Sends WAMP a list of six-field records, not a string.")
   boolean hasRecords;
@@ -55,13 +60,15 @@ final class Calls extends SteadyScenario {
     require(
         callerCount > 0 && calleeCount > 0 && procedures > 0 && window > 0,
         "--callers, --callees, --procs and --window must be positive");
+    int resultBytes = Objects.requireNonNullElse(resultPayloadBytes, payloadBytes);
     require(rate >= 0 && payloadBytes >= 0, "--rate and --payload must not be negative");
+    require(resultBytes >= 0, "--result-payload must not be negative");
     Workload workload = new Workload(procedures, 0, payloadBytes, hasRecords, "");
     Target forCallees =
         target(
             Objects.requireNonNullElse(calleeEndpoint, endpoint),
             Objects.requireNonNullElse(calleeSerializer, serializer),
-            workload);
+            new Workload(procedures, 0, resultBytes, hasRecords, ""));
     List<Client> callees = driver.open(calleeCount, _ -> forCallees);
     driver.awaitAll("registrations", procedures, i -> callees.get(i % calleeCount).register(i));
 

@@ -18,8 +18,14 @@ final class NatsSession extends Client {
   private static final byte[] PUB = Bytes.of("PUB ");
   private static final int CRLF_BYTES = 2;
 
+  /** A server without accounts ignores the user. */
+  private static final String CONNECT =
+      "CONNECT"
+          + " {\"verbose\":false,\"pedantic\":false,\"protocol\":1,\"user\":\"USER\",\"pass\":\"USER\"}";
+
   /** The prebuilt parts of a workload's messages. */
   private static final class Messages {
+    final String connect;
     final List<String> procedures;
     final List<String> topics;
     final List<byte[]> call;
@@ -27,7 +33,8 @@ final class NatsSession extends Client {
     final byte[] lengthAndPayload;
     final int[] stampDistances;
 
-    Messages(Workload workload) {
+    Messages(Workload workload, String user) {
+      connect = CONNECT.replace("USER", user);
       procedures = workload.procedures().toList();
       topics = workload.topics().toList();
       call = workload.procedures().map(subject -> Bytes.of("PUB " + subject + " ")).toList();
@@ -51,8 +58,8 @@ final class NatsSession extends Client {
     this.messages = messages;
   }
 
-  static BiFunction<Loop, Channel, Client> factory(Workload workload) {
-    Messages messages = new Messages(workload);
+  static BiFunction<Loop, Channel, Client> factory(Workload workload, String user) {
+    Messages messages = new Messages(workload, user);
     return (loop, channel) -> new NatsSession(loop, channel, messages);
   }
 
@@ -125,7 +132,7 @@ final class NatsSession extends Client {
       throw new IllegalStateException("the server sent " + line);
     } else if (!connectSent) {
       connectSent = true;
-      send("CONNECT {\"verbose\":false,\"pedantic\":false,\"protocol\":1}\r\nPING");
+      send(messages.connect + "\r\nPING");
     }
     return lineEnd + CRLF_BYTES;
   }

@@ -22,6 +22,9 @@ final class SessionOptions {
     }
   }
 
+  @Option(names = "--realm", description = "The WAMP realm, and the NATS user and password.")
+  String realm = "realm1";
+
   @Option(names = "--resumable", description = "Uses resumable WAMP sessions.")
   boolean resumable;
 

@@ -19,7 +19,7 @@ record Target(Endpoint endpoint, BiFunction<Loop, Channel, Client> clients) {
               WampSession.factory(
                   WebSocketFraming.forWamp(endpoint, serializer),
                   new WampMessages(serializer, workload, options));
-          case NATS -> NatsSession.factory(workload);
+          case NATS -> NatsSession.factory(workload, options.realm);
         });
   }
 }

@@ -85,6 +85,6 @@ final class WampMessages {
     if (options.resumable) {
       details.putAll(Map.of("x_resumable", true, "x_progress", "receipts"));
     }
-    return codec.encode(MessageType.HELLO, "realm1", details);
+    return codec.encode(MessageType.HELLO, options.realm, details);
   }
 }
