@@ -17,6 +17,7 @@ import time
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from harness.cluster import Cluster
 from harness.cpu import JAVA_OPTION, compiler_seconds, seconds_without_compiler
 from harness.node import COMMAND, Node
 
@@ -42,36 +43,43 @@ class Sample(NamedTuple):
         return self.messages > 0 and self.compiler < QUIET_COMPILER_SHARE * self.cpu
 
 
-def sample(node: Node) -> Sample:
-    messages = node.metric('starling_results_total', 'starling_events_total')
-    return Sample(seconds_without_compiler(node.pid), compiler_seconds([node.pid]), messages)
+def sample(nodes: Sequence[Node]) -> Sample:
+    pids = [node.pid for node in nodes]
+    messages = sum(node.metric('starling_results_total', 'starling_events_total') for node in nodes)
+    return Sample(sum(map(seconds_without_compiler, pids)), compiler_seconds(pids), messages)
 
 
-def start_node(stack: contextlib.ExitStack, command: pathlib.Path, core: int) -> Node:
-    node = Node(transport__loops=1, limits__pending_calls=10_000)
-    node.command = command
-    node.java_options += f' {JAVA_OPTION}'
-    stack.enter_context(node)
-    for thread in pathlib.Path(f'/proc/{node.pid}/task').iterdir():
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # The thread has just ended.
-            if (thread / 'comm').read_text(encoding='utf-8').startswith('starling-loop'):
-                os.sched_setaffinity(int(thread.name), {core})
-    return node
+def start_nodes(stack: contextlib.ExitStack, command: pathlib.Path, count: int, core: int) -> list[Node]:
+    nodes = [Node(transport__loops=1, limits__pending_calls=10_000) for _ in range(count)]
+    cluster = stack.enter_context(Cluster('bench'))
+    for number, node in enumerate(nodes):
+        node.command = command
+        node.java_options += f' {JAVA_OPTION}'
+        if count == 1:
+            stack.enter_context(node)
+        else:
+            cluster.add(f'n{number}', node).start()
+        for thread in pathlib.Path(f'/proc/{node.pid}/task').iterdir():
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # The thread has just ended.
+                if (thread / 'comm').read_text(encoding='utf-8').startswith('starling-loop'):
+                    os.sched_setaffinity(int(thread.name), {core})
+    return nodes
 
 
-def measure(nodes: Sequence[Node], scenario: str, core: int, warm_up: float, seconds: float) -> float:
-    """Returns the second node's CPU time per successful operation, divided by the first node's."""
+def measure(versions: Sequence[Sequence[Node]], scenario: str, core: int, warm_up: float, seconds: float) -> float:
+    """Returns the second version's CPU time per successful operation, divided by the first version's."""
     with contextlib.ExitStack() as stack:
-        for node in nodes:
+        for nodes in versions:
+            urls = [f"{option}=rs://{node.ready['listeners']['raw-tcp']}" for option, node in zip(('--url', '--url2'), nodes, strict=False)]
             generator = stack.enter_context(subprocess.Popen([
                 'taskset', '--cpu-list', str(core), str(GENERATOR), *scenario.split(), '--ser=msgpack', '--payload=256',
-                f"--url=rs://{node.ready['listeners']['raw-tcp']}", f'--warmup={warm_up + 2 * WINDOWS_MAX * seconds}']))
+                *urls, f'--warmup={warm_up + 2 * WINDOWS_MAX * seconds}']))
             stack.callback(generator.kill)
         time.sleep(warm_up)
-        after = [sample(node) for node in nodes]
+        after = [sample(nodes) for nodes in versions]
         for _ in range(WINDOWS_MAX):
             time.sleep(seconds)
-            before, after = after, [sample(node) for node in nodes]
+            before, after = after, [sample(nodes) for nodes in versions]
             old, new = map(Sample.since, after, before)
             if old.is_warm() and new.is_warm():
                 return (new.cpu / new.messages) / (old.cpu / old.messages)
@@ -81,6 +89,7 @@ def measure(nodes: Sequence[Node], scenario: str, core: int, warm_up: float, sec
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument('old_tree', type=pathlib.Path, metavar='OLD_TREE', help='the packaged tree of the earlier version')
+    parser.add_argument('--nodes', type=int, choices=(1, 2), default=1, help='2 puts callees and subscribers on a second node (default: 1)')
     parser.add_argument('--rounds', type=int, default=5, help='measurements of each case (default: 5)')
     parser.add_argument('--warm-up', type=float, default=10, help='seconds of load before each of them, at least (default: 10)')
     parser.add_argument('--seconds', type=float, default=5, help='the length of a measurement (default: 5)')
@@ -91,9 +100,9 @@ def main() -> None:
     ratios: dict[str, list[float]] = {title: [] for title in CASES}
     for _ in range(options.rounds):
         with contextlib.ExitStack() as stack:
-            nodes = [start_node(stack, command, cores[0]) for command in (options.old_tree.resolve() / 'bin/starling', COMMAND)]
+            versions = [start_nodes(stack, command, options.nodes, cores[0]) for command in (options.old_tree.resolve() / 'bin/starling', COMMAND)]
             for title, scenario in CASES.items():
-                ratios[title].append(measure(nodes, scenario, cores[1], options.warm_up, options.seconds))
+                ratios[title].append(measure(versions, scenario, cores[1], options.warm_up, options.seconds))
                 print(f'{title}: {ratios[title][-1]:.2f}', file=sys.stderr)
     print('| case | CPU time per message, new / old | range of the rounds |')
     print('|---|--:|--:|')
