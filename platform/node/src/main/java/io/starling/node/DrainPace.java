@@ -77,6 +77,9 @@ final class DrainPace {
       allowed += perSecond * (now - before) / NANOS_PER_SECOND;
       allowed = Math.min(allowed, 1 + perSecond / 4);
       int departed = clients.sendAway((int) allowed);
+      if (departed == 0 && clients.count() == 0) {
+        return; // The rest have left by themselves.
+      }
       allowed -= departed;
       paced -= departed;
       // Clients that wait for a slow service would otherwise all leave when it answers.

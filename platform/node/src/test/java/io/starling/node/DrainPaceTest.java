@@ -20,6 +20,7 @@ class DrainPaceTest {
   private int inCall;
   private long answerAt = Long.MAX_VALUE;
   private long stallAt = -1;
+  private long goneAt = Long.MAX_VALUE;
 
   @ParameterizedTest
   @CsvSource({"10000, 200", "201, 200", "30, 3"})
@@ -95,6 +96,17 @@ class DrainPaceTest {
     assertThat(now).isEqualTo(seconds * SECOND);
   }
 
+  /** A node without sessions does not wait between steps, so they would be a busy loop. */
+  @Test
+  void thePaceEndsWhenTheRemainingClientsLeaveByThemselves() throws InterruptedException {
+    idle = 10_000;
+    goneAt = SECOND;
+
+    pace(200, Duration.ofMinutes(5));
+
+    assertThat(now).isEqualTo(SECOND);
+  }
+
   /** The drain then ends the remaining idle sessions at once. */
   private void pace(int rate, Duration time) throws InterruptedException {
     new DrainPace(new Crowd(), rate, () -> now).run(time);
@@ -131,6 +143,9 @@ class DrainPaceTest {
     @Override
     public void awaitNobody(Duration most) {
       now += now == stallAt ? 5 * SECOND : most.toNanos();
+      if (now >= goneAt) {
+        idle = 0;
+      }
       if (now >= answerAt) {
         idle += inCall;
         inCall = 0;
