@@ -274,6 +274,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     work.logs().beforeLinksClose();
   }
 
+  @Override
+  public boolean isLeaving() {
+    return work.logs().isLeaving();
+  }
+
   void cancelHandOver() {
     work.logs().cancelHandOver();
   }

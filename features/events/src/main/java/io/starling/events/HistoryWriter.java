@@ -19,7 +19,6 @@ import io.starling.router.port.HistorySettings.MissingCopies;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.Outlet.Taken;
 import io.starling.store.log.JournalEntry;
-import io.starling.wamp.message.WampUris;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -153,7 +152,7 @@ final class HistoryWriter implements LogUser<Entry> {
   /** Reports when all events so far are on this node's disk and on their replicas. */
   Taken whenStored(Consumer<@Nullable Failure> then) {
     if (work.logs().isLeaving()) { // The hand-over may have missed the event.
-      then.accept(new Failure(WampUris.UNAVAILABLE, "this node is leaving the cluster"));
+      then.accept(Failure.LEAVING);
       return Taken.LATER;
     }
     boolean waits = log.whenReplicated(delay -> then.accept(delay == null ? null : defer(delay)));

@@ -208,8 +208,11 @@ final class Publications implements MetaEvents {
       }
       return null;
     }
-    return hasRoom(publication) && outlet.offer(publication, first, confirmation)
-        ? null
+    if (hasRoom(publication) && outlet.offer(publication, first, confirmation)) {
+      return null;
+    }
+    return recorder.isLeaving()
+        ? Failure.LEAVING
         : failure(WampUris.UNAVAILABLE, publication.topic());
   }
 

@@ -71,6 +71,11 @@ final class Recorder {
     }
   }
 
+  /** Returns whether this node has handed its events over, and so stores no more. */
+  boolean isLeaving() {
+    return histories.storage().isLeaving();
+  }
+
   /** Returns whether the histories of a topic take more events. */
   boolean hasRoom(Uri topic) {
     for (History history : of(topic)) {

@@ -62,6 +62,11 @@ public interface Outlet {
                 + " and the memory budget",
             Map.of(RefusalKind.RETAINED, false));
 
+    /** The node has handed its data over. */
+    public static final Failure LEAVING =
+        new Failure(
+            WampUris.UNAVAILABLE, "this node is leaving the cluster; connect to another node");
+
     /** An MQTT message has reached its subscribers, so a repetition would only duplicate it. */
     public static final Failure NOT_RETAINED =
         new Failure(

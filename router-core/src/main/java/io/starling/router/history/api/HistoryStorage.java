@@ -112,6 +112,11 @@ public interface HistoryStorage {
    */
   default void handOver() throws IOException {}
 
+  /** Returns whether a {@link #handOver} has made the durable histories refuse new events. */
+  default boolean isLeaving() {
+    return false;
+  }
+
   /**
    * Keeps events of another node.
    *
