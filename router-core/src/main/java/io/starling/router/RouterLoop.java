@@ -17,6 +17,7 @@ import io.starling.router.port.Ports;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.session.Connection;
+import io.starling.router.session.DrainScope;
 import io.starling.router.session.LoadShedding;
 import io.starling.router.session.LocalRealm;
 import io.starling.router.session.Realm;
@@ -352,7 +353,7 @@ public final class RouterLoop {
   /** Ends all connections because the router stops; open calls are answered first. */
   public void partFromAll(DisconnectMode disconnectMode, long now) {
     loop.setNow(now);
-    sessions.forEachConnection(
+    sessions.forEachDrained(
         connection -> attempt(connection, () -> connection.part(disconnectMode)));
   }
 
@@ -362,6 +363,11 @@ public final class RouterLoop {
    */
   public void whenNoSessions(Runnable action) {
     sessions.whenEmpty(action);
+  }
+
+  /** See {@link Sessions#setDrainScope}. */
+  public void setDrainScope(DrainScope scope) {
+    sessions.setDrainScope(scope);
   }
 
   /** See {@link Sessions#handOver}. Call it every few milliseconds, until it returns 0. */

@@ -21,6 +21,7 @@ import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.DisconnectMode;
 import io.starling.router.port.Limits;
 import io.starling.router.port.Origin;
+import io.starling.router.session.DrainScope;
 import io.starling.transport.http.HttpSettings;
 import io.starling.transport.limits.ConnectionLimits;
 import io.starling.transport.link.AddressLimit;
@@ -491,6 +492,11 @@ public final class NettyTransport implements AutoCloseable {
     if (channels != null) {
       channels.forEach(channel -> channel.close().awaitUninterruptibly());
     }
+  }
+
+  /** Sets the connections to which the following steps of a drain apply. */
+  public void setDrainScope(DrainScope scope) {
+    loops.forEach(loop -> loop.eventLoop().execute(() -> loop.core().setDrainScope(scope)));
   }
 
   /** Returns the sum of {@link RouterLoop#clientsToMove} over all loops. */

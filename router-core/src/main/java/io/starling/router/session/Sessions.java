@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ public final class Sessions {
   private @Nullable PendingLogins logins;
   private @Nullable Runnable whenEmpty;
   private final NodeRelays relays = new NodeRelays(this);
+  private DrainScope drainScope = DrainScope.ALL;
   private LongConsumer observer = session -> {};
 
   /**
@@ -131,6 +133,21 @@ public final class Sessions {
     all.forEach(visitor);
   }
 
+  /** Sets the connections to which the following steps of a drain apply. */
+  public void setDrainScope(DrainScope scope) {
+    drainScope = scope;
+  }
+
+  /** Like {@link #forEachConnection}, within the drain's scope. */
+  public void forEachDrained(Consumer<Connection> visitor) {
+    forEachConnection(
+        connection -> {
+          if (drainScope.includes(connection)) {
+            visitor.accept(connection);
+          }
+        });
+  }
+
   /**
    * Asks clients to move to another node, because this one stops.
    *
@@ -144,7 +161,9 @@ public final class Sessions {
     int asked = 0;
     int left = 0;
     for (Connection connection = first; connection != null; connection = connection.next) {
-      if (connection.phase() instanceof Open phase && phase.session().acceptsHandover()) {
+      if (connection.phase() instanceof Open phase
+          && phase.session().acceptsHandover()
+          && drainScope.includes(connection)) {
         SessionDrain drain = phase.session().drain();
         if (drain.isServing() && asked++ < most) {
           drain.offerHandover();
@@ -160,16 +179,15 @@ public final class Sessions {
     if (loop.nodes().nodes().isEmpty()) {
       return 0;
     }
-    int count = 0;
-    for (Connection connection = first; connection != null; connection = connection.next) {
-      count += connection.phase() instanceof Open && reconnects(connection.link) ? 1 : 0;
-    }
-    return count;
+    return count(drainScope::includesClient);
   }
 
-  /** The features' own sessions stay until their features stop. */
-  private static boolean reconnects(Link link) {
-    return link.isWampTransport() || link.clientId() != null;
+  private int count(Predicate<Connection> which) {
+    int count = 0;
+    for (Connection connection = first; connection != null; connection = connection.next) {
+      count += which.test(connection) ? 1 : 0;
+    }
+    return count;
   }
 
   /**
@@ -184,7 +202,7 @@ public final class Sessions {
     int count = 0;
     for (Connection next = first; next != null && count < most; next = next.next) {
       Connection connection = next;
-      if (connection.phase() instanceof Open phase && reconnects(connection.link)) {
+      if (connection.phase() instanceof Open phase && drainScope.includesClient(connection)) {
         Session session = phase.session();
         boolean handsOver = session.acceptsHandover();
         if (handsOver && session.drain().isServing()) {
@@ -211,12 +229,12 @@ public final class Sessions {
     for (Connection connection = first;
         connection != null && resting.size() < most;
         connection = connection.next) {
-      if (connection.phase().isAtRest()) {
+      if (drainScope.includes(connection) && connection.phase().isAtRest()) {
         resting.add(connection);
       }
     }
     resting.forEach(connection -> connection.part(disconnectMode));
-    return open.size();
+    return drainScope == DrainScope.ALL ? open.size() : count(drainScope::includesClient);
   }
 
   /**
@@ -225,13 +243,15 @@ public final class Sessions {
    * @param evenInCall also those that have calls in flight now
    */
   public void comeToRest(boolean evenInCall) {
-    forEachConnection(connection -> connection.phase().comeToRest(evenInCall));
+    forEachDrained(connection -> connection.phase().comeToRest(evenInCall));
   }
 
   /** Returns the number of sessions that have a call in flight. */
   public int inCall() {
     int[] found = {0};
-    open.forEach((id, session) -> found[0] += session.isInCall() ? 1 : 0);
+    open.forEach(
+        (id, session) ->
+            found[0] += session.isInCall() && drainScope.includes(session.connection()) ? 1 : 0);
     return found[0];
   }
 
