@@ -6,10 +6,6 @@ node:
 cluster:
   name: compose
   join: [node]
-limits:
-  # A stopping node sends its clients to the others gradually.
-  drain-rate: 200
-  drain-timeout: 60s
 realms:
   - uri: realm1
     security_enabled: false

@@ -18,6 +18,8 @@ x-node: &node
   environment:
     # The default is safe only on this file's private network. To create a secret: openssl rand -hex 32
     STARLING__CLUSTER__SECRET: ${STARLING_CLUSTER_SECRET:-for-the-network-of-this-file-only}
+    # A stopping node sends its clients to the other nodes gradually.
+    STARLING_SUPERVISOR: compose
     # A stopped node gets its volume back, so its data need not move.
     STARLING__NODE__HAND_OVER_ON_STOP: 0s
     STARLING__STORE__BACKUPS: /var/backups/starling

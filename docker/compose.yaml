@@ -24,6 +24,8 @@ services:
     environment:
       # What the nodes prove to each other to know. Their network is their own here; elsewhere make one: openssl rand -hex 32
       STARLING__CLUSTER__SECRET: ${STARLING_CLUSTER_SECRET:-for-the-network-of-this-file-only}
+      # A stopping node sends its clients to the other nodes gradually.
+      STARLING_SUPERVISOR: compose
     volumes: ["./compose-node.yaml:/etc/starling/starling.yaml:ro"]
     restart: unless-stopped
     stop_grace_period: 12m

@@ -274,32 +274,12 @@ def lost(sent=LOST_AT + 1, node='a'):
     return entry('missing', Request(Action.DURABLE_EVENT, Visit(Realm.QUIET, node), sent, answered=sent, item='item'))
 
 
-BACKLOG, OVERLAPS = fixed.CASES['disk-lost-behind-backlog'], fixed.CASES['overlapping-replacements']
+BACKLOG = fixed.CASES['disk-lost-behind-backlog']
 KILL, DRAIN = absence(Cause.KILL, start=LOST_AT + 6), absence(Cause.STOP, start=LOST_AT, seconds=20)
-NEXT_DRAIN = absence(Cause.STOP, node='b', start=LOST_AT + 7, seconds=20)
-LONE = fixed.CASES['lone-restart-with-open-calls']
-
-
-def late_client_after_lone_drain(seconds):
-    def change(ledger):
-        ledger.absences.append(Absence('a', Cause.STOP, LOST_AT - 9 - seconds, LOST_AT - 9, others=0, exit_code=0))
-        ledger.quiet.requests.append(Request(Action.CALL, Visit(Realm.QUIET, None, 'the Python client'), LOST_AT, answered=LOST_AT + 9))
-    return change
-
-
 VERDICTS = {
-    'a late client after a long drain': ('known', LONE, [late_client_after_lone_drain(20)]),
-    'a late client after a short drain': ('FAILED', LONE, [late_client_after_lone_drain(4)]),
     "a kill during the origin's backlog": ('FAILED', BACKLOG, [lost(), KILL]),
     'an error during the backlog': ('known', BACKLOG, [failed()]),
     'an error long before a backlog': ('FAILED', BACKLOG, [failed(), lambda ledger: setattr(ledger.noisy.bursts[-1], 'start', LOST_AT + 10)]),
-    'two drains at once': ('known', OVERLAPS, [lost(), DRAIN, NEXT_DRAIN]),
-    'two drains in turn': ('FAILED', OVERLAPS, [lost(), absence(Cause.STOP), NEXT_DRAIN]),
-    'a loss after both drains': ('FAILED', OVERLAPS, [lost(LOST_AT + 40), DRAIN, NEXT_DRAIN]),
-    'the second node keeps its disk': (
-        'FAILED', dataclasses.replace(OVERLAPS, operations=(Operation.OVERLAP, Operation.RESTART)), [lost(), DRAIN, NEXT_DRAIN]),
-    'a refusal during a hand-over': ('known', fixed.CASES['paced-leave'], [failed(action=Action.TASK), DRAIN]),
-    'a refusal before a hand-over': ('FAILED', fixed.CASES['paced-leave'], [failed(action=Action.TASK), NEXT_DRAIN]),
 }
 
 

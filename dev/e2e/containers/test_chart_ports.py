@@ -95,10 +95,10 @@ def test_the_volume_has_room_for_mqtt_queues(listeners, sessions, size, tmp_path
 
 
 def test_the_zone_comes_from_the_pod_unless_it_is_configured(tmp_path):
-    variable, instance = container(render(tmp_path, {}))['env']
+    variable, *others = container(render(tmp_path, {}))['env']
 
     assert variable == {'name': 'STARLING__CLUSTER__ZONE', 'valueFrom': {'fieldRef': {'fieldPath': "metadata.labels['topology.kubernetes.io/zone']"}}}
-    assert container(render(tmp_path, {}, config={'cluster': {'zone': 'a'}}))['env'] == [instance]
+    assert container(render(tmp_path, {}, config={'cluster': {'zone': 'a'}}))['env'] == others
 
 
 def test_the_http_listener_trusts_the_ingress(tmp_path):

@@ -91,7 +91,6 @@ stringData:
       secret:
         file: /etc/starling/cluster/cluster-secret
     limits:
-      drain-rate: 200
       drain-timeout: 45s
     listeners:
       https:
@@ -188,7 +187,7 @@ spec:
         helm.sh/chart: starling-0.1.0
       annotations:
         # A changed configuration restarts the nodes, one by one.
-        starling/config: c2f5373ac129de9ba2ce7092f6238edd830d7d9519e1bdb11a3783d3e83f5423
+        starling/config: 159ea63027e5f23d6894487a818eb85e82db8b5bfbade1287a18ccbfa293e067
     spec:
       serviceAccountName: prod
       automountServiceAccountToken: false
@@ -235,6 +234,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: STARLING_SUPERVISOR
+              value: kubernetes
             - name: JDK_JAVA_OPTIONS
               value: -Xmx256m
             - name: STARLING_INSTANCE

@@ -81,9 +81,6 @@ stringData:
       name: prod
       secret:
         file: /etc/starling/cluster/cluster-secret
-    limits:
-      drain-rate: 200
-      drain-timeout: 60s
     security:
       realms-file: /etc/starling/realms/realms.yaml
 ---
@@ -203,7 +200,7 @@ spec:
         helm.sh/chart: starling-0.1.0
       annotations:
         # A changed configuration restarts the nodes, one by one.
-        starling/config: 12700010e40fce2bab2ff9a6fd40278969c060eda4d9f88768dfb9ac4410d51b
+        starling/config: e0ee283efe353f1732d344cdaf4388b207bbc9f0525ed3f24aa0be4fd3a79311
     spec:
       serviceAccountName: prod
       automountServiceAccountToken: false
@@ -245,6 +242,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: STARLING_SUPERVISOR
+              value: kubernetes
             - name: STARLING_INSTANCE
               valueFrom:
                 fieldRef:

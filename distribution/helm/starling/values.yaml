@@ -66,7 +66,7 @@ persistence:
   storageClass: ""
 
 # Seconds that a pod has to end. All but 15 of them are for moving its clients and finishing their calls, unless
-# config.limits.drain-timeout says otherwise. With 75, up to 6,000 clients leave at the chart's rate of 200 per second, and more leave faster.
+# config.limits.drain-timeout says otherwise. With 75, the node's default applies, which is shorter if no other pod is up.
 terminationGracePeriodSeconds: 75
 podAnnotations: {}
 podLabels: {}

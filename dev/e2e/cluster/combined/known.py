@@ -2,13 +2,12 @@
 
 import dataclasses
 import functools
-import itertools
 import re
 from collections.abc import Callable
 
-from e2e.cluster.combined.dimensions import DELIVERIES_MAX, EVENT_LOADS, MB, Combination, Operation, Settings
+from e2e.cluster.combined.dimensions import DELIVERIES_MAX, EVENT_LOADS, MB, Combination, Operation
 from e2e.cluster.combined.ledger import Absence, Cause, Ledger
-from e2e.cluster.combined.rules import EDGE_SECONDS, LONE_STOP_SECONDS_MAX, Breach, Finding
+from e2e.cluster.combined.rules import EDGE_SECONDS, Breach, Finding
 
 DIRECT_MB_PER_SECOND = 16
 BACKLOG_MARGIN = 3
@@ -54,30 +53,6 @@ def _backlog_seconds(combination: Combination) -> float:
     return BACKLOG_MARGIN * (sending + delivering) + EDGE_SECONDS if is_cluster and (sending >= 1 or delivering > 1) else 0
 
 
-def _second_disk_goes_during_drain(occasion: Occasion) -> bool:
-    discarding = {Operation.OVERLAP, Operation.REPLACE, Operation.LOSE_DISK, Operation.REMOVE}
-    combination, absences = occasion.combination, occasion.ledger.absences
-    return (combination.settings is not Settings.COMPOSE
-            and any(first is Operation.OVERLAP and second in discarding for first, second in itertools.pairwise(combination.operations))
-            and any(drain.start < other.start < drain.end + 1 and occasion.is_between(0, max(drain.end, other.end))
-                    for drain in occasion.absences(Cause.STOP) for other in absences))
-
-
-def _is_during_hand_over(occasion: Occasion) -> bool:
-    hands_over = occasion.combination.settings is Settings.COMPOSE or Operation.LEAVE in occasion.combination.operations
-    return hands_over and any(occasion.is_between(stop.start - 1, stop.end) for stop in occasion.absences(Cause.STOP))
-
-
-def _has_long_drain_timeout(occasion: Occasion) -> bool:
-    return occasion.combination.settings is not Settings.DEFAULTS
-
-
-def _follows_long_lone_drain(occasion: Occasion) -> bool:
-    """After such an outage, a shipped client waits up to 10 s before each of its URLs."""
-    return any(stop.others == 0 and stop.end - stop.start > LONE_STOP_SECONDS_MAX and occasion.is_between(stop.end, stop.end + RESTART_SECONDS)
-               for stop in occasion.absences(Cause.STOP))
-
-
 def _follows_restart_of_only_member(occasion: Occasion) -> bool:
     return any(stop.others == 0 and occasion.is_between(stop.end, stop.end + RESTART_SECONDS) for stop in occasion.absences(Cause.STOP))
 
@@ -86,23 +61,10 @@ def _is_during_backlog(occasion: Occasion) -> bool:
     return any(occasion.is_between(start, end) for start, end in occasion.backlogs())
 
 
-def _node_starts_during_leave(occasion: Occasion) -> bool:
-    starting = set(Operation) - {Operation.PAUSE, Operation.REMOVE, Operation.LEAVE}
-    bursts = [burst.start for burst in occasion.ledger.noisy.bursts]  # A burst precedes each operation.
-    return (any(first is Operation.LEAVE and second in starting for first, second in itertools.pairwise(occasion.combination.operations))
-            and any(stop.start < burst and occasion.is_between(burst, stop.end) for stop in occasion.absences(Cause.STOP) for burst in bursts))
-
-
 _LOST_DATA = r'^acknowledged-data-survives: an acknowledged'
 _REFUSED_FORGET = r'^procedures-work: .*cluster forget.* could lose data'
 
 KNOWN_FAILURES = [
-    KnownFailure('a draining node counts as a replica', _second_disk_goes_during_drain, f'{_LOST_DATA}|{_REFUSED_FORGET}'),
-    KnownFailure(
-        'a node that hands over its data refuses its waiting clients', _is_during_hand_over,
-        r'^quiet-requests-succeed: the (durable event|task) .* failed: wamp.error.unavailable|^quiet-requests-succeed: the MQTT message'),
-    KnownFailure('a lone node drains as long as one in a cluster', _has_long_drain_timeout, r'^stops-end-in-time: a lone node'),
-    KnownFailure('a lone node drains as long as one in a cluster', _follows_long_lone_drain, r'^quiet-requests-succeed: .* the (Python|TypeScript) client'),
     KnownFailure(
         "a cluster's only member holds back publications after its start", _follows_restart_of_only_member,
         r'^quiet-requests-succeed: the (durable |retained )?event .* took more than'),
@@ -112,9 +74,6 @@ KNOWN_FAILURES = [
     KnownFailure(
         'realms share the queue between two nodes', _is_during_backlog,
         f'^quiet-requests-succeed|^events-arrive: a quiet|OutOfMemoryError|{_LOST_DATA} retained event'),
-    KnownFailure(
-        'a node that has left serves its waiting clients without links to new nodes', _node_starts_during_leave,
-        f'{_LOST_DATA} retained event|^events-arrive: a quiet|^quiet-requests-succeed'),
 ]
 
 

@@ -103,8 +103,12 @@ Such defaults are not in values.yaml, because an upgrade with --reuse-values ign
 {{/* What the chart knows, under what the user has written. */}}
 {{- define "starling.config" -}}
 {{- /* Of the time that a pod has to end, load balancers take 5 s (preStop), clients that are slow to leave 5 s, and 5 s are left for all else. */}}
-{{- $drain := max 4 (sub (int .Values.terminationGracePeriodSeconds) 15) }}
-{{- $config := dict "limits" (dict "drain-timeout" (printf "%ds" $drain) "drain-rate" 200) }}
+{{- /* The node's own default fits 75 s, and is shorter while it runs alone. */}}
+{{- $config := dict }}
+{{- $grace := int .Values.terminationGracePeriodSeconds }}
+{{- if ne $grace 75 }}
+{{- $_ := set $config "limits" (dict "drain-timeout" (printf "%ds" (max 4 (sub $grace 15)))) }}
+{{- end }}
 {{- $secret := dict "file" "/etc/starling/cluster/cluster-secret" }}
 {{- $_ := set $config "cluster" (dict "name" (include "starling.name" .) "join" (list (printf "%s-nodes" (include "starling.name" .))) "secret" $secret) }}
 {{- if include "starling.realmsSecret" . }}

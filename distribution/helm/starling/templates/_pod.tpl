@@ -33,7 +33,7 @@ volumes:
 image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 terminationMessagePolicy: FallbackToLogsOnError
-{{- $env := .Values.env }}
+{{- $env := prepend .Values.env (dict "name" "STARLING_SUPERVISOR" "value" "kubernetes") }}
 {{- $uid := dict "fieldRef" (dict "fieldPath" "metadata.uid") }}
 {{- $env = append $env (dict "name" "STARLING_INSTANCE" "valueFrom" $uid) }}
 {{- if include "starling.zoneFromLabel" . }}

@@ -1,31 +1,77 @@
 package io.starling.node;
 
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * How a node stops without cutting anybody off:
+ * Stops a node in {@linkplain Stage stages}. Clients move before data does, because a node that has
+ * handed its data over can store nothing for them.
  *
- * <ol>
- *   <li>it is ready no more, so that load balancers send nobody;
- *   <li>it accepts no connections;
- *   <li>with {@code limits.drain-rate}, most clients leave at that {@linkplain DrainPace pace};
- *   <li>clients that support a handover open a session on another node, while their old sessions
- *       still serve calls;
- *   <li>it tells the other nodes to send no more calls;
- *   <li>sessions that are at rest end, at most {@value #BATCH} at a time, so that not all clients
- *       come back to the other nodes in one instant; those with calls in flight follow as soon as
- *       these are answered, or when the time is over;
- *   <li>sessions that never rest are refused new calls: soon when they pause between two, and in
- *       the second half of that time in any case;
- *   <li>the features' own work, such as tasks, gets the rest of that time;
- *   <li>the sessions that are left end, while other nodes still hear of it;
- *   <li>everything is closed.
- * </ol>
- *
- * <p>Threads: belongs to one thread, which it blocks.
+ * <p>Threads: belongs to one thread, which it blocks. An instance runs once.
  */
 final class Drain {
+
+  /**
+   * The stages of a stop, in their order. Each keeps the refusals and reports of the earlier ones.
+   * The <em>drain time</em> begins after the first stage, and is {@code limits.drain-timeout}.
+   */
+  enum Stage {
+    /**
+     * The node refuses new connections, and accepts everything on the open ones. It reports to load
+     * balancers that it is not ready, and to its peers that it is no replica. It waits only for
+     * another node to note a coming hand-over of its data, at most five seconds.
+     */
+    ANNOUNCE,
+    /**
+     * Most clients leave at their {@linkplain DrainPace pace}. The node accepts everything from the
+     * waiting ones, and reports nothing new. It may use half of the drain time.
+     */
+    PACE_CLIENTS,
+    /**
+     * Clients that support a handover open a session elsewhere. The node accepts everything from
+     * their old sessions, and reports that their procedures can be replaced. It may use half of the
+     * remaining drain time, and at most {@link Drain#HANDOVER_MAX}.
+     */
+    HAND_OVER_CLIENTS,
+    /**
+     * The features accept no new work, such as task attempts. The node reports that its peers must
+     * send it no more calls, and take over its jobs. It does not wait for them.
+     */
+    WITHDRAW,
+    /**
+     * Sessions end when they are at rest, in batches. The node refuses new calls of sessions that
+     * never rest, and reports that their procedures are gone. It may use the remaining drain time.
+     */
+    FINISH_CALLS,
+    /**
+     * The features finish their running work, and report where their successors must continue. They
+     * may use the remaining drain time.
+     */
+    FINISH_WORK,
+    /**
+     * The remaining sessions end, so the node accepts nothing more from clients. It reports their
+     * testaments and failed calls, and does not wait.
+     */
+    END_SESSIONS,
+    /**
+     * The node copies its data to its peers, and refuses their replicas for the last round. It
+     * reports whether they still need its disk. It may use {@code node.hand-over-on-stop}.
+     */
+    HAND_OVER_DATA,
+    /**
+     * The node accepts nothing, and reports its exit by closing its links. Connections may use
+     * {@code limits.goodbye-timeout} to close.
+     */
+    CLOSE
+  }
+
+  /** The stages after which a node can still stay in service. */
+  private static final Set<Stage> CLIENT_STAGES =
+      EnumSet.of(
+          Stage.PACE_CLIENTS, Stage.HAND_OVER_CLIENTS, Stage.FINISH_CALLS, Stage.END_SESSIONS);
+
   /** The most sessions that end at a time. */
   static final int BATCH = 1_000;
 
@@ -46,14 +92,18 @@ final class Drain {
 
   private final Target target;
   private final LongSupplier clock;
+  private final Duration drainTime;
+  private long beginNanos;
+
+  /** When the paced departures ended. The later stages divide the time that was left then. */
+  private long pacedNanos;
+
+  private int sessionsCutOff;
 
   /** What a drain stops. */
   interface Target {
-    /** Tells everybody who asks that the node is ready no more. */
-    void becomeUnready();
-
-    /** Closes the listeners for clients. */
-    void stopAccepting();
+    /** Closes the listeners for clients, and reports the stop to load balancers and peers. */
+    void announce();
 
     /** Sends clients away at the configured rate, at most for a time. */
     void pace(Duration most) throws InterruptedException;
@@ -96,57 +146,78 @@ final class Drain {
     /** Ends all sessions, and answers the calls that are left. */
     void partFromAll();
 
+    /** Copies the data to other nodes, if the node is configured to. */
+    void handOverData();
+
     /** Closes all connections and threads. */
     void close();
   }
 
   /**
-   * Makes a drain.
+   * Creates a drain.
    *
+   * @param drainTime how long clients and running work may take
    * @param clock the time in nanoseconds
    */
-  Drain(Target target, LongSupplier clock) {
+  Drain(Target target, Duration drainTime, LongSupplier clock) {
     this.target = target;
+    this.drainTime = drainTime;
     this.clock = clock;
   }
 
-  /**
-   * Stops the node.
-   *
-   * @param patience how long calls in flight may take to end
-   * @return the number of sessions whose calls in flight did not end
-   */
-  int run(Duration patience) {
-    target.becomeUnready();
-    target.stopAccepting();
-    long begin = clock.getAsLong();
-    int cut = 0;
-    try {
-      long paced = moveClients(begin, patience);
-      cut = awaitRest(paced, patience.minusNanos(paced - begin));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-    long left =
-        Thread.currentThread().isInterrupted() ? 0 : begin + patience.toNanos() - clock.getAsLong();
-    target.finishWork(Duration.ofNanos(Math.max(0, left)));
-    target.partFromAll();
-    target.close();
-    return cut;
+  /** Runs all stages, and returns the number of sessions whose open calls did not end. */
+  int stopNode() {
+    return run(EnumSet.allOf(Stage.class));
   }
 
-  /** Returns when the paced departures ended. The remaining steps count their time from then. */
-  private long moveClients(long begin, Duration patience) throws InterruptedException {
-    try {
-      target.pace(patience.dividedBy(2));
-      long paced = clock.getAsLong();
-      long limit = Math.min((begin + patience.toNanos() - paced) / 2, HANDOVER_MAX.toNanos());
-      while (clock.getAsLong() - paced < limit && target.handOver(BATCH) > 0) {
-        target.awaitNobody(PAUSE);
+  /** Like {@link #stopNode}, but only sends the clients away, as {@code cluster leave} must. */
+  int moveClients() {
+    return run(CLIENT_STAGES);
+  }
+
+  private int run(Set<Stage> stages) {
+    for (Stage stage : stages) {
+      try {
+        run(stage);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt(); // The later stages get no time.
       }
-      return paced;
+    }
+    return sessionsCutOff;
+  }
+
+  private void run(Stage stage) throws InterruptedException {
+    switch (stage) {
+      case ANNOUNCE -> target.announce();
+      case PACE_CLIENTS -> paceClients();
+      case HAND_OVER_CLIENTS -> handOverClients();
+      case WITHDRAW -> target.leave();
+      case FINISH_CALLS -> sessionsCutOff = awaitRest(pacedNanos, timeLeftAt(pacedNanos));
+      case FINISH_WORK -> target.finishWork(timeLeftAt(clock.getAsLong()));
+      case END_SESSIONS -> target.partFromAll();
+      case HAND_OVER_DATA -> target.handOverData();
+      case CLOSE -> target.close();
+    }
+  }
+
+  private Duration timeLeftAt(long nanos) {
+    Duration left = drainTime.minusNanos(nanos - beginNanos);
+    return left.isNegative() || Thread.currentThread().isInterrupted() ? Duration.ZERO : left;
+  }
+
+  private void paceClients() throws InterruptedException {
+    beginNanos = clock.getAsLong();
+    try {
+      target.pace(drainTime.dividedBy(2));
     } finally {
-      target.leave();
+      pacedNanos = clock.getAsLong();
+    }
+  }
+
+  private void handOverClients() throws InterruptedException {
+    long limit = Math.min(timeLeftAt(pacedNanos).toNanos() / 2, HANDOVER_MAX.toNanos());
+    while (clock.getAsLong() - pacedNanos < limit && target.handOver(BATCH) > 0) {
+      target.awaitNobody(PAUSE);
     }
   }
 

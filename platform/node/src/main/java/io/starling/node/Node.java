@@ -57,8 +57,8 @@ public final class Node {
     features = FeatureStage.open(effective, storage, cluster, version, stack);
     listeners = ListenerStage.open(effective, storage, cluster, features, version, stack);
     NodeParts parts = new NodeParts(storage, cluster, features, listeners, version);
-    admin = AdminStage.open(effective, parts, stack);
-    shutdown = new Shutdown(parts, stack);
+    shutdown = new Shutdown(effective, parts, stack);
+    admin = AdminStage.open(effective, parts, shutdown, stack);
   }
 
   /**
@@ -125,20 +125,10 @@ public final class Node {
     features.backups().startWhen(features.readiness()::mayActForCluster);
   }
 
-  /**
-   * Stops the node without cutting off calls in flight, for as long as {@code limits.drain-timeout}
-   * allows; then closes everything.
-   */
+  /** Stops the node in the stages of a {@link Drain}, and closes everything. */
   public void drain() {
     LOG.atInfo().addKeyValue("node", storage.nodeName()).log("node drains");
-    if (!cluster.news().excluded().isDone() && !needsRestart()) {
-      shutdown.handOverData();
-    }
-    if (cluster.monitor() != null) {
-      cluster.monitor().stop();
-    }
-    Duration timeout = storage.configuration().limits().drainTimeout();
-    int cut = new Drain(shutdown, System::nanoTime).run(timeout);
+    int cut = shutdown.stopNode();
     if (cut > 0) {
       LOG.atWarn()
           .addKeyValue("sessions", cut)

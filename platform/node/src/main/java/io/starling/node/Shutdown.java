@@ -1,55 +1,139 @@
 package io.starling.node;
 
 import io.starling.cluster.ClusterNode;
+import io.starling.kit.assignment.LiveNodes;
+import io.starling.node.admin.ClientMover;
 import io.starling.node.admin.NodeParts;
-import io.starling.node.cluster.DownMembers;
+import io.starling.node.cluster.DataMonitor;
+import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.LimitSettings;
 import io.starling.node.host.CloseStack;
+import io.starling.node.listeners.OpenListeners;
+import io.starling.router.session.DrainScope;
 import io.starling.transport.NettyTransport;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the steps of a {@link Drain} to a node's parts, and closes them.
+ * Applies the stages of a {@link Drain} to a node's parts, for a stop or for {@code cluster leave}.
  *
- * <p>Threads: belongs to the thread that stops the node.
+ * <p>Threads: safe for all. One drain runs at a time, and a stop cancels the drain of a leave.
  */
-final class Shutdown implements Drain.Target, DrainPace.Clients {
+final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
   private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final NodeParts node;
   private final CloseStack stack;
   private final NettyTransport transport;
+  private final OpenListeners listeners;
   private final LimitSettings limits;
+  private final Duration loneDrainTimeout;
+  private final Lock draining = new ReentrantLock();
+  private volatile boolean isStopWaiting;
+  private boolean handsOverData;
 
-  Shutdown(NodeParts node, CloseStack stack) {
+  Shutdown(EffectiveConfiguration effective, NodeParts node, CloseStack stack) {
     this.node = node;
     this.stack = stack;
     this.transport = node.listeners().transport();
+    this.listeners = node.listeners().sockets();
     this.limits = node.storage().configuration().limits();
+    this.loneDrainTimeout = effective.loneDrainTimeout();
   }
 
-  /** Copies the node's data to other nodes, if {@code node.hand-over-on-stop} gives it time. */
-  void handOverData() {
-    Duration limit = node.storage().configuration().node().handOverOnStop();
+  /** Stops the node, and returns the number of sessions whose open calls did not end. */
+  int stopNode() {
+    isStopWaiting = true;
+    draining.lock();
+    try {
+      isStopWaiting = false;
+      transport.setDrainScope(DrainScope.ALL);
+      Duration time = hasOtherNode() ? limits.drainTimeout() : loneDrainTimeout;
+      return new Drain(this, time, System::nanoTime).stopNode();
+    } finally {
+      draining.unlock();
+    }
+  }
+
+  @Override
+  public boolean moveClients() {
+    draining.lock();
+    try {
+      if (!node.features().readiness().isStopping() && hasOtherNode()) {
+        node.features().readiness().setLeaving(true);
+        listeners.closeForLeave();
+        transport.setDrainScope(
+            DrainScope.clientsOutside(node.storage().administration().masterRealm()));
+        int cut = new Drain(this, limits.drainTimeout(), System::nanoTime).moveClients();
+        if (cut > 0) {
+          LOG.atWarn()
+              .addKeyValue("sessions", cut)
+              .log("limits.drain-timeout has expired, so the leaving node has ended open calls");
+        }
+      }
+      return !node.features().readiness().isStopping();
+    } catch (CancellationException _) {
+      return false;
+    } finally {
+      draining.unlock();
+    }
+  }
+
+  @Override
+  public void acceptClients() {
+    listeners.reopenAfterLeave();
+    node.features().readiness().setLeaving(false);
+  }
+
+  /** Returns whether the clients have another node to go to. */
+  private boolean hasOtherNode() {
+    LiveNodes live = node.cluster().news().live();
+    return live.all().stream()
+        .anyMatch(it -> !it.equals(node.storage().nodeName()) && !live.leaving().contains(it));
+  }
+
+  @Override
+  public void announce() {
+    node.cluster().survey().announceStop();
+    node.features().readiness().drain();
+    listeners.stopAccepting();
+    DataMonitor monitor = node.cluster().monitor();
+    if (monitor != null) {
+      monitor.stop();
+    }
     ClusterNode cluster = node.cluster().node();
-    if (limit.isZero()
-        || cluster == null
-        || cluster.members().stream().allMatch(it -> it.self() || it.replaced())) {
+    if (cluster != null && needsHandOver(cluster)) {
+      handsOverData = true;
+      node.cluster().survey().members().beginHandOver();
+      cluster.awaitHolders();
+    }
+  }
+
+  private boolean needsHandOver(ClusterNode cluster) {
+    return node.storage().configuration().node().handOverOnStop().isPositive()
+        && !node.cluster().news().excluded().isDone()
+        && !node.storage().store().isReopenable()
+        && cluster.members().stream().anyMatch(it -> !it.self() && !it.replaced());
+  }
+
+  @Override
+  public void handOverData() {
+    ClusterNode cluster = node.cluster().node();
+    if (cluster == null || !handsOverData) {
       return;
     }
-    becomeUnready();
+    Duration limit = node.storage().configuration().node().handOverOnStop();
     long deadline = System.nanoTime() + limit.toNanos();
-    DownMembers members = node.cluster().survey().members();
-    members.beginHandOver();
-    cluster.awaitHolders();
     List<String> problems =
         CompletableFuture.supplyAsync(
                 () -> handOverUntil(deadline, cluster), Thread::startVirtualThread)
@@ -59,7 +143,7 @@ final class Shutdown implements Drain.Target, DrainPace.Clients {
                 TimeUnit.MILLISECONDS)
             .join();
     if (problems.isEmpty()) {
-      members.finishHandOver();
+      node.cluster().survey().members().finishHandOver();
       cluster.awaitHolders();
       LOG.atInfo().log("the node has handed its data over");
     } else {
@@ -80,16 +164,6 @@ final class Shutdown implements Drain.Target, DrainPace.Clients {
       }
       LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(RETRY_NANOS));
     }
-  }
-
-  @Override
-  public void becomeUnready() {
-    node.features().readiness().drain();
-  }
-
-  @Override
-  public void stopAccepting() {
-    node.listeners().sockets().stopAccepting();
   }
 
   @Override
@@ -148,6 +222,9 @@ final class Shutdown implements Drain.Target, DrainPace.Clients {
 
   @Override
   public void awaitNobody(Duration most) throws InterruptedException {
+    if (isStopWaiting) {
+      throw new CancellationException("the stop takes over the clients");
+    }
     transport.awaitNoSessions(most);
   }
 

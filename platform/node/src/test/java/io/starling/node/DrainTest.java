@@ -22,7 +22,7 @@ class DrainTest {
     assertThat(cut).isZero();
     assertThat(steps)
         .containsExactly(
-            "unready", "stop accepting", "leave", "goodbye to 3", "end sessions", "close");
+            "announce", "leave", "goodbye to 3", "end sessions", "hand over data", "close");
     assertThat(now).isZero();
   }
 
@@ -33,8 +33,7 @@ class DrainTest {
     assertThat(cut).isZero();
     assertThat(steps)
         .containsExactly(
-            "unready",
-            "stop accepting",
+            "announce",
             "leave",
             "goodbye to 1000",
             "pause",
@@ -42,6 +41,7 @@ class DrainTest {
             "pause",
             "goodbye to 500",
             "end sessions",
+            "hand over data",
             "close");
   }
 
@@ -61,8 +61,7 @@ class DrainTest {
     assertThat(cut).isZero();
     assertThat(steps)
         .containsExactly(
-            "unready",
-            "stop accepting",
+            "announce",
             "leave",
             "goodbye to 1",
             "pause",
@@ -72,6 +71,7 @@ class DrainTest {
             "pause",
             "goodbye to 2",
             "end sessions",
+            "hand over data",
             "close");
   }
 
@@ -121,7 +121,7 @@ class DrainTest {
 
     drain(new Sessions(1, 0, 0), Duration.ofSeconds(10));
 
-    assertThat(steps).containsSequence("stop accepting", "pause", "pause", "leave", "goodbye to 1");
+    assertThat(steps).containsSequence("announce", "pause", "pause", "leave", "goodbye to 1");
   }
 
   @Test
@@ -130,7 +130,7 @@ class DrainTest {
 
     drain(new Sessions(0, 1, Long.MAX_VALUE), Drain.PAUSE.multipliedBy(4));
 
-    assertThat(steps).containsSequence("stop accepting", "pause", "pause", "leave");
+    assertThat(steps).containsSequence("announce", "pause", "pause", "leave");
     assertThat(now).isEqualTo(Drain.PAUSE.toNanos() * 4);
   }
 
@@ -155,8 +155,15 @@ class DrainTest {
     assertThat(workEndsBy).isEqualTo(Duration.ofMinutes(2).toNanos());
   }
 
+  @Test
+  void aLeaveTakesNoStepThatCannotBeUndone() {
+    new Drain(new Sessions(3, 0, 0), Duration.ofSeconds(10), () -> now).moveClients();
+
+    assertThat(steps).containsExactly("goodbye to 3", "end sessions");
+  }
+
   private int drain(Sessions sessions, Duration patience) {
-    return new Drain(sessions, () -> now).run(patience);
+    return new Drain(sessions, patience, () -> now).stopNode();
   }
 
   private final class Sessions implements Drain.Target {
@@ -171,13 +178,13 @@ class DrainTest {
     }
 
     @Override
-    public void becomeUnready() {
-      steps.add("unready");
+    public void announce() {
+      steps.add("announce");
     }
 
     @Override
-    public void stopAccepting() {
-      steps.add("stop accepting");
+    public void handOverData() {
+      steps.add("hand over data");
     }
 
     @Override

@@ -29,7 +29,7 @@ import java.util.List;
 public record AdminStage(NodeParts node, NodeMonitoring monitoring, Reload reload) {
 
   public static AdminStage open(
-      EffectiveConfiguration effective, NodeParts node, CloseStack stack) {
+      EffectiveConfiguration effective, NodeParts node, ClientMover clients, CloseStack stack) {
     CredentialWatch credentials = new CredentialWatch(effective, node);
     Periodic checks = new Periodic();
     stack.push(CloseStack.Layer.FEATURES, checks::close);
@@ -41,12 +41,12 @@ public record AdminStage(NodeParts node, NodeMonitoring monitoring, Reload reloa
             List.of(reload.condition(), node.features().documents().condition(), drill));
     conditions.addAll(credentials.conditions());
     AdminStage stage = new AdminStage(node, new NodeMonitoring(node, conditions, stack), reload);
-    stage.addProcedures();
+    stage.addProcedures(clients);
     return stage;
   }
 
   /** Adds the procedures that report on the node and its cluster, or control them. */
-  private void addProcedures() {
+  private void addProcedures(ClientMover clients) {
     StorageStage storage = node.storage();
     Administration administration = storage.administration();
     ListenerStage listeners = node.listeners();
@@ -74,7 +74,7 @@ public record AdminStage(NodeParts node, NodeMonitoring monitoring, Reload reloa
             administration, listeners.transport()::connect, storage.logins().origin());
     administration
         .procedures()
-        .with(new ClusterProcedures(node).all())
+        .with(new ClusterProcedures(node, clients).all())
         .with(new ListenerProcedures(listeners.sockets()).all())
         .with(new NodeProcedures(monitoring::status, monitoring.lastHour(), health, reload).all())
         .with(overview.procedures())

@@ -35,11 +35,12 @@ final class ClusterProcedures {
   private final @Nullable ClusterNode cluster;
   private final StorageStage storage;
 
-  ClusterProcedures(NodeParts node) {
+  ClusterProcedures(NodeParts node, ClientMover clients) {
     this.node = node;
     this.storage = node.storage();
     this.cluster = node.cluster().node();
-    Departure departure = new Departure(storage.data(), storage::isDiskFull, this::forgetSelf);
+    Departure departure =
+        new Departure(clients, storage.data(), storage::isDiskFull, this::forgetSelf);
     node.cluster().reports().addAddressed(Departure.QUERY, departure::answer);
   }
 

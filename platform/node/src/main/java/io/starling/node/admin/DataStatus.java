@@ -62,7 +62,9 @@ record DataStatus(String node, Supplier<Set<String>> members, DataSurvey data) {
         risks.add(
             "the cluster has not yet checked its replicas without "
                 + failed
-                + ", which does not answer");
+                + (DataSurvey.STOPPING.equals(report.unknown().get(failed))
+                    ? ", which is stopping"
+                    : ", which does not answer"));
       }
     }
     return new TreeMap<>(

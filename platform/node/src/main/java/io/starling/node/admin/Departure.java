@@ -9,8 +9,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's side of {@code cluster leave}. It hands its data over, and then waits for the {@link
- * MemberRemoval} of any node to decide. Without a decision it stays, and accepts data again.
+ * This node's side of {@code cluster leave}. It moves its clients and then its data, and waits for
+ * the {@link MemberRemoval} of any node to decide. Without a decision it stays, and accepts both
+ * again.
  *
  * <p>Threads: safe for all.
  */
@@ -38,7 +39,7 @@ final class Departure {
   private static final class Attempt {
     final String id;
     final CompletableFuture<Boolean> decision = new CompletableFuture<>();
-    volatile String step = "";
+    volatile String step = "clients";
     volatile @Nullable List<String> problems;
     volatile boolean isOver;
 
@@ -47,6 +48,7 @@ final class Departure {
     }
   }
 
+  private final ClientMover clients;
   private final LocalData data;
   private final BooleanSupplier isDiskFull;
   private final Runnable leave;
@@ -57,7 +59,8 @@ final class Departure {
    *
    * @param leave removes this node from the cluster
    */
-  Departure(LocalData data, BooleanSupplier isDiskFull, Runnable leave) {
+  Departure(ClientMover clients, LocalData data, BooleanSupplier isDiskFull, Runnable leave) {
+    this.clients = clients;
     this.isDiskFull = isDiskFull;
     this.data = data;
     this.leave = leave;
@@ -93,7 +96,10 @@ final class Departure {
 
   /** The decision takes effect on the thread that makes it, so before its request is answered. */
   private void run(Attempt attempt) {
-    List<String> problems = data.handOver(step -> attempt.step = step);
+    List<String> problems =
+        clients.moveClients()
+            ? data.handOver(step -> attempt.step = step)
+            : List.of("the node is stopping");
     CompletableFuture<?> _ =
         attempt
             .decision
@@ -104,6 +110,7 @@ final class Departure {
                     leave.run();
                   } else {
                     data.cancelHandOver();
+                    clients.acceptClients();
                     attempt.isOver = true;
                   }
                 });

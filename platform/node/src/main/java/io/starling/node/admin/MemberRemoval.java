@@ -15,7 +15,6 @@ import io.starling.node.cluster.DataRisks;
 import io.starling.node.cluster.DataSurvey;
 import io.starling.node.cluster.DownMembers;
 import io.starling.node.cluster.NodeReports;
-import io.starling.node.data.Readiness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -305,6 +304,6 @@ final class MemberRemoval {
   }
 
   private boolean isStopping() {
-    return node.features().readiness().state() == Readiness.State.DRAINING;
+    return node.features().readiness().isStopping();
   }
 }

@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
  */
 public final class DataSurvey {
 
+  /** Why the holdings of a stopping node are unknown. */
+  public static final String STOPPING = "it is stopping";
+
   private static final String HOLDINGS = "data.holdings";
   private static final String REPAIR = "repair";
 
@@ -45,6 +48,8 @@ public final class DataSurvey {
   private final NodeReports reports;
   private final DownMembers members;
 
+  private volatile boolean isStopping;
+
   // Guarded by this.
   private final Map<UUID, List<Holding>> lastSeen = new HashMap<>();
 
@@ -58,12 +63,15 @@ public final class DataSurvey {
   }
 
   /** Returns this node's holdings, or the reason why they are unknown. */
-  private static Object answer(Map<?, ?> query, LocalData local, BooleanSupplier hasRoom) {
+  private Object answer(Map<?, ?> query, LocalData local, BooleanSupplier hasRoom) {
     if (!local.isStarted()) {
       return "it is starting";
     }
     if (Boolean.TRUE.equals(query.get(REPAIR))) {
       local.repair();
+    }
+    if (isStopping) {
+      return STOPPING;
     }
     try {
       boolean isFree = hasRoom.getAsBoolean();
@@ -71,6 +79,15 @@ public final class DataSurvey {
     } catch (IOException failure) {
       return "it cannot list its data: " + FailureText.of(failure);
     }
+  }
+
+  /**
+   * Withholds this node's holdings from all reports, because its disk may be gone after its exit.
+   * Other nodes can still copy from it. A copy does not make it dispensable, because its waiting
+   * clients keep adding items, so nodes that wait for replicas also wait for its exit.
+   */
+  public void announceStop() {
+    isStopping = true;
   }
 
   public DownMembers members() {

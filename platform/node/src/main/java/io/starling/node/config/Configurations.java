@@ -73,6 +73,7 @@ public final class Configurations {
   private static EffectiveConfiguration bind(
       Layers layers, HostEnvironment hostEnvironment, ConfigurationSources sources) {
     EmbeddedDefaults.addTo(layers, hostEnvironment, sources.node(), sources.portOffset());
+    SupervisorDefaults.addTo(layers, sources.environment());
     String realmsFile = layers.textAt("security.realms-file");
     if (realmsFile != null) {
       layers.joinItems("realms", "uri", HomePath.of(realmsFile));

@@ -11,6 +11,7 @@ import io.starling.settings.Secret;
 import io.starling.settings.binding.Bound;
 import io.starling.transport.ProxySettings.Header;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,16 @@ public final class EffectiveConfiguration {
       throw new ConfigException(errors);
     }
     return doubts;
+  }
+
+  /**
+   * Returns the drain timeout of a node whose clients have no other node to go to. They are refused
+   * until it has restarted, so a supervisor's longer default does not apply.
+   */
+  public Duration loneDrainTimeout() {
+    return origin("limits.drain-timeout") instanceof Origin.Default
+        ? Duration.ofSeconds(LimitSettings.DRAIN_SECONDS)
+        : configuration().limits().drainTimeout();
   }
 
   /** Returns whether no file was given: the realms are open to anonymous clients. */

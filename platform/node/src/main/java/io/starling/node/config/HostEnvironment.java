@@ -10,16 +10,11 @@ enum HostEnvironment {
   DEVELOPMENT,
   /** A server: all on loopback, and no realm. */
   SERVER,
-  /** A server on which the package's systemd unit runs the node. It also paces its drain. */
-  SERVICE,
   /** A container: open to what its network lets in, and a realm for one user with a password. */
   CONTAINER;
 
   /** The variable that an image sets. */
   static final String VARIABLE = "STARLING_PROFILE";
-
-  /** The unit sets this variable, because an older version would refuse an unknown profile. */
-  private static final String SUPERVISOR = "STARLING_SUPERVISOR";
 
   private static final String IN_CONTAINER = "container";
 
@@ -32,12 +27,7 @@ enum HostEnvironment {
     String profile = environment.getOrDefault(VARIABLE, "").strip();
     return switch (profile) {
       case IN_CONTAINER -> CONTAINER;
-      case "" -> {
-        if (!hasFile) {
-          yield DEVELOPMENT;
-        }
-        yield "systemd".equals(environment.get(SUPERVISOR)) ? SERVICE : SERVER;
-      }
+      case "" -> hasFile ? SERVER : DEVELOPMENT;
       default ->
           throw ConfigException.of(
               VARIABLE,
@@ -57,7 +47,6 @@ enum HostEnvironment {
           "realms: [{uri: realm1, security_enabled: false, event_history: [{uri:"
               + " accept.history}]}]";
       case SERVER -> null;
-      case SERVICE -> "limits: {drain-rate: 200, drain-timeout: 60s}";
       case CONTAINER -> "log: {format: json, output: stdout}";
     };
   }

@@ -65,11 +65,13 @@ public record LimitSettings(
     @Key(inline = true, applies = Applies.AT_RELOAD, doc = "Limits for connections.")
         ConnectionLimits connections,
     @Key(
-            fallback = "4s",
+            fallback = DRAIN_SECONDS + "s",
             min = "100ms",
             max = "1h",
             zero = "do not wait",
-            doc = "How long open calls have to finish when the node stops.")
+            doc =
+                "How long clients and open calls have when the node stops. The package, the chart"
+                    + " and the Compose files have [a longer default](operations.md#time-limits).")
         Duration drainTimeout,
     @Key(
             fallback = "0",
@@ -86,6 +88,8 @@ public record LimitSettings(
                 "Sends GOODBYE to clients when the node stops. Several client libraries"
                     + " never reconnect after GOODBYE.")
         boolean drainGoodbye) {
+
+  static final int DRAIN_SECONDS = 4;
 
   /** Refuses what contradicts itself. */
   public LimitSettings {

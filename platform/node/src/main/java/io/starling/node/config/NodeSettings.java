@@ -49,7 +49,7 @@ public record NodeSettings(
             max = "24h",
             doc =
                 "How long a stopping node may take to [copy its data to other"
-                    + " nodes](cluster.md#compose-and-autoscalers), before it drains.")
+                    + " nodes](cluster.md#compose-and-autoscalers), after its drain.")
         Duration handOverOnStop,
     @Key(
             fallback = "30s",

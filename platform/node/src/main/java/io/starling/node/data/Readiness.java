@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node only moves forward on this line, so the failure of one member never makes the others
  * unready. {@link State#SUSPENDED} and the two disk states hide the state of an open node for as
- * long as their cause lasts.
+ * long as their cause lasts, and so does {@link State#DRAINING} during {@code cluster leave}.
  *
  * <p>Threads: safe for all.
  */
@@ -35,7 +35,7 @@ public final class Readiness {
     DISK_FULL("disk_full"),
     /** A write does not return, and a serving node's disk works. */
     DISK_STALLED("disk_stalled"),
-    /** The node is about to stop. */
+    /** The node is about to stop, or to leave its cluster. */
     DRAINING("draining");
 
     private final String label;
@@ -82,6 +82,7 @@ public final class Readiness {
   }
 
   private State progress = State.STARTING;
+  private boolean isLeaving;
   private @Nullable Facts facts;
   private BooleanSupplier isSuspended = () -> false;
 
@@ -104,11 +105,24 @@ public final class Readiness {
     progress = State.DRAINING;
   }
 
+  /** Returns whether the node is about to stop. */
+  public synchronized boolean isStopping() {
+    return progress == State.DRAINING;
+  }
+
+  /** Sets whether {@code cluster leave} has sent the clients away, which it may still undo. */
+  public synchronized void setLeaving(boolean leaves) {
+    isLeaving = leaves;
+  }
+
   /** Returns the current state. */
   public synchronized State state() {
     advance();
     if (!isOpen()) {
       return progress;
+    }
+    if (isLeaving) {
+      return State.DRAINING;
     }
     if (facts().hasStalledDisk()) {
       return State.DISK_STALLED;

@@ -252,12 +252,9 @@ public record NodeContext(
     return cluster.isFenced();
   }
 
-  /** A stopping node keeps at least half of its time for copying the data. */
   @Override
   public Duration handOverPatience() {
-    Duration drain = storage.configuration().limits().drainTimeout();
-    Duration half = storage.configuration().node().handOverOnStop().dividedBy(2);
-    return half.isPositive() && half.compareTo(drain) < 0 ? half : drain;
+    return storage.configuration().limits().drainTimeout();
   }
 
   @Override

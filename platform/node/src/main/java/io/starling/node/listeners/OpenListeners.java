@@ -13,6 +13,7 @@ import io.starling.transport.NettyTransport;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.http.HttpSettings;
 import io.starling.transport.link.StreamProtocol;
+import io.starling.wamp.text.FailureText;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,6 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,9 @@ public final class OpenListeners {
 
   /** When the others were suspended. */
   private final Map<String, Instant> suspended = new ConcurrentSkipListMap<>();
+
+  /** Those that are closed while {@code cluster leave} runs. They do not count as suspended. */
+  private final Set<String> closedForLeave = new HashSet<>();
 
   private boolean isStopping;
 
@@ -257,7 +262,9 @@ public final class OpenListeners {
   /** Has a listener take no new clients until {@link #resume}; those that are connected stay. */
   public synchronized void suspend(String name) {
     if (addresses.containsKey(name)) {
-      transport.suspend(name);
+      if (!closedForLeave.remove(name)) {
+        transport.suspend(name);
+      }
       suspended.put(name, Instant.now().truncatedTo(ChronoUnit.SECONDS));
       addresses.remove(name);
       LOG.atInfo().addKeyValue("listener", name).log("a listener has stopped accepting clients");
@@ -274,6 +281,31 @@ public final class OpenListeners {
       opened(name, transport.resume(name));
       suspended.remove(name);
       LOG.atInfo().addKeyValue("listener", name).log("a listener accepts clients again");
+    }
+  }
+
+  /** Refuses new clients until {@link #reopenAfterLeave}; those that are connected stay. */
+  public synchronized void closeForLeave() {
+    for (String name : ofClients()) {
+      if (addresses.containsKey(name) && closedForLeave.add(name)) {
+        transport.suspend(name);
+      }
+    }
+  }
+
+  /** Accepts clients again. A listener whose address is taken now counts as suspended. */
+  public synchronized void reopenAfterLeave() {
+    for (String name : isStopping ? List.<String>of() : List.copyOf(closedForLeave)) {
+      try {
+        transport.resume(name);
+        closedForLeave.remove(name);
+      } catch (IOException failure) {
+        LOG.atWarn()
+            .addKeyValue("listener", name)
+            .addKeyValue("error", FailureText.of(failure))
+            .log("a listener cannot be opened again");
+        suspend(name);
+      }
     }
   }
 

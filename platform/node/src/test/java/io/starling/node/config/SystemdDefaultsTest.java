@@ -31,6 +31,13 @@ class SystemdDefaultsTest {
     assertThat(load(file, unitEnvironment())).isEqualTo(load(file, Map.of()));
   }
 
+  @Test
+  void aLoneNodeHasALongTimeoutOnlyIfItIsConfigured() throws IOException {
+    assertThat(effective("realms: []", unitEnvironment()).loneDrainTimeout()).hasSeconds(4);
+    assertThat(effective("limits: {drain-timeout: 60s}", unitEnvironment()).loneDrainTimeout())
+        .hasSeconds(60);
+  }
+
   private static Map<String, String> unitEnvironment() throws IOException {
     return Files.readAllLines(UNIT).stream()
         .filter(line -> line.startsWith("Environment="))
@@ -39,10 +46,13 @@ class SystemdDefaultsTest {
   }
 
   private Object load(String yaml, Map<String, String> environment) throws IOException {
+    return effective(yaml, environment).configuration().limits();
+  }
+
+  private EffectiveConfiguration effective(String yaml, Map<String, String> environment)
+      throws IOException {
     Path file = Files.writeString(folder.resolve("starling.yaml"), yaml);
     return Configurations.load(
-            ConfigurationSources.none().withFile(file).withEnvironment(environment))
-        .configuration()
-        .limits();
+        ConfigurationSources.none().withFile(file).withEnvironment(environment));
   }
 }
