@@ -119,9 +119,19 @@ final class Host {
     return data;
   }
 
-  /** Sends SIGTERM, and does not wait. */
+  /** Sends SIGTERM, and does not wait. The process exits after its drain. */
   void terminate() {
-    process.start(node::drain);
+    SimulatedProcess stopping = process;
+    CompletableFuture<?> _ =
+        CompletableFuture.runAsync(node::drain, stopping::start)
+            .whenCompleteAsync(
+                (_, failure) -> {
+                  if (failure != null) {
+                    Simulation.current().fail(failure);
+                  }
+                  stopping.kill();
+                },
+                Simulation.current().newProcess(name + "-supervisor")::start);
   }
 
   /** Starts the killed node without its cluster settings. */

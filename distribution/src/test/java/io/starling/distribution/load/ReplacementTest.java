@@ -30,6 +30,21 @@ class ReplacementTest {
   }
 
   @Test
+  void automationThatDoesNotWaitForAPacedDrainLosesNothing() {
+    Sweeps.run(OverlappingStops.class, folder, "PACED");
+  }
+
+  @Test
+  void automationThatDoesNotWaitForAHandOverLosesNothing() {
+    Sweeps.run(OverlappingStops.class, folder, "HAND_OVER");
+  }
+
+  @Test
+  void automationThatLetsNodesLeaveHasNoWriteRefused() {
+    Sweeps.run(OverlappingStops.class, folder, "LEAVE");
+  }
+
+  @Test
   @LongTier
   void everyDiskCanBeEmptiedInTurn() {
     run("every disk");

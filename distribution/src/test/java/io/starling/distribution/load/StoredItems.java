@@ -63,11 +63,16 @@ final class StoredItems {
 
   void writeAt(Host host, Set<ItemKind> kinds) throws Exception {
     try (Visit at = new Visit(cluster, host)) {
-      for (ItemKind kind : kinds) {
-        write(kind, at).run();
-      }
+      writeAt(at, kinds);
     }
     Thread.sleep(Cluster.REPLICATION);
+  }
+
+  /** Like {@link #writeAt(Host, Set)}, on connections that stay open. */
+  void writeAt(Visit at, Set<ItemKind> kinds) throws Exception {
+    for (ItemKind kind : kinds) {
+      write(kind, at).run();
+    }
   }
 
   /** Writes one item of each of some kinds at a node, which may refuse them or not answer. */
