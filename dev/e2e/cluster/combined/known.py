@@ -62,14 +62,11 @@ def _is_during_backlog(occasion: Occasion) -> bool:
 
 
 _LOST_DATA = r'^acknowledged-data-survives: an acknowledged'
-_REFUSED_FORGET = r'^procedures-work: .*cluster forget.* could lose data'
 
 KNOWN_FAILURES = [
     KnownFailure(
         "a cluster's only member holds back publications after its start", _follows_restart_of_only_member,
         r'^quiet-requests-succeed: the (durable |retained )?event .* took more than'),
-    KnownFailure(
-        'data seems unreachable after a first start is killed', lambda occasion: occasion.combination.accident, f'{_REFUSED_FORGET}|data_unreachable'),
     KnownFailure('a late batch logs an error at a stop', lambda occasion: bool(occasion.absences(Cause.STOP)), 'replica that cannot be opened'),
     KnownFailure(
         'realms share the queue between two nodes', _is_during_backlog,

@@ -61,6 +61,7 @@ public final class Replacement implements Callable<Void> {
       case "every name" -> inTurn(Step.RENAME, "data_.*");
       case "three of five" -> threeOfFive();
       case "two in a row" -> twoInARow();
+      case "first replacement dies" -> firstReplacementDies();
       case "half" -> half();
       case "grace" -> grace();
       case "cut off" -> cutOff(false);
@@ -172,6 +173,31 @@ public final class Replacement implements Callable<Void> {
     }
     Thread.sleep(Duration.ofSeconds(10));
     assertThat(fleet.alarms()).noneMatch(alarm -> alarm.startsWith("data_unreachable"));
+    assertThat(items.missing(anyHost())).isEmpty();
+  }
+
+  /** The survivor has had no time to check its replicas without the first member. */
+  private void firstReplacementDies() throws Exception {
+    start(2);
+    fleet.kill(fleet.hosts.getLast());
+    Thread.sleep(random.nextInt(PAUSE_MILLIS_MAX));
+    Host replacement = Host.member(folder, 9, 0);
+    Thread.startVirtualThread(replacement::start);
+    fleet.await(
+        "the replacement is a member",
+        () -> ((List<?>) fleet.call(anyHost(), "cluster.members")).size() == 3);
+    Thread.sleep(random.nextInt(PAUSE_MILLIS_MAX));
+    replacement.kill();
+    fleet.awaitReady(fleet.add());
+    if (random.nextBoolean()) {
+      take(Step.REPLACE, fleet.hosts.getFirst());
+    }
+
+    fleet.awaitNoAlarm("data_.*");
+    assertThat(fleet.cluster.backUp()).exists();
+    forget("node-1", false);
+    forget("node-9", false);
+    assertThat(fleet.alarms()).noneMatch(alarm -> alarm.startsWith("durable_data_lost"));
     assertThat(items.missing(anyHost())).isEmpty();
   }
 

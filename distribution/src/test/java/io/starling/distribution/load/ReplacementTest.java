@@ -69,6 +69,17 @@ class ReplacementTest {
   }
 
   @Test
+  void aReplacementThatDiesBeforeItIsReadyLeavesNoAlarm() {
+    run("first replacement dies");
+  }
+
+  /** With this seed, two replacements under new names are killed within five seconds. */
+  @Test
+  void quickReplacementsUnderNewNamesLeaveNoAlarm() throws Exception {
+    Sweeps.runOnce(Replacement.class, folder, "careful", 1510420467L);
+  }
+
+  @Test
   void aHistoryThatStoppedNodesHideHasAnAlarm() {
     run("three of five");
   }

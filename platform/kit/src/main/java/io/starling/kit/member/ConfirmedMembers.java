@@ -46,6 +46,11 @@ public final class ConfirmedMembers {
     return names.contains(member);
   }
 
+  /** Returns the members that are confirmed now. */
+  public Set<String> all() {
+    return Set.copyOf(names);
+  }
+
   /** Returns whether no member is confirmed. */
   public boolean isEmpty() {
     return names.isEmpty();

@@ -15,6 +15,7 @@ import io.starling.node.cluster.DataRisks;
 import io.starling.node.cluster.DataSurvey;
 import io.starling.node.cluster.DownMembers;
 import io.starling.node.cluster.NodeReports;
+import io.starling.node.storage.LossReports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,12 +40,6 @@ final class MemberRemoval {
           "a node that held their only replica was removed with --force",
           "if its disk still exists, start that node with node.rejoin; remove nodes without"
               + " --force");
-
-  private static final LossCause UNKNOWN =
-      LossCause.durable(
-          "possibly_lost",
-          "a node that may have had newer data was removed; the unknown amount counts as 1",
-          "if its disk still exists, start that node with node.rejoin");
 
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final int ATTEMPTS = 8;
@@ -103,7 +98,7 @@ final class MemberRemoval {
       if (mayBeAhead) {
         risks.stream()
             .filter(it -> it.items() == 0 && !recoverable.containsKey(it.subject()))
-            .forEach(it -> losses.count(it.subject(), UNKNOWN, 1));
+            .forEach(it -> losses.count(it.subject(), LossReports.POSSIBLY_LOST, 1));
       }
       count(without(risks, recoverable), isReplaced ? LossCause.DISK_LOST : FORCED);
     }

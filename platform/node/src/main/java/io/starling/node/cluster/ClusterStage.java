@@ -47,7 +47,9 @@ public record ClusterStage(
 
     Duration silence = configuration.cluster().limits().silence();
     Fence fence = new Fence(silence, System::nanoTime, InstantSource.system());
-    Witness witness = new Witness(fence, () -> data.isStarted() && !data.isRebuilding());
+    Successions successions = new Successions(administration.secrets(), master);
+    Witness witness =
+        new Witness(fence, () -> data.isStarted() && !data.isRebuilding(), successions);
     MemberNews news = new MemberNews(master, name, fence, witness);
     ClusterNode node = createNode(storage, news, version, stack);
     NodeReports reports =
@@ -64,6 +66,7 @@ public record ClusterStage(
             node == null ? () -> abandoned : node::members,
             node == null ? _ -> false : node::isLinkedTo,
             witness::hasFollowed,
+            successions,
             administration.secrets(),
             master,
             System::nanoTime);
@@ -76,6 +79,7 @@ public record ClusterStage(
     if (node == null) {
       return new ClusterStage(gate, news, reports, survey, alarms, null, null, null);
     }
+    successions.follow(node::members);
     ExistingCluster existing = new ExistingCluster(configuration.node(), storage.disk(), reports);
     ClusterJoin join = new ClusterJoin(storage, node, existing, gate);
     DataMonitor monitor = new DataMonitor(storage, node, survey, join, alarms);

@@ -111,7 +111,6 @@ final class DataAlarms implements Feature {
   }
 
   private String unreachableText(Risk risk) {
-    String known = risk.items() == 0 ? "" : " (at least " + risk.items() + ")";
     List<ClusterMember> down = members.all().stream().filter(member -> !member.up()).toList();
     List<ClusterMember> stopped = down.stream().filter(member -> !member.replaced()).toList();
     List<ClusterMember> unfinished =
@@ -120,15 +119,21 @@ final class DataAlarms implements Feature {
         unfinished.isEmpty()
             ? ""
             : "the hand-over of " + namesOf(unfinished) + " did not finish, so prune no volumes; ";
+    boolean isKnown = risk.items() > 0;
+    String finding =
+        isKnown
+            ? "some items (at least " + risk.items() + ") were last seen only on "
+            : "no item is known to be missing, but this node cannot know whether some are only on ";
     return stopped.isEmpty()
-        ? "items may have been lost with the replaced disks of "
+        ? finding
+            + "the replaced disks of "
             + namesOf(down)
-            + known
-            + "; start those nodes with their old disks, or accept the loss with: "
+            + "; start those nodes with their old disks, or "
+            + (isKnown ? "accept the loss" : "stop waiting for them")
+            + " with: "
             + down.stream().map(it -> it.forgetCommand(down)).collect(Collectors.joining("; "))
-        : "items may be stored only on nodes that are down"
-            + known
-            + ", and readers do not get them; "
+        : finding
+            + "nodes that are down, where readers do not get them; "
             + keep
             + "start "
             + namesOf(stopped);

@@ -178,10 +178,10 @@ public final class DataSurvey {
   private Absence absenceOf(List<ClusterMember> down, int unknown) {
     List<ClusterMember> missing = down.stream().filter(it -> !members.isRebuilt(it)).toList();
     int together =
-        (int)
+        members.mostAtOnce(
             missing.stream()
                 .filter(it -> !accountedFor.contains(it.id()) && !members.isCovered(it))
-                .count();
+                .toList());
     if (missing.stream().anyMatch(members::isLastHolder)) {
       together = Short.MAX_VALUE; // More than any number of copies.
     }

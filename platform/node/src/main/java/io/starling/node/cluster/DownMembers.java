@@ -53,6 +53,7 @@ public final class DownMembers {
   private final Supplier<List<ClusterMember>> members;
   private final Predicate<UUID> isLinked;
   private final Predicate<UUID> wasFollowed;
+  private final Successions successions;
   private final SecretStore store;
   private final LongSupplier nanoTime;
   private final ConfirmedMembers rebuilt;
@@ -70,12 +71,14 @@ public final class DownMembers {
       Supplier<List<ClusterMember>> members,
       Predicate<UUID> isLinked,
       Predicate<UUID> wasFollowed,
+      Successions successions,
       SecretStore store,
       Uri masterRealm,
       LongSupplier nanoTime) {
     this.members = members;
     this.isLinked = isLinked;
     this.wasFollowed = wasFollowed;
+    this.successions = successions;
     this.store = store;
     this.nanoTime = nanoTime;
     this.rebuilt = new ConfirmedMembers(store, masterRealm, "rebuilt_member");
@@ -148,6 +151,11 @@ public final class DownMembers {
         || isOutlived(member)
         || isCovered(member)
         || isRebuilt(member));
+  }
+
+  /** Returns how many of some members that are down can hold replicas of the same item. */
+  int mostAtOnce(List<ClusterMember> down) {
+    return successions.mostAtOnce(down);
   }
 
   /** Notes the members that miss a new history. One that may be ahead could have it already. */
@@ -230,6 +238,7 @@ public final class DownMembers {
         all.stream().filter(it -> it.up() && lastHolders.contains(it.id().toString())).toList(),
         lastHolders::remove);
     recordOutlived(all);
+    successions.record(missing());
     unseen.retain(all.stream().filter(it -> !it.up()).toList());
     excusedNames = namesToExcuse(all);
   }

@@ -66,7 +66,7 @@ public final class MemberNews implements MemberListener {
 
   @Override
   public void contactChecked(Contact contact) {
-    fence.update(contact.linked(), contact.stopped(), contact.currentAsOf());
+    fence.update(contact.linked(), witness.notExpected(contact), contact.currentAsOf());
     witness.linked(contact.linked());
   }
 

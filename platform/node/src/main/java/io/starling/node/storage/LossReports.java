@@ -5,6 +5,7 @@ import io.starling.kit.Condition;
 import io.starling.kit.Feature;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
+import io.starling.kit.report.LossCause;
 import io.starling.kit.report.Losses;
 import io.starling.kit.report.Losses.Count;
 import io.starling.wamp.uri.Uri;
@@ -28,6 +29,13 @@ public record LossReports(Losses losses, InstantSource clock) implements Feature
           "kind",
           "realm",
           "cause");
+
+  /** The cause for a removed member of which no node knows whether it had newer data. */
+  public static final LossCause POSSIBLY_LOST =
+      LossCause.durable(
+          "possibly_lost",
+          "a node that may have had newer data was removed; the unknown amount counts as 1",
+          "if its disk still exists, start that node with node.rejoin");
 
   private static final Duration SAVE_DELAY = Duration.ofSeconds(1);
   private static final Duration ALARM_TIME = Duration.ofHours(1);
@@ -102,8 +110,10 @@ public record LossReports(Losses losses, InstantSource clock) implements Feature
   }
 
   private String text(Count latest) {
+    boolean isCertain = !latest.cause().label().equals(POSSIBLY_LOST.label());
     return latest.subject()
-        + " has lost durable messages ("
+        + (isCertain ? " has" : " may have")
+        + " lost durable messages ("
         + losses.byCause(latest.subject()).get(latest.cause().label())
         + " with the cause "
         + latest.cause().label()

@@ -38,6 +38,7 @@ class DownMembersTest {
             () -> members,
             _ -> isLinked,
             _ -> false,
+            new Successions(kept.secrets(), kept.masterRealm()),
             kept.secrets(),
             kept.masterRealm(),
             () -> now);
