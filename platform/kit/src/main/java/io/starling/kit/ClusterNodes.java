@@ -37,6 +37,14 @@ public interface ClusterNodes {
    */
   Set<String> awaitedMembers();
 
+  /**
+   * Returns whether it is known that there is no other node to look for: this node is the only
+   * member, and {@code cluster.join} leads to no other. It does not block.
+   */
+  default boolean isOnlyNode() {
+    return false;
+  }
+
   /** Returns whether any member is down, even one that the cluster no longer waits for. */
   boolean hasDownMember();
 

@@ -174,6 +174,11 @@ final class NodeHost implements Host {
   }
 
   @Override
+  public boolean isOnlyNode() {
+    return cluster.isOnlyNode();
+  }
+
+  @Override
   public boolean mayMemberReturn() {
     return cluster.hasDownMember();
   }

@@ -230,6 +230,11 @@ public record NodeContext(
   }
 
   @Override
+  public boolean isOnlyNode() {
+    return cluster.node() == null || !cluster.node().mayHaveOthers();
+  }
+
+  @Override
   public boolean hasDownMember() {
     return !cluster.reports().members().stream().allMatch(ClusterMember::up);
   }

@@ -28,6 +28,11 @@ public interface Environment {
   /** Returns whether all members of the cluster are reachable. */
   boolean isClusterComplete();
 
+  /** See {@link io.starling.kit.ClusterNodes#isOnlyNode}. */
+  default boolean isOnlyNode() {
+    return false;
+  }
+
   /** See {@link io.starling.kit.ClusterNodes#isFenced}. */
   default boolean isFenced() {
     return false;

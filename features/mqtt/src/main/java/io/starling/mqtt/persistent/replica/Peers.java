@@ -166,6 +166,9 @@ public final class Peers {
       }
     }
     turnMillis = now;
+    if (now < searchEndMillis && environment.isOnlyNode()) {
+      searchEndMillis = now;
+    }
     if (!environment.isClusterComplete()) {
       incompleteMillis = now;
     }
