@@ -339,4 +339,15 @@ class ConnectionTest {
     client.expectClosed("DISCONNECT 0x8b");
     assertThat(broker.sessions()).isZero();
   }
+
+  @Test
+  void messagesThatAStoppingNodeHasSentAreNoLoss() {
+    TestClient subscriber = broker.client(5).subscribe("jobs/+", 1);
+    broker.client(5).publish(2, 1, "jobs/1", "open");
+
+    broker.stop();
+
+    assertThat(subscriber.received()).containsExactly("jobs/1 q1: open", "DISCONNECT 0x8b");
+    assertThat(broker.discarded()).isZero();
+  }
 }

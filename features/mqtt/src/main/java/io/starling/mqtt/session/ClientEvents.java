@@ -19,6 +19,10 @@ final class ClientEvents {
     static Reason of(ReasonCode code, String text) {
       return new Reason(code.label(), text);
     }
+
+    boolean isShutdown() {
+      return label.equals(ReasonCode.SERVER_SHUTTING_DOWN.label());
+    }
   }
 
   private ClientEvents() {}

@@ -373,7 +373,7 @@ final class MqttSession extends PacketConnection {
     if (wasOpen) {
       realm.statistics().clients().decrement();
       ClientEvents.disconnected(this, ending);
-      outbound.discard();
+      outbound.discard(ending.isShutdown());
       new Departure(this).begin();
     } else {
       discardWill();

@@ -372,11 +372,15 @@ final class Outbound {
     inFlight = null;
   }
 
-  /** The connection is gone. */
-  void discard() {
+  /**
+   * The connection is gone.
+   *
+   * @param isDrained whether a stopping node has closed it, after the messages in flight
+   */
+  void discard(boolean isDrained) {
     PersistentSession persistent = session.persistent();
     long lost = unstored().count() + (persistent == null ? 0 : persistent.discardHeld());
-    if (inFlight != null && persistent == null) {
+    if (inFlight != null && persistent == null && !isDrained) {
       lost += inFlight.size() - (onAcknowledged == null ? 0 : onAcknowledged.size());
     }
     if (lost > 0) {
