@@ -12,7 +12,6 @@ from e2e.cluster.combined.rules import EDGE_SECONDS, Breach, Finding
 DIRECT_MB_PER_SECOND = 16
 BACKLOG_MARGIN = 3
 """A burst can cross a link as events and as replicas, and other data waits with it."""
-RESTART_SECONDS = 30
 
 
 @dataclasses.dataclass(frozen=True)
@@ -53,10 +52,6 @@ def _backlog_seconds(combination: Combination) -> float:
     return BACKLOG_MARGIN * (sending + delivering) + EDGE_SECONDS if is_cluster and (sending >= 1 or delivering > 1) else 0
 
 
-def _follows_restart_of_only_member(occasion: Occasion) -> bool:
-    return any(stop.others == 0 and occasion.is_between(stop.end, stop.end + RESTART_SECONDS) for stop in occasion.absences(Cause.STOP))
-
-
 def _is_during_backlog(occasion: Occasion) -> bool:
     return any(occasion.is_between(start, end) for start, end in occasion.backlogs())
 
@@ -64,10 +59,6 @@ def _is_during_backlog(occasion: Occasion) -> bool:
 _LOST_DATA = r'^acknowledged-data-survives: an acknowledged'
 
 KNOWN_FAILURES = [
-    KnownFailure(
-        "a cluster's only member holds back publications after its start", _follows_restart_of_only_member,
-        r'^quiet-requests-succeed: the (durable |retained )?event .* took more than'),
-    KnownFailure('a late batch logs an error at a stop', lambda occasion: bool(occasion.absences(Cause.STOP)), 'replica that cannot be opened'),
     KnownFailure(
         'realms share the queue between two nodes', _is_during_backlog,
         f'^quiet-requests-succeed|^events-arrive: a quiet|OutOfMemoryError|{_LOST_DATA} retained event'),

@@ -314,6 +314,7 @@ public final class LocalLogs implements AutoCloseable {
 
   /** A replica can be missing because the disk was full at the last attempt. */
   private void openMissing(Map<ReplicaName, LocalLog> all) throws IOException {
+    requireNotClosed();
     for (ReplicaName name : ReplicaName.allIn(files.folder())) {
       try {
         if (!all.containsKey(name)) {

@@ -41,8 +41,14 @@ record LogContext(
     }
   }
 
-  /** Logs a failure that a disk or a node can cause in all logs at once. */
+  /**
+   * Logs a failure that a disk or a node can cause in all logs at once. Work that arrives after a
+   * stop or a deletion has closed the log must fail, so that is not logged.
+   */
   void report(Logger logger, Level level, Throwable cause, String message) {
+    if (local.isClosed()) {
+      return;
+    }
     named(logger.atLevel(host.lines().levelFor(message, level)))
         .addKeyValue("error", FailureText.of(cause))
         .log(message);

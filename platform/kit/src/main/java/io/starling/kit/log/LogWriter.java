@@ -351,7 +351,7 @@ final class LogWriter<T> implements Replicator.Listener {
 
   private void failed(Throwable cause) {
     String reason = FailureText.of(cause);
-    if (failure == null && !isClosed && !local.isClosed()) {
+    if (failure == null && !isClosed) {
       context.report(
           LOG,
           Level.ERROR,

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Sends the entries of this node's sequence to other nodes, as the {@link ReplicaTracker} decides.
@@ -296,10 +297,7 @@ final class Replicator {
         stored(node, LogNetwork.REFUSED);
       }
     } catch (IOException | RuntimeException | OutOfMemoryError failure) {
-      context
-          .named(LOG.atError())
-          .setCause(failure)
-          .log("cannot replicate durable events to another node");
+      context.report(LOG, Level.ERROR, failure, "cannot replicate durable events to another node");
       stored(node, LogNetwork.REFUSED);
     }
   }
