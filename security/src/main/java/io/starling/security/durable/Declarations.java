@@ -173,7 +173,7 @@ final class Declarations {
     edited.addAll(realm.rightsOf(realm.coming(there, edited)));
     note(realm, past, edited);
     if (isFirst) {
-      tellWhatIsOtherwise(realm, there, edited);
+      warnOfDifferences(realm, past);
     }
     Set<Key> gone = new HashSet<>(past.own().keySet());
     gone.removeAll(all);
@@ -317,9 +317,15 @@ final class Declarations {
     proposal.put(PastDeclarations.edit(key), PastDeclarations.GONE);
   }
 
-  /** The others may have changed it, or this configuration may be older than theirs. */
-  private static void tellWhatIsOtherwise(DeclaredRealm realm, Realm there, Set<Key> added) {
-    List<String> others = differing(realm, there, added);
+  /** This configuration may be older than the others'. Changes at run time are no difference. */
+  private static void warnOfDifferences(DeclaredRealm realm, PastDeclarations past) {
+    List<String> others =
+        realm
+            .objects()
+            .map(Declared::form)
+            .filter(past::differsFromLastEdit)
+            .map(form -> (form.key().type() + " " + form.key().id()).strip())
+            .toList();
     if (!others.isEmpty()) {
       LOG.atWarn()
           .addKeyValue("realm", realm.uri())
@@ -328,36 +334,6 @@ final class Declarations {
               "this node's configuration differs from the other nodes' configuration; the cluster"
                   + " keeps using the other nodes' version");
     }
-  }
-
-  /** Names what is not as it is declared; passwords cannot be compared. */
-  private static List<String> differing(DeclaredRealm declared, Realm there, Set<Key> added) {
-    List<String> names = new ArrayList<>();
-    if (!declared.definition().object().equals(there.definition())) {
-      names.add("the realm itself");
-    }
-    for (Declared<Group> group : declared.groups()) {
-      Group present = there.rules().groups().get(group.object().name());
-      if (present == null ? !added.contains(group.key()) : !present.equals(group.object())) {
-        names.add("group " + group.object().name());
-      }
-    }
-    for (Declared<User> user : declared.users()) {
-      User present = there.user(user.object().username());
-      if (present == null
-          ? !added.contains(user.key())
-          : !present.withPasswords(List.of()).equals(user.object().withPasswords(List.of()))) {
-        names.add("user " + user.object().username());
-      }
-    }
-    for (Declared<Source> source : declared.sources()) {
-      Source said = source.object();
-      if (there.sources().stream()
-          .anyMatch(present -> present.place().equals(said.place()) && !present.equals(said))) {
-        names.add("source " + said.place());
-      }
-    }
-    return names;
   }
 
   private void put(DeclaredRealm realm, Set<Key> wanted) {

@@ -74,6 +74,12 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
         && !isSameButForThePassword(form.value(), edit, last);
   }
 
+  /** Returns whether the last edit had an object otherwise. Passwords cannot be compared. */
+  boolean differsFromLastEdit(EntryForms.Form form) {
+    byte[] edit = edits.get(form.key());
+    return edit != null && !isSameButForThePassword(form.value(), edit, form.value());
+  }
+
   /** Returns whether an object is written here as it was. */
   boolean isAsBefore(EntryForms.Form form) {
     return isSame(form.value(), own.get(form.key()));
