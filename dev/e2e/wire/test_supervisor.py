@@ -9,6 +9,7 @@ import tempfile
 
 import pytest
 from harness.node import Node, run_command
+from harness.polling import until
 
 DEADLINE = 60
 CONFIG = """
@@ -76,6 +77,15 @@ def test_a_supervisor_is_told_of_each_state_and_sees_signs_of_life(node, supervi
     assert supervisor.next() == 'STOPPING=1'
     assert supervisor.next() == 'EXTEND_TIMEOUT_USEC=19000000', 'calls get the time that they have by the configuration'
     assert node.wait() == 0
+
+
+def test_a_node_says_at_its_start_that_it_ignores_sighup(node):
+    assert 'ignores SIGHUP' not in node.log()
+
+    ignoring = Node(CONFIG)
+    ignoring.wrapper = ['nohup']
+    with ignoring:
+        until(lambda: 'ignores SIGHUP' in ignoring.log(), 'the node warns')
 
 
 @pytest.mark.long

@@ -74,6 +74,7 @@ final class StartCommand implements Callable<Integer> {
     Node started = start(serviceNotifier); // Which leaves nothing of the configuration behind.
     HeapShareCheck.run();
     LocaleCheck.run();
+    signals.warnOfIgnoredHangup();
     started.reloadFrom(node::reload);
     ReloadSocket socket =
         reloadSocket == null

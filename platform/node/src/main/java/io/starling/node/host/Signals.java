@@ -34,6 +34,7 @@ public final class Signals {
   private final Runnable second;
   private final BooleanSupplier terminal;
   private final boolean startedInTerminal;
+  private boolean ignoresHangup;
 
   /** What a signal asks for. */
   public enum Request {
@@ -77,7 +78,11 @@ public final class Signals {
               (proxy, method, arguments) -> signals.dispatch(proxy, method, arguments));
       for (String name : names) {
         try {
-          handle.invoke(null, signal.getConstructor(String.class).newInstance(name), receiver);
+          Object before =
+              handle.invoke(null, signal.getConstructor(String.class).newInstance(name), receiver);
+          // The JVM leaves a signal ignored if the process was started that way.
+          signals.ignoresHangup |=
+              name.equals(HANGUP) && handler.getField("SIG_IGN").get(null).equals(before);
         } catch (InvocationTargetException unavailable) { // Unknown here, or reserved by -Xrs.
           LOG.atWarn()
               .addKeyValue("signal", "SIG" + name)
@@ -88,6 +93,16 @@ public final class Signals {
       throw new IllegalStateException("signals cannot be handled", e);
     }
     return signals;
+  }
+
+  /** Warns if SIGHUP cannot reach this process. Call it once the log is configured. */
+  public void warnOfIgnoredHangup() {
+    if (ignoresHangup) {
+      LOG.atWarn()
+          .log(
+              "this process ignores SIGHUP, as under nohup, so that signal reloads nothing; run"
+                  + " 'starling config reload' instead");
+    }
   }
 
   /** The terminal of a process can be opened under this name until it is closed. */
