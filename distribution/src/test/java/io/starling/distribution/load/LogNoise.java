@@ -78,6 +78,7 @@ public final class LogNoise implements Callable<Void> {
     fleet.awaitNoAlarm(".*");
 
     assertThat(lines).isEmpty();
+    assertThat((List<?>) fleet.call(fleet.hosts.getFirst(), "why.dropped")).isEmpty();
 
     fleet.kill(fleet.hosts.getLast());
     Thread.sleep(Duration.ofSeconds(15));
@@ -85,10 +86,12 @@ public final class LogNoise implements Callable<Void> {
   }
 
   private void replacement() throws Exception {
+    fleet.cluster.change("user.update", "starling.master", "root", Map.of("meta", Map.of("a", 1)));
     grow();
     grow();
     Host old = fleet.hosts.removeFirst();
     fleet.call(old, "cluster.leave");
+    Thread.sleep(RESTART); // An administrator's open call can delay the exit.
     old.stop();
     Thread.sleep(RESTART);
     fleet.awaitNoAlarm(".*");

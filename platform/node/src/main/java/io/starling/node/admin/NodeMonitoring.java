@@ -26,6 +26,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,8 @@ public final class NodeMonitoring {
             InstantSource.system(),
             new AlarmNews(router, master, storage.nodeName(), new AlarmLog(this::isChangePlanned)));
     stack.push(CloseStack.Layer.MONITORING, alarms::close);
+    // A node that has left loses its links, so all other members would seem to be down.
+    CompletableFuture<?> _ = node.cluster().news().excluded().thenRun(alarms::freeze);
     stack.push(CloseStack.Layer.MONITORING, RealmWorkers.shared().reportTo(stalls));
     this.status = new NodeStatus(node);
     this.lastHour = new LastHour(this::status, new CallQuantiles(this::visitCallTimes));

@@ -71,6 +71,7 @@ public final class Alarms implements AutoCloseable {
   private final Listener listener;
   private final Map<Key, Raised> raised = new LinkedHashMap<>();
   private final Periodic checks = new Periodic();
+  private volatile boolean isFrozen;
   private volatile List<Alarm> now = List.of();
   private volatile List<Alarm> uncleared = List.of();
   private final Deque<Map<String, Object>> cleared = new ArrayDeque<>();
@@ -86,6 +87,11 @@ public final class Alarms implements AutoCloseable {
   /** Begins to look. */
   public void start() {
     checks.start("starling-alarms", Duration.ofSeconds(1), this::look);
+  }
+
+  /** Ends the checks without waiting, and keeps the current alarms. */
+  public void freeze() {
+    isFrozen = true;
   }
 
   /** Returns the conditions, whether they hold or not. */
@@ -113,6 +119,9 @@ public final class Alarms implements AutoCloseable {
 
   /** Looks at each condition; to be called every second. */
   void look() {
+    if (isFrozen) {
+      return;
+    }
     raised.values().forEach(each -> each.calm++);
     List<Alarm> holding = new ArrayList<>();
     for (Condition condition : conditions) {
