@@ -121,9 +121,9 @@ public enum Fate {
       "stop the other callee, or register all callees with the same shared `invoke` policy"),
   /** No callee can take the call now, or there is no room for the event. */
   UNAVAILABLE(
-      "there is no capacity for the message right now",
-      "for a call, add callees or raise their concurrency; for an event, `starling alarm list`"
-          + " shows the cause"),
+      "a node is stopping, or there is no capacity for the message right now",
+      "if a node was stopping, only retry; otherwise add callees or raise their concurrency for a"
+          + " call, and check `starling alarm list` for an event"),
   /** The callee did not announce what the call needs. */
   FEATURE_NOT_SUPPORTED(
       "a client does not support a required feature", "use a newer client library"),

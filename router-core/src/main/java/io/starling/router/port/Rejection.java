@@ -13,7 +13,7 @@ public enum Rejection {
   /** Its outbound queue is over the soft limit. */
   OVER_BUDGET(WampUris.UNAVAILABLE, "every callee reads its invocations too slowly"),
   /** Its node cannot be reached now, or takes no new calls. */
-  UNREACHABLE(WampUris.NO_AVAILABLE_CALLEE, "no callee's node can be reached"),
+  UNREACHABLE(WampUris.NO_AVAILABLE_CALLEE, "every callee's node is stopping or unreachable"),
   /** It was invoked and answered that it is unavailable. */
   DECLINED(
       WampUris.NO_AVAILABLE_CALLEE,
