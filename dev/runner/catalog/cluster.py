@@ -67,7 +67,7 @@ TOOLS: list[Tool] = [
         'scripts/deploy-trial', 'Deployments, node restarts and call policies under constant load',
         Smallest('node-trials', 'restart', minutes=2, needs=[NODE, NPM, PYTHON_CLIENT]), needs_jdk=True),
     Script(
-        'scripts/paced_drain.py', 'Departures per second and failed calls while a node with 10,000 clients stops',
+        'scripts/paced_drain.py', 'Departures per second, failed calls and refused writes while a node with 10,000 clients stops',
         Smallest('node-trials', '--clients 1000', minutes=1, needs=[NODE]), has_help=True),
     Script(
         'bench/partition_healing.py', 'Time until five nodes with a tenth of a core each heal a partition (needs root)',
