@@ -281,8 +281,8 @@ public final class EventFeature implements Feature, StoredData {
 
   @Override
   public void realmRemoved(Uri realm) {
+    eraser.realmRemoved(realm); // First, because a running erasure fails when its files close.
     storage.removeRealm(realm);
-    eraser.realmRemoved(realm);
   }
 
   @Override

@@ -125,7 +125,8 @@ public final class Eraser implements AutoCloseable {
       failures.remove(realm.text());
     } catch (IOException | RuntimeException failure) {
       String reason = "erased events are still on disk: " + failure.getMessage();
-      if (!thread.isShutdown() && failures.put(realm.text(), reason) == null) {
+      boolean isWanted = !thread.isShutdown() && erasures.equals(realms.get(realm));
+      if (isWanted && failures.put(realm.text(), reason) == null) {
         LOG.atError()
             .addKeyValue("realm", realm)
             .addKeyValue("error", failure)
