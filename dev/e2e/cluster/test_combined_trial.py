@@ -275,7 +275,8 @@ def lost(sent=LOST_AT + 1, node='a'):
 
 
 BACKLOG = fixed.CASES['disk-lost-behind-backlog']
-KILL, DRAIN = absence(Cause.KILL, start=LOST_AT + 6), absence(Cause.STOP, start=LOST_AT, seconds=20)
+KILL = absence(Cause.KILL, start=LOST_AT + 6)
+
 VERDICTS = {
     "a kill during the origin's backlog": ('FAILED', BACKLOG, [lost(), KILL]),
     'an error during the backlog': ('known', BACKLOG, [failed()]),

@@ -60,6 +60,7 @@ final class MemberLinks implements Effects<MemberMessage> {
   private volatile Set<UUID> shutDown = Set.of();
   private boolean isLeavingOnRequest;
 
+  private final boolean wasOnlyMember;
   private final long startedNanos = System.nanoTime();
   private volatile List<String> outOfReach = List.of();
   private volatile int missing = Mesh.UNKNOWN_MEMBERS;
@@ -88,8 +89,10 @@ final class MemberLinks implements Effects<MemberMessage> {
     this.listener = listener;
     this.alarm = new Alarm("cluster-members", eventLoop, this::woken);
     this.deaths = new DeathWatch(core.nodes()::dead);
+    MemberTable saved = load();
+    this.wasOnlyMember = saved.members().stream().map(Member::id).toList().equals(List.of(self));
     this.membership =
-        new Membership(own, load(), new SplittableRandom(new SecureRandom().nextLong()));
+        new Membership(own, saved, new SplittableRandom(new SecureRandom().nextLong()));
     this.table = membership.table();
     this.members = picture();
   }
@@ -267,6 +270,16 @@ final class MemberLinks implements Effects<MemberMessage> {
   void release(Set<UUID> nodes) {
     released = nodes;
     lookForUnknown();
+  }
+
+  /**
+   * Ends the search of a member that was alone before its restart, because {@code join} leads to no
+   * other node. An empty node keeps searching, because its cluster may be about to dial it.
+   */
+  void foundNoOthers() {
+    if (wasOnlyMember && !isWhole()) {
+      lookForUnknown();
+    }
   }
 
   /** Time has passed. */

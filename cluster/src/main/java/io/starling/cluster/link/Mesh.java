@@ -456,6 +456,9 @@ public final class Mesh implements AutoCloseable {
     status = now;
     isStranded = members.members().size() == 1 && neighbours.areAllElsewhere();
     mayHaveOthers = members.members().size() > 1 || neighbours.mayExist();
+    if (!mayHaveOthers) {
+      members.foundNoOthers();
+    }
     trackWorkers();
     if (!localNode.isClosing()) {
       place.listener().contactChecked(contact.check(links.all()));

@@ -90,7 +90,7 @@ class StopStagesTest extends AlarmScenarios {
     fleet.awaitReady(host);
     Duration ready = Simulation.current().elapsed();
 
-    items.writeAt(host, EnumSet.of(ItemKind.HISTORY, ItemKind.RETAINED));
+    items.writeAt(host, EnumSet.of(ItemKind.HISTORY, ItemKind.VALUE, ItemKind.TASK));
 
     assertThat(Simulation.current().elapsed().minus(ready)).isLessThan(Duration.ofSeconds(1));
   }

@@ -39,7 +39,8 @@ public interface ClusterNodes {
 
   /**
    * Returns whether it is known that there is no other node to look for: this node is the only
-   * member, and {@code cluster.join} leads to no other. It does not block.
+   * member, {@code cluster.join} leads to no other, and none is expected to dial it. It does not
+   * block.
    */
   default boolean isOnlyNode() {
     return false;

@@ -2,6 +2,7 @@ package io.starling.node.features;
 
 import io.netty.channel.EventLoop;
 import io.starling.administration.HistoryReader;
+import io.starling.cluster.ClusterNode;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.kit.ClusterNodes;
 import io.starling.kit.ClusterReports;
@@ -231,7 +232,8 @@ public record NodeContext(
 
   @Override
   public boolean isOnlyNode() {
-    return cluster.node() == null || !cluster.node().mayHaveOthers();
+    ClusterNode node = cluster.node();
+    return node == null || (!node.mayHaveOthers() && node.routes().isWhole());
   }
 
   @Override
