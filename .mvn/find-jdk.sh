@@ -30,6 +30,8 @@ try /usr/java/* /usr/jdk/* /opt/java/* "$user"/.m2/jdks/* "$user"/.gradle/jdks/*
   "$user"/.asdf/installs/java/* "$user"/.jabba/jdk/*
 try_lines "$(env | sed -n 's/^JAVA[A-Z0-9_]*_HOME=//p')"
 try_lines "$(sed -n 's|.*<jdkHome>\(.*\)</jdkHome>.*|\1|p' "$user/.m2/toolchains.xml" 2>/dev/null)"
+# A version manager such as mise or jenv puts a script on the PATH, so only Java itself knows its home.
+try "$(java -XshowSettings:properties -version 2>&1 </dev/null | sed -n 's/^ *java\.home = //p')"
 
 [ "$required" = --required ] || exit 0
 cat >&2 <<'MESSAGE'

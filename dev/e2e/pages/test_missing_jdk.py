@@ -49,3 +49,13 @@ def test_a_jdk_is_found_where_mavens_toolchains_find_it(run, tmp_path):
     (tmp_path / '.m2').mkdir()
     (tmp_path / '.m2/toolchains.xml').write_text(f'<toolchains>\n  <jdkHome>/missing</jdkHome>\n  <jdkHome>{home}</jdkHome>\n</toolchains>\n')
     assert run('sh', '.mvn/find-jdk.sh').stdout == f'{home}\n'
+
+
+def test_a_jdk_is_found_behind_the_shim_of_a_version_manager(run, tmp_path):
+    """As with mise or jenv, the `java` on the PATH is a script, and JAVA_HOME is not set."""
+    home = write_jdk(tmp_path / 'my jdk', '25.0.1')
+    shim = tmp_path / 'bin/java'
+    shim.write_text(f'#!/bin/sh\n[ "$1" != -XshowSettings:properties ] || echo "    java.home = {home}" >&2\n')
+    shim.chmod(0o755)
+
+    assert run('sh', '.mvn/find-jdk.sh', '--required').stdout == f'{home}\n'
