@@ -95,6 +95,23 @@ class ImporterTest {
   }
 
   @Test
+  void aTicketFromAVariableThatWasNotDecodedAdmitsNoClient() {
+    String file = auth("ticket: {principals: {ann: {role: staff, ticket: '%s'}}}");
+    String garbled = "gr\ufffdn";
+
+    Conversion conversion = convert(file.formatted("${TICKET}"), Map.of("TICKET", garbled));
+
+    assertThat(conversion.omissions())
+        .singleElement()
+        .asString()
+        .contains("${TICKET} cannot be decoded");
+    assertThat(conversion.yaml()).doesNotContain("sources", "users");
+    assertThat(at(convert(file.formatted(garbled)), "realms", 0, "users", 0, "password"))
+        .as("the same text in the file itself")
+        .isEqualTo(garbled);
+  }
+
+  @Test
   void aSaltedSecretGivesOneRecordWhetherItIsDerivedOrNot() {
     String file =
         auth(
