@@ -3,6 +3,8 @@ package io.starling.cluster.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.starling.cluster.lane.Lane;
+import io.starling.cluster.lane.LaneContext;
 import io.starling.cluster.link.Greeting.LaneOpened;
 import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.wire.WireViolation;
@@ -84,7 +86,16 @@ final class DataConnections implements Lane.Owner {
   private void move(int number, FrameChannel connection) {
     int loopNumber = number % home.loops().size();
     NettyLoop loop = home.loops().get(loopNumber);
-    Lane lane = new Lane(loop, loopNumber, connection.channel(), node, home.core(), this);
+    LaneContext context =
+        new LaneContext(
+            loop,
+            loopNumber,
+            home.core(),
+            node,
+            node.counts(),
+            node.queueBytes(),
+            node.isCompressed());
+    Lane lane = new Lane(context, connection.channel(), this);
     lanes[number] = lane;
     moved.add(lane);
     undrained.add(lane);

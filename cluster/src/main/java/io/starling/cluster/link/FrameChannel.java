@@ -11,6 +11,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.starling.cluster.wire.ControlCodec;
 import io.starling.cluster.wire.ControlMessage;
+import io.starling.cluster.wire.FrameSplitter;
 import io.starling.cluster.wire.WireViolation;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -118,16 +119,7 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
 
   /** Sends a greeting on a channel that has moved. */
   static void send(Channel channel, byte[] greeting) {
-    channel.writeAndFlush(framed(channel, greeting), channel.voidPromise());
-  }
-
-  /** Returns a greeting with its length. */
-  static ByteBuf framed(Channel channel, byte[] greeting) {
-    return channel
-        .alloc()
-        .directBuffer(FrameSplitter.HEAD + greeting.length)
-        .writeInt(greeting.length)
-        .writeBytes(greeting);
+    channel.writeAndFlush(FrameSplitter.framed(channel.alloc(), greeting), channel.voidPromise());
   }
 
   /** Sends control messages with one write. */

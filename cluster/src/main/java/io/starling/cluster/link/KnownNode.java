@@ -4,6 +4,7 @@ import io.starling.cluster.link.Greeting.Tally;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterStatus.Member;
 import io.starling.cluster.port.ClusterStatus.State;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.wire.ControlMessage.Peer;
 import java.util.List;

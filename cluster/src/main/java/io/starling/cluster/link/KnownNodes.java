@@ -1,6 +1,7 @@
 package io.starling.cluster.link;
 
 import io.starling.cluster.port.ClusterStatus.Member;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.wire.ControlMessage.Peer;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Endpoint;
 import io.starling.router.loop.LogLimiter;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import io.netty.buffer.Unpooled;
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.relay.Parcel;
 import io.starling.cluster.relay.Transport;
 import io.starling.cluster.wire.ControlMessage.Forwarded;

@@ -1,7 +1,9 @@
 package io.starling.cluster.link;
 
+import io.starling.cluster.lane.Lane;
 import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.cluster.port.Counts;
 import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.NodeMessage;

@@ -13,6 +13,7 @@ import io.starling.cluster.port.ClusterSettings;
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.Core;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.relay.Relay;
 import io.starling.cluster.routes.OwnRoutes;

@@ -12,6 +12,7 @@ import io.starling.cluster.port.ClusterSettings;
 import io.starling.cluster.port.ClusterStatus;
 import io.starling.cluster.port.Core;
 import io.starling.cluster.port.Correspondent;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.MemberMemory;

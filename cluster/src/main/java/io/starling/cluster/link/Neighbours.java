@@ -5,6 +5,7 @@ import io.starling.cluster.link.Handshake.Outcome;
 import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterStatus;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.wire.ControlMessage.Peer;
 import io.starling.transport.IoBackend;

@@ -1,6 +1,7 @@
 package io.starling.cluster.link;
 
 import io.netty.buffer.ByteBuf;
+import io.starling.cluster.lane.Lane;
 import io.starling.cluster.link.Greeting.LaneOpened;
 import io.starling.cluster.link.Greeting.LinkWanted;
 import io.starling.cluster.link.Handshake.Side;
@@ -150,7 +151,7 @@ final class Reconnector {
   /** Takes a connection that the dialer has reopened. */
   void accept(int number, FrameChannel connection) {
     if (terms.side() == Side.ACCEPTOR && number < lanes.length) {
-      lanes[number].resume(connection, Side.ACCEPTOR);
+      resume(lanes[number], connection, DataConnections.READY);
     } else if (terms.side() == Side.ACCEPTOR && number == controlNumber() && control.isDetached()) {
       connection.send(DataConnections.READY);
       control.attach(connection);
@@ -167,8 +168,14 @@ final class Reconnector {
       attempts.remove(number);
       controlOpened(way, connection);
     } else {
-      lanes[number].resume(connection, Side.DIALER);
+      resume(lanes[number], connection, new byte[0]);
     }
+  }
+
+  private void resume(Lane lane, FrameChannel connection, byte[] greeting) {
+    boolean isDialer = terms.side() == Side.DIALER;
+    connection.moveTo(
+        lane.eventLoop(), lane, () -> lane.resume(connection.channel(), greeting, isDialer));
   }
 
   private void controlOpened(NodePath way, FrameChannel connection) {

@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterStatus.Problem;
 import io.starling.cluster.port.ClusterStatus.Problem.Kind;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.routes.RouteCorrection;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import io.starling.cluster.lane.Lane;
 import io.starling.cluster.link.Greeting.LaneOpened;
 import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.link.Handshake.Side;

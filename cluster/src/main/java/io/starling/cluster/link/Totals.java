@@ -4,6 +4,7 @@ import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterCounters;
 import io.starling.cluster.port.ClusterMember;
 import io.starling.cluster.port.Correspondent;
+import io.starling.cluster.port.Counts;
 
 /** What this node has counted, and how many others there are. Threads: any. */
 final class Totals implements ClusterCounters {

@@ -7,6 +7,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.link.Greeting.TunnelWanted;
+import io.starling.cluster.wire.FrameSplitter;
 import io.starling.cluster.wire.WireViolation;
 import java.util.List;
 
@@ -33,7 +34,7 @@ final class TunnelEntrance extends ByteToMessageDecoder {
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof SslHandshakeCompletionEvent done && done.isSuccess()) {
       context.writeAndFlush(
-          FrameChannel.framed(context.channel(), GreetingCodec.write(wanted)),
+          FrameSplitter.framed(context.alloc(), GreetingCodec.write(wanted)),
           context.voidPromise());
     } else {
       context.fireUserEventTriggered(event);

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
 import io.starling.cluster.link.Greeting.Ready;
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.wire.WireViolation;
 import java.net.InetSocketAddress;
 import java.util.HashMap;

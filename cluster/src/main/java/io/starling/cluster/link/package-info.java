@@ -7,7 +7,7 @@
  *     {@link io.starling.cluster.link.AddressBook}  where others may be, and when to try
  *     {@link io.starling.cluster.link.Handshake}    who they are
  *     {@link io.starling.cluster.link.NodeLink}     one of them: control connection and lanes
- *       {@link io.starling.cluster.link.Lane}       a connection for calls and events, on a loop
+ *       {@link io.starling.cluster.lane.Lane}       a connection for calls and events, on a loop
  * </pre>
  *
  * <p>Threads: all is confined to the mesh's event loop, but for lanes, which live on the router's

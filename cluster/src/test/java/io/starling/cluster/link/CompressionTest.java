@@ -3,24 +3,17 @@ package io.starling.cluster.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.embedded.EmbeddedChannel;
 import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.ClusterCounter;
-import io.starling.router.port.NodeMessage;
-import io.starling.router.port.NodeMessage.Accepted;
+import io.starling.cluster.port.Counts;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
 import io.starling.testing.FullTier;
-import io.starling.transport.metrics.TransportCounters;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -100,42 +93,5 @@ class CompressionTest {
 
   private static LinkedNode linkTo(Hello peer) {
     return new LinkedNode(peer, "eu", true, 1 << 20, new Counts(1, null));
-  }
-
-  @Test
-  void compressedFramesHoldThePlainOnesAcrossPausesAndMoves() {
-    assertThat(framesAcrossChannels(true)).isEqualTo(framesAcrossChannels(false)).hasSize(7);
-  }
-
-  private static List<String> framesAcrossChannels(boolean isCompressed) {
-    List<EmbeddedChannel> channels =
-        List.of(new EmbeddedChannel(), new EmbeddedChannel(), new EmbeddedChannel());
-    NodeMessage repeated = reading(new Random(1));
-    LaneOutput output = new LaneOutput(channels.get(0), 1 << 20, isCompressed);
-    output.append(repeated);
-    output.pause();
-    output.append(repeated);
-    output.append(event(1, "x".repeat(200_000)));
-    output.resume(channels.get(1));
-    output.moveTo(channels.get(2));
-    output.append(repeated);
-    output.append(new Accepted(1));
-    output.flush();
-
-    List<String> frames = new ArrayList<>();
-    LaneInput input =
-        new LaneInput(
-            channels.getFirst().alloc(),
-            new TransportCounters(),
-            (in, index, length) -> frames.add(ByteBufUtil.hexDump(in, index, length)));
-    for (EmbeddedChannel channel : channels) {
-      for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {
-        input.read(sent);
-        sent.release();
-      }
-    }
-    input.release();
-    output.release();
-    return frames;
   }
 }

@@ -20,14 +20,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** A router that remembers what it was told, but for payloads, which are borrowed. */
-final class FakeCore implements Core, NodeListener {
+public final class FakeCore implements Core, NodeListener {
 
   /** What came: on which loop, from whom, the number of the event. */
-  record Came(int loop, String from, long id) {}
+  public record Came(int loop, String from, long id) {}
 
-  final Queue<Came> events = new ConcurrentLinkedQueue<>();
-  final AtomicLong eventCount = new AtomicLong();
-  final Queue<String> calls = new ConcurrentLinkedQueue<>();
+  public final Queue<Came> events = new ConcurrentLinkedQueue<>();
+  public final AtomicLong eventCount = new AtomicLong();
+  public final Queue<String> calls = new ConcurrentLinkedQueue<>();
   final Map<String, List<Route>> routes = new ConcurrentHashMap<>();
   final Set<RemoteNode> forgotten = ConcurrentHashMap.newKeySet();
   final Queue<UUID> mourned = new ConcurrentLinkedQueue<>();
@@ -37,8 +37,8 @@ final class FakeCore implements Core, NodeListener {
   volatile CompletableFuture<?> answered = CompletableFuture.completedFuture(null);
   final AtomicLong gapNotices = new AtomicLong();
   volatile CompletableFuture<?> flushed = CompletableFuture.completedFuture(null);
-  volatile boolean keepsUp = true;
-  volatile boolean causesBursts;
+  public volatile boolean keepsUp = true;
+  public volatile boolean causesBursts;
   volatile boolean remembers = true;
 
   @Override

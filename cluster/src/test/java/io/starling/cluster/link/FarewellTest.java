@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.cluster.port.Counts;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,12 +1,14 @@
 package io.starling.cluster.link;
 
 import io.starling.cluster.link.Hello.Versions;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.NodeIdentity;
+import io.starling.router.port.RemoteNode;
 import java.util.UUID;
 
 /** What nodes say of themselves, for tests. */
-final class Hellos {
+public final class Hellos {
 
   private Hellos() {}
 
@@ -66,5 +68,10 @@ final class Hellos {
         hello.advertised(),
         number,
         Generation.ORIGINAL);
+  }
+
+  /** Returns another node that is not linked. */
+  public static RemoteNode node(String name) {
+    return new LinkedNode(of(name, 1), "", false, 1 << 20, new Counts(1, null));
   }
 }

@@ -3,6 +3,7 @@ package io.starling.cluster.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cluster.port.ClusterCounter;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Endpoint;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cluster.port.Counts;
 import org.junit.jupiter.api.Test;
 
 class LinkedNodeTest {

@@ -1,4 +1,4 @@
-package io.starling.cluster.link;
+package io.starling.cluster.lane;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;

@@ -1,8 +1,9 @@
-package io.starling.cluster.link;
+package io.starling.cluster.lane;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.starling.cluster.link.FrameSplitter.Frames;
+import io.starling.cluster.wire.FrameSplitter;
+import io.starling.cluster.wire.FrameSplitter.Frames;
 import io.starling.cluster.wire.LaneInflater;
 import io.starling.cluster.wire.LaneReader;
 import io.starling.transport.link.HeldInput;

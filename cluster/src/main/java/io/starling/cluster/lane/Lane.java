@@ -1,4 +1,4 @@
-package io.starling.cluster.link;
+package io.starling.cluster.lane;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -11,12 +11,14 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
-import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.Core;
+import io.starling.cluster.port.Counts;
+import io.starling.cluster.wire.FrameSplitter;
 import io.starling.cluster.wire.LaneReader;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.router.port.NodeMessage;
+import io.starling.router.port.RemoteNode;
 import io.starling.transport.link.Flushable;
 import io.starling.transport.link.NettyLoop;
 import java.io.IOException;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>Another channel can take the place of its present one, while messages go on in order. Each end
  * says with an empty frame that it sends on the other channel from then on, and reads that one when
  * it has read such a frame. If no channel takes its place, these frames pause an idle lane. It then
- * queues its messages until the link has {@linkplain Reconnector reopened} a channel.
+ * queues its messages until the link has reopened a channel.
  *
  * <p>While the loops have more work than they should, nothing is read here; then the other node
  * feels it, and refuses calls and drops events at their origin. Reading also stops after a burst of
@@ -46,9 +48,10 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
 @ChannelHandler.Sharable // Of its own channels.
-final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
+public final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
+  /** Operators configure this logger by its released name. */
+  private static final Logger LOG = LoggerFactory.getLogger("io.starling.cluster.link.Lane");
 
   /** How long reading rests before it looks whether the loops have caught up. */
   private static final long REST_MILLIS = 20;
@@ -57,7 +60,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   private static final long CLOSING_MILLIS = 400;
 
   /** The link that a connection belongs to. */
-  interface Owner {
+  public interface Owner {
 
     /** Called when the connection has arrived on its loop. */
     void begun(Lane lane);
@@ -95,7 +98,8 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
   private final NettyLoop loop;
   private final int loopNumber;
-  private final LinkedNode node;
+  private final RemoteNode node;
+  private final Counts counts;
   private final Core core;
   private final Owner owner;
   private final LaneOutput output;
@@ -121,24 +125,22 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   /**
    * Makes the handler of a connection that both ends have agreed upon.
    *
-   * @param loop the loop that the connection lives on
-   * @param loopNumber its number
-   * @param core takes what comes
    * @param owner is told, on the loop, when the connection can be used and when it has ended
    */
-  Lane(NettyLoop loop, int loopNumber, Channel channel, LinkedNode node, Core core, Owner owner) {
-    this.loop = loop;
-    this.loopNumber = loopNumber;
+  public Lane(LaneContext context, Channel channel, Owner owner) {
+    this.loop = context.loop();
+    this.loopNumber = context.loopNumber();
     this.channel = channel;
-    this.node = node;
-    this.core = core;
+    this.node = context.node();
+    this.counts = context.counts();
+    this.core = context.core();
     this.owner = owner;
-    this.output = new LaneOutput(channel, node.queueBytes(), node.isCompressed());
+    this.output = new LaneOutput(channel, context.queueBytes(), context.isCompressed());
     this.input = new LaneInput(channel.alloc(), loop.counters(), this::frame);
   }
 
   /** The handler is in its channel's pipeline, and reading may begin. */
-  void begin() {
+  public void begin() {
     if (channel.isActive()) {
       owner.begun(this);
       channel.config().setAutoRead(true);
@@ -147,17 +149,17 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
     }
   }
 
-  EventLoop eventLoop() {
+  public EventLoop eventLoop() {
     return loop.eventLoop();
   }
 
   /** Sends a greeting, before there is anything else. */
-  void greet(byte[] greeting) {
-    FrameChannel.send(channel, greeting);
+  public void greet(byte[] greeting) {
+    channel.writeAndFlush(FrameSplitter.framed(channel.alloc(), greeting), channel.voidPromise());
   }
 
   /** Stops sending, and ends the lane after the other node's last message; from any thread. */
-  void close() {
+  public void close() {
     loop.eventLoop().execute(this::beginClosing);
   }
 
@@ -188,24 +190,24 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   }
 
   /** Ends the lane without its remaining events; from any thread. */
-  void abort() {
+  public void abort() {
     loop.eventLoop().execute(this::end);
   }
 
   /** Returns how many events it has passed on; from any thread. */
-  long eventsReceived() {
+  public long eventsReceived() {
     return eventsReceived.getOpaque();
   }
 
   // No channel.
 
   /** Returns false while the lane is paused; from any thread. */
-  boolean hasChannel() {
+  public boolean hasChannel() {
     return state != State.PAUSED;
   }
 
   /** Closes the channel when both ends have sent what they have queued; from any thread. */
-  void pause() {
+  public void pause() {
     loop.eventLoop()
         .execute(
             () -> {
@@ -225,12 +227,12 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
     }
   }
 
-  /** Continues on a reopened connection; on the cluster's thread. */
-  void resume(FrameChannel connection, Side side) {
-    connection.moveTo(loop.eventLoop(), this, () -> resume(connection.channel(), side));
-  }
-
-  private void resume(Channel reopened, Side side) {
+  /**
+   * Continues on a reopened connection, which has this handler in its pipeline.
+   *
+   * @param greeting the first frame to send
+   */
+  public void resume(Channel reopened, byte[] greeting, boolean isDialer) {
     if (hasEnded || closing != null || state != State.PAUSED) {
       reopened.close();
       return;
@@ -244,8 +246,8 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       return;
     }
     reopened.config().setAutoRead(!isResting);
-    FrameChannel.send(reopened, side == Side.DIALER ? new byte[0] : DataConnections.READY);
-    if (side == Side.DIALER) {
+    greet(greeting);
+    if (isDialer) {
       resumeOutput();
       owner.resumed(this);
     }
@@ -263,7 +265,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
    * Goes on with another channel to the same node, with this handler in its pipeline and at rest.
    * Of several the newest counts: the other end has given up those before.
    */
-  void follow(Channel other) {
+  public void follow(Channel other) {
     if (hasEnded || !other.isActive()) {
       other.close();
       return;
@@ -276,7 +278,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   }
 
   /** Sends on the other channel from now on. */
-  void moveOutput() {
+  public void moveOutput() {
     Channel other = next;
     if (other != null) {
       output.moveTo(other);
@@ -299,12 +301,12 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
   // Output.
 
-  LaneOutput output() {
+  public LaneOutput output() {
     return output;
   }
 
   /** Writes what a loop has appended; on the thread of that loop. */
-  void flushFrom(NettyLoop sender) {
+  public void flushFrom(NettyLoop sender) {
     if (sender == loop) {
       flush();
     } else {
@@ -313,7 +315,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
   }
 
   /** Ends the link with a node that does not take what cannot be dropped. */
-  void endIfOverfull() {
+  public void endIfOverfull() {
     if (output.isOverfull() && (channel.isOpen() || state == State.PAUSED)) {
       LOG.atWarn()
           .addKeyValue("node", node.name())
@@ -358,7 +360,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       ReferenceCountUtil.release(message);
       return;
     }
-    node.counts().add(loopNumber, ClusterCounter.BYTES_RECEIVED, in.readableBytes());
+    counts.add(loopNumber, ClusterCounter.BYTES_RECEIVED, in.readableBytes());
     try {
       handleInput(() -> input.read(in));
     } finally {
@@ -400,7 +402,7 @@ final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
       return; // The end of the link has failed its calls and questions.
     }
     if (message != null) {
-      node.counts().received(loopNumber, message);
+      counts.received(loopNumber, message);
       if (!core.receive(loopNumber, node, message)) {
         input.hold();
         updateReading();

@@ -1,6 +1,5 @@
-package io.starling.cluster.link;
+package io.starling.cluster.port;
 
-import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterStatus.Traffic;
 import io.starling.router.port.NodeMessage;
 import java.lang.invoke.MethodHandles;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: a row is written by its thread, all is read by anybody, a little late.
  */
 @SuppressWarnings("EnumOrdinal") // A count is an addition to a plain array.
-final class Counts {
+public final class Counts {
 
   private static final VarHandle ELEMENT = MethodHandles.arrayElementVarHandle(long[].class);
 
@@ -29,13 +28,13 @@ final class Counts {
    *
    * @param all counts the same once more; null for the counts of all nodes
    */
-  Counts(int loops, @Nullable Counts all) {
+  public Counts(int loops, @Nullable Counts all) {
     this.all = all;
     this.rows = new long[loops + 1][ClusterCounter.values().length + PADDING];
   }
 
   /** Adds a number, on the thread of a loop. */
-  void add(int loop, ClusterCounter counter, long number) {
+  public void add(int loop, ClusterCounter counter, long number) {
     long[] row = rows[loop];
     int i = counter.ordinal();
     ELEMENT.setOpaque(row, i, row[i] + number);
@@ -45,11 +44,11 @@ final class Counts {
   }
 
   /** Adds a number, on the cluster's thread. */
-  void add(ClusterCounter counter, long number) {
+  public void add(ClusterCounter counter, long number) {
     add(rows.length - 1, counter, number);
   }
 
-  void sent(int loop, NodeMessage message, int bytes) {
+  public void sent(int loop, NodeMessage message, int bytes) {
     add(loop, ClusterCounter.BYTES_SENT, bytes);
     if (message instanceof NodeMessage.Published) {
       add(loop, ClusterCounter.EVENTS_SENT, 1);
@@ -58,7 +57,7 @@ final class Counts {
     }
   }
 
-  void received(int loop, NodeMessage message) {
+  public void received(int loop, NodeMessage message) {
     if (message instanceof NodeMessage.Published) {
       add(loop, ClusterCounter.EVENTS_RECEIVED, 1);
     } else if (message instanceof NodeMessage.Offered) {
@@ -67,7 +66,7 @@ final class Counts {
   }
 
   /** Returns the sum of all threads. */
-  long get(ClusterCounter counter) {
+  public long get(ClusterCounter counter) {
     long sum = 0;
     for (long[] row : rows) {
       sum += (long) ELEMENT.getOpaque(row, counter.ordinal());
@@ -76,7 +75,7 @@ final class Counts {
   }
 
   /** Returns the same, for people. */
-  Traffic traffic(long queuedBytes) {
+  public Traffic traffic(long queuedBytes) {
     return new Traffic(
         get(ClusterCounter.EVENTS_SENT),
         get(ClusterCounter.EVENTS_RECEIVED),

@@ -1,8 +1,7 @@
-package io.starling.cluster.link;
+package io.starling.cluster.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.starling.cluster.wire.WireViolation;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: confined to the connection's loop.
  */
-final class FrameSplitter {
+public final class FrameSplitter {
 
   /** Takes a frame. */
-  interface Frames {
+  public interface Frames {
 
     /**
      * A frame came.
@@ -26,7 +25,7 @@ final class FrameSplitter {
     void frame(ByteBuf in, int index, int length);
   }
 
-  static final int HEAD = Integer.BYTES;
+  public static final int HEAD = Integer.BYTES;
 
   /** Incomplete frames get no more memory than this beyond a multiple of what has arrived. */
   private static final int AHEAD = 64 << 10;
@@ -42,18 +41,26 @@ final class FrameSplitter {
    *
    * @param lengthMax the greatest length of a frame; a longer one is a {@link WireViolation}
    */
-  FrameSplitter(ByteBufAllocator allocator, int lengthMax) {
+  public FrameSplitter(ByteBufAllocator allocator, int lengthMax) {
     this.allocator = allocator;
     this.lengthMax = lengthMax;
   }
 
+  /** Returns some content as a frame. */
+  public static ByteBuf framed(ByteBufAllocator allocator, byte[] content) {
+    return allocator
+        .directBuffer(HEAD + content.length)
+        .writeInt(content.length)
+        .writeBytes(content);
+  }
+
   /** Changes the greatest length, also while frames are handed on. */
-  void setLengthMax(int lengthMax) {
+  public void setLengthMax(int lengthMax) {
     this.lengthMax = lengthMax;
   }
 
   /** Hands on the frames that are complete now, and keeps the rest. */
-  void split(ByteBuf in, Frames frames) {
+  public void split(ByteBuf in, Frames frames) {
     ByteBuf kept = begun;
     if (kept != null && !complete(kept, in, frames)) {
       return;
@@ -119,7 +126,7 @@ final class FrameSplitter {
   }
 
   /** Lets go of what is kept. */
-  void release() {
+  public void release() {
     ByteBuf kept = begun;
     begun = null;
     if (kept != null) {

@@ -1,4 +1,4 @@
-package io.starling.cluster.link;
+package io.starling.cluster.lane;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * to the connection's loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
-final class LaneOutput {
+public final class LaneOutput {
 
   /** A buffer that has this much is complete. */
   private static final int FULL = 64 << 10;
@@ -78,7 +78,7 @@ final class LaneOutput {
    * @return the number of bytes that it takes; negative when {@link #flush} should come before the
    *     end of the round, since there is much
    */
-  synchronized int append(NodeMessage message) {
+  public synchronized int append(NodeMessage message) {
     int events = message instanceof NodeMessage.Published ? 1 : 0;
     unsentEvents += events;
     if (released) {
@@ -161,7 +161,7 @@ final class LaneOutput {
   }
 
   /** Returns whether messages are queued, and there is no channel for them; from any thread. */
-  synchronized boolean isWaitingForChannel() {
+  public synchronized boolean isWaitingForChannel() {
     return isPaused && (open != null || !complete.isEmpty());
   }
 
@@ -222,7 +222,7 @@ final class LaneOutput {
   }
 
   /** Returns whether so many bytes fit into what may wait. */
-  boolean hasRoom(long bytes) {
+  public boolean hasRoom(long bytes) {
     return bytes <= bytesMax - queuedBytes();
   }
 
@@ -235,13 +235,13 @@ final class LaneOutput {
    * Returns the bytes that wait, here and in the network's queue; a batch that is begun is not
    * counted.
    */
-  long queuedBytes() {
+  public long queuedBytes() {
     ChannelOutboundBuffer network = channel.unsafe().outboundBuffer();
     return waiting.get() + (network == null ? 0 : network.totalPendingWriteBytes());
   }
 
   /** Returns the events that were appended and not handed to the network, even after the end. */
-  synchronized long unsentEvents() {
+  public synchronized long unsentEvents() {
     return unsentEvents;
   }
 

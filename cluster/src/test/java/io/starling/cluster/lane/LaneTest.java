@@ -1,4 +1,4 @@
-package io.starling.cluster.link;
+package io.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.starling.cluster.link.FakeCore;
+import io.starling.cluster.link.Hellos;
+import io.starling.cluster.port.Counts;
 import io.starling.cluster.wire.LaneReader;
 import io.starling.router.Router;
 import io.starling.router.port.Limits;
@@ -44,11 +47,8 @@ class LaneTest {
   private final NettyLoop loop = loop();
   private final Lane lane =
       new Lane(
-          loop,
-          0,
+          new LaneContext(loop, 0, core, Hellos.node("b"), new Counts(1, null), 1 << 20, false),
           carried,
-          new LinkedNode(Hellos.of("b", 1), "", false, 1 << 20, new Counts(1, null)),
-          core,
           new Told());
 
   private NettyLoop loop() {
