@@ -3,7 +3,9 @@ package io.starling.router.dealer;
 import io.starling.router.dealer.PendingCall.Chunk;
 import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
+import io.starling.router.meta.LinkNumbers;
 import io.starling.router.port.Fate;
+import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage.Accepted;
 import io.starling.router.port.NodeMessage.Continued;
 import io.starling.router.port.NodeMessage.Failed;
@@ -34,9 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallsToNodes {
 
-  /** What a number says beside the count: its loop. */
-  private static final int LOOP_BITS = 6;
-
   /** Somebody who waits for the answers of a node that gets no new calls. */
   private static final class Waiting {
     private final RemoteNode node;
@@ -52,7 +51,7 @@ public final class CallsToNodes {
   private final Loop loop;
   private final LongMap<PendingCall> open = new LongMap<>();
   private final List<Waiting> waiting = new ArrayList<>();
-  private long count;
+  private final LinkNumbers numbers = new LinkNumbers(number -> open.get(number) != null);
 
   /** Makes an empty collection for a loop. */
   public CallsToNodes(Loop loop) {
@@ -61,7 +60,7 @@ public final class CallsToNodes {
 
   /** Returns the number of the loop that has numbered a call. */
   public static int loopOf(long call) {
-    return (int) (call & ((1 << LOOP_BITS) - 1));
+    return LinkOrder.loopOf(call);
   }
 
   /** Offers a call; its answer comes later, or the reason why the callee cannot be asked now. */
@@ -73,7 +72,7 @@ public final class CallsToNodes {
     if (!node.hasRoom(loop.index(), payload.size())) {
       return Rejection.OVER_BUDGET;
     }
-    call.invocation = (++count << LOOP_BITS) | loop.index();
+    call.invocation = numbers.next(call.home.realm(), loop.index());
     open.put(call.invocation, call);
     call.part = call.home.trace().part(call).with("server.address", node.name());
     node.send(

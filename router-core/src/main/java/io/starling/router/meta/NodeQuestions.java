@@ -3,6 +3,7 @@ package io.starling.router.meta;
 import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
+import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.RemoteNode;
@@ -35,12 +36,9 @@ public final class NodeQuestions {
   /** A patient question causes no further messages if it is answered within this time. */
   private static final Duration USUAL_REPLY_TIME = Duration.ofMillis(500);
 
-  /** What a number says beside the count: its loop. */
-  private static final int LOOP_BITS = 6;
-
   private final Loop loop;
   private final LongMap<Question<?>> open = new LongMap<>();
-  private long count;
+  private final LinkNumbers numbers = new LinkNumbers(number -> open.get(number) != null);
 
   /**
    * Makes something of the result of another node.
@@ -174,7 +172,7 @@ public final class NodeQuestions {
 
   /** Returns the number of the loop that has asked a question. */
   public static int loopOf(long question) {
-    return (int) (question & ((1 << LOOP_BITS) - 1));
+    return LinkOrder.loopOf(question);
   }
 
   /**
@@ -208,7 +206,7 @@ public final class NodeQuestions {
       Duration longer,
       Reader<T> reader,
       Consumer<List<Reply<T>>> then) {
-    Question<T> question = newQuestion(nodes, procedure, reader, then);
+    Question<T> question = newQuestion(nodes, realm, procedure, reader, then);
     send(question, realm, arguments, longer.plusNanos(PATIENCE_NANOS));
   }
 
@@ -221,7 +219,7 @@ public final class NodeQuestions {
       Duration longer,
       Reader<T> reader,
       Consumer<List<Reply<T>>> then) {
-    Question<T> question = newQuestion(nodes, procedure, reader, then);
+    Question<T> question = newQuestion(nodes, realm, procedure, reader, then);
     Duration rest = longer.plusNanos(PATIENCE_NANOS).minus(USUAL_REPLY_TIME);
     question.onLate = node -> whenOverdue(node, realm, rest, () -> question.isSilent(node));
     send(question, realm, arguments, USUAL_REPLY_TIME);
@@ -234,8 +232,12 @@ public final class NodeQuestions {
   }
 
   private <T> Question<T> newQuestion(
-      List<RemoteNode> nodes, Uri procedure, Reader<T> reader, Consumer<List<Reply<T>>> then) {
-    return new Question<>((++count << LOOP_BITS) | loop.index(), procedure, nodes, reader, then);
+      List<RemoteNode> nodes,
+      Uri realm,
+      Uri procedure,
+      Reader<T> reader,
+      Consumer<List<Reply<T>>> then) {
+    return new Question<>(numbers.next(realm, loop.index()), procedure, nodes, reader, then);
   }
 
   private void send(Question<?> question, Uri realm, Payload arguments, Duration untilLate) {

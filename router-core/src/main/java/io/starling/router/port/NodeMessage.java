@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *       <------------------------------- Yielded, Failed
  * </pre>
  *
- * <p>The number of a call is chosen by the caller's node and means nothing elsewhere. A payload is
- * borrowed from who hands the message over.
+ * <p>The number of a call is chosen by the caller's node and elsewhere only selects a queue; see
+ * {@link LinkOrder}. A payload is borrowed from who hands the message over.
  */
 public sealed interface NodeMessage {
 

@@ -3,6 +3,7 @@ package io.starling.router.protocol;
 import io.starling.router.diagnostics.traffic.Busiest;
 import io.starling.router.history.api.Place;
 import io.starling.router.memory.NamedPublications.Name;
+import io.starling.router.port.LinkOrder;
 import io.starling.router.protocol.RecordCodec.Dict;
 import io.starling.router.protocol.RecordCodec.Keywords;
 import io.starling.router.protocol.RecordCodec.Spread;
@@ -60,7 +61,7 @@ public sealed interface NodeRequest<R> {
   record SessionMessage(byte[] message) implements NodeRequest<Done> {}
 
   /** Waits until the sender's earlier messages have reached all of the receiver's loops. */
-  @Declared("starling.nodes.flush")
+  @Declared(LinkOrder.FLUSH_REQUEST)
   record Flush() implements NodeRequest<Done> {}
 
   /** Is answered without delay, after the earlier messages of its realm. */
@@ -100,7 +101,7 @@ public sealed interface NodeRequest<R> {
   }
 
   /** Reports dropped events. It has no reply, and its match policy is in upper case. */
-  @Declared("starling.nodes.dropped")
+  @Declared(LinkOrder.DROPPED_REQUEST)
   record Dropped(String match, Uri uri) implements NodeRequest<Done> {}
 
   /** Announces the deduplication id of an acknowledged publication. */

@@ -1,7 +1,9 @@
 package io.starling.router.session;
 
 import io.starling.router.loop.LongMap;
+import io.starling.router.meta.LinkNumbers;
 import io.starling.router.port.CloseCause;
+import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage.Relayed;
 import io.starling.router.port.RelayStep;
 import io.starling.router.port.RemoteNode;
@@ -19,15 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeRelays {
 
-  /** What a number says beside the count: its loop. */
-  private static final int LOOP_BITS = 6;
-
   private record Transport(RemoteNode node, long number) {}
 
   private final Sessions sessions;
   private final LongMap<NodeRelay> away = new LongMap<>();
   private final Map<Transport, RelayedLink> here = new HashMap<>();
-  private long count;
+  private final LinkNumbers numbers = new LinkNumbers(number -> away.get(number) != null);
 
   NodeRelays(Sessions sessions) {
     this.sessions = sessions;
@@ -35,12 +34,12 @@ public final class NodeRelays {
 
   /** Returns the number of the loop that a relay's transport belongs to. */
   public static int loopOf(long number) {
-    return (int) (number & ((1 << LOOP_BITS) - 1));
+    return LinkOrder.loopOf(number);
   }
 
   /** Makes the relay of a transport to the node of its session. */
   NodeRelay to(RemoteNode node, Connection connection, LocalRealm realm) {
-    long number = (++count << LOOP_BITS) | sessions.loop().index();
+    long number = numbers.next(realm.clusterName(), sessions.loop().index());
     NodeRelay relay = new NodeRelay(this, number, connection, realm, node);
     away.put(number, relay);
     return relay;
