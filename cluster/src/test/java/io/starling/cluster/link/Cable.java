@@ -70,6 +70,11 @@ final class Cable implements AutoCloseable {
     return room.get() < 0;
   }
 
+  /** Returns how many connections have come since the last cut. */
+  int connections() {
+    return sockets.size() / 2;
+  }
+
   /** Whether all connections have ended. */
   boolean isUnused() {
     return sockets.stream().allMatch(Socket::isClosed);

@@ -61,12 +61,17 @@ class OnDemandTest {
 
   /** Starts the ring so that c reaches a through a cable, which no other node uses. */
   private Cable startWithCable(Limits limits) throws IOException {
-    a = startNode("a", limits, UnaryOperator.identity());
+    return startWithCable(limits, UnaryOperator.identity());
+  }
+
+  private Cable startWithCable(Limits limits, UnaryOperator<TestNode.Plan> settings)
+      throws IOException {
+    a = startNode("a", limits, settings);
     Cable cable = new Cable(a.port());
-    startNode("b", limits, plan -> plan.join(a));
-    c = startNode("c", limits, plan -> plan.join(cable.port()));
+    startNode("b", limits, plan -> settings.apply(plan.join(a)));
+    c = startNode("c", limits, plan -> settings.apply(plan.join(cable.port())));
     c.awaitLinks("a", "b");
-    startNode("d", limits, plan -> plan.join(a));
+    startNode("d", limits, plan -> settings.apply(plan.join(a)));
     awaitIdle();
     // A link that is still closing counts as idle, but ends if its connection breaks.
     await().atMost(PATIENCE).until(cable::isUnused);
@@ -116,17 +121,26 @@ class OnDemandTest {
     assertThat(before).allMatch(RemoteNode::isReachable);
   }
 
+  /**
+   * A link also reopens when a relayed message is acknowledged late, so a stall can spoil some
+   * rounds. A check that opened the link would spoil all of them.
+   */
   @Test
   @Execution(CONCURRENT)
   void routeChecksLeaveAnIdleLinkClosed() throws IOException {
-    start(plan -> plan.checkRoutesEvery(Duration.ofMillis(100)));
+    try (Cable cable =
+        startWithCable(RING, plan -> plan.checkRoutesEvery(Duration.ofMillis(100)))) {
+      await().atMost(PATIENCE).until(() -> staysUnusedForTwoRounds(cable));
+    }
+  }
+
+  private boolean staysUnusedForTwoRounds(Cable cable) {
+    int connections = cable.connections();
+    boolean wasUnused = cable.isUnused();
     ClusterCounters counters = a.mesh.counters();
     long twoRounds = counters.get(ClusterCounter.ROUTE_CHECKS) + 2L * nodes.size();
-
-    await()
-        .atMost(PATIENCE)
-        .failFast(() -> assertThat(counters.connectedLinks()).isEqualTo(2))
-        .until(() -> counters.get(ClusterCounter.ROUTE_CHECKS) >= twoRounds);
+    await().atMost(PATIENCE).until(() -> counters.get(ClusterCounter.ROUTE_CHECKS) >= twoRounds);
+    return wasUnused && cable.connections() == connections && counters.connectedLinks() == 2;
   }
 
   @Test
