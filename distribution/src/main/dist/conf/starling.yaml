@@ -301,7 +301,7 @@ cluster:
   #   ca: tls/cluster-authority.pem
   # Compresses the calls and events for nodes in other zones. It needs a zone.
   compression: false
-  # What may wait on each connection to another node, and how long it may be silent.
+  # What one realm may queue on each connection to another node, and how long that node may be silent.
   link:
     queue: 16MiB
     silence: 2s

@@ -10,7 +10,10 @@ import io.starling.router.port.RouteTable;
 import io.starling.transport.link.NettyLoop;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The router that this node runs. */
 record RouterCore(Router router, List<NettyLoop> loops) implements Core {
@@ -36,6 +39,17 @@ record RouterCore(Router router, List<NettyLoop> loops) implements Core {
     long excess = here.excessOutput();
     here.core().receive(from, message, here.now());
     return here.excessOutput() == excess;
+  }
+
+  @Override
+  public @Nullable BooleanSupplier takeAwaitedRoom(int loop) {
+    return loops.get(loop).core().takeAwaitedRoom();
+  }
+
+  @Override
+  public void shed(int loop, RemoteNode from, NodeMessage message, Predicate<NodeMessage> queue) {
+    NettyLoop here = loops.get(loop);
+    here.core().shed(from, message, queue, here.now());
   }
 
   @Override

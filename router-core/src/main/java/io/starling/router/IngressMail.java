@@ -45,7 +45,7 @@ final class IngressMail implements Mail {
 
   @Override
   public void deliver() {
-    if (!loop.nodesKeepUp()) {
+    if (!loop.nodesKeepUp(realm)) {
       return;
     }
     LocalRealm local = loop.realm(realm);

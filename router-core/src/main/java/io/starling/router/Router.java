@@ -542,17 +542,21 @@ public final class Router {
   }
 
   /**
-   * Returns whether events of another system may come: this node keeps up, and so do the other
-   * nodes with what it sends them. They would be dropped otherwise. From any thread.
+   * Returns whether a realm can take events from another system: the loops keep up, and so do the
+   * realm's queues for other nodes. From any thread.
    */
-  public boolean takesEvents() {
-    return keepsUp() && nodesKeepUp();
+  public boolean takesEvents(Uri realm) {
+    return keepsUp() && nodesKeepUp(realm);
   }
 
-  /** Returns whether all other nodes take what this one sends them; from any thread. */
-  boolean nodesKeepUp() {
+  boolean takesEventsOfAllRealms() {
+    return keepsUp() && realms.keySet().stream().allMatch(this::nodesKeepUp);
+  }
+
+  /** Returns whether all other nodes take what a realm sends them; from any thread. */
+  boolean nodesKeepUp(Uri realm) {
     List<RemoteNode> others = routes.nodes();
-    return others.isEmpty() || others.stream().allMatch(RemoteNode::keepsUp);
+    return others.isEmpty() || others.stream().allMatch(node -> node.keepsUp(realm));
   }
 
   /**

@@ -220,14 +220,38 @@ public final class RouterLoop {
     loop.drainOutputs();
   }
 
+  /**
+   * Drops an event or rejects a call of another node, because its realm's queue is full.
+   *
+   * @param queue later gets the report that causes a gap notice; returns false while it has no room
+   */
+  public void shed(RemoteNode from, NodeMessage message, Predicate<NodeMessage> queue, long now) {
+    loop.setNow(now);
+    inbox.shed(from, message, queue);
+  }
+
+  /**
+   * Returns a condition, if the last message of another node has filled another loop's mailbox.
+   * Further messages of its realm should wait until that condition holds.
+   */
+  public @Nullable BooleanSupplier takeAwaitedRoom() {
+    return loop.remoteFanOut().takeAwaited();
+  }
+
   /** Returns the handle of a connection's session, or null if it has none. */
   public @Nullable SessionHandle handle(Connection connection) {
     return SessionHandle.of(connection, batches);
   }
 
-  /** Returns whether all loops and other nodes have room for events that must not be dropped. */
+  /** See {@link Router#takesEvents(Uri)}. */
+  public boolean takesEvents(Uri realm) {
+    return router.takesEvents(realm);
+  }
+
+  /** The released testkit exposes this method. It asks about all realms at once. */
+  @Deprecated
   public boolean takesEvents() {
-    return router.takesEvents();
+    return router.takesEventsOfAllRealms();
   }
 
   /**
@@ -461,8 +485,8 @@ public final class RouterLoop {
   }
 
   /** See {@link Router#nodesKeepUp}. */
-  boolean nodesKeepUp() {
-    return router.nodesKeepUp();
+  boolean nodesKeepUp(Uri realm) {
+    return router.nodesKeepUp(realm);
   }
 
   SessionHandle.Batches batches() {

@@ -7,18 +7,20 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import io.starling.cluster.port.ClusterCounter;
-import io.starling.cluster.port.Core;
 import io.starling.cluster.port.Counts;
 import io.starling.cluster.wire.FrameSplitter;
 import io.starling.cluster.wire.LaneReader;
 import io.starling.cluster.wire.WireViolation;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
+import io.starling.transport.IoBackend;
 import io.starling.transport.link.Flushable;
 import io.starling.transport.link.NettyLoop;
 import java.io.IOException;
@@ -37,9 +39,8 @@ import org.slf4j.LoggerFactory;
  * it has read such a frame. If no channel takes its place, these frames pause an idle lane. It then
  * queues its messages until the link has reopened a channel.
  *
- * <p>While the loops have more work than they should, nothing is read here; then the other node
- * feels it, and refuses calls and drops events at their origin. Reading also stops after a burst of
- * output for the loop's clients, until that is flushed.
+ * <p>A realm whose messages have to wait delays no other realm: see {@link LaneOutput} and {@link
+ * LaneReceiver}.
  *
  * <p>The other node has acknowledged many of the events that it sends, so a closing lane delivers
  * all of them, including those in its socket. If that takes long, its link ends without it.
@@ -53,8 +54,14 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
   /** Operators configure this logger by its released name. */
   private static final Logger LOG = LoggerFactory.getLogger("io.starling.cluster.link.Lane");
 
-  /** How long reading rests before it looks whether the loops have caught up. */
-  private static final long REST_MILLIS = 20;
+  /** Bytes after the realms' queues cannot be overtaken, so the channel and the kernel take few. */
+  private static final int UNSENT_BYTES = 64 << 10;
+
+  private static final WriteBufferWaterMark WATER_MARK =
+      new WriteBufferWaterMark(UNSENT_BYTES / 2, UNSENT_BYTES);
+
+  /** One poll empties the socket, so that no realm's messages wait there for several turns. */
+  private static final int READS_PER_POLL = 128;
 
   /** How long a closing lane delays the end of its link, and so failover and the next link. */
   private static final long CLOSING_MILLIS = 400;
@@ -100,11 +107,11 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
   private final int loopNumber;
   private final RemoteNode node;
   private final Counts counts;
-  private final Core core;
   private final Owner owner;
   private final LaneOutput output;
   private final LaneReader reader = new LaneReader();
   private final LaneInput input;
+  private final LaneReceiver receiver;
   private final AtomicLong eventsReceived = new AtomicLong();
 
   /** Where it reads. */
@@ -115,7 +122,6 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
 
   private volatile State state = State.ACTIVE;
   private boolean isChannelRequested;
-  private boolean isResting;
   private boolean hasLeftLink;
   private boolean hasEnded;
 
@@ -133,10 +139,24 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     this.channel = channel;
     this.node = context.node();
     this.counts = context.counts();
-    this.core = context.core();
     this.owner = owner;
-    this.output = new LaneOutput(channel, context.queueBytes(), context.isCompressed());
-    this.input = new LaneInput(channel.alloc(), loop.counters(), this::frame);
+    this.output =
+        new LaneOutput(channel, context.limits(), context.isCompressed(), loop::currentTime);
+    this.input = new LaneInput(channel.alloc(), this::frame);
+    this.receiver = new LaneReceiver(context, this::handleInput);
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    Channel added = context.channel();
+    if (added.isActive()) {
+      added.config().setWriteBufferWaterMark(WATER_MARK);
+      IoBackend.limitUnsentBytes(added, UNSENT_BYTES);
+      if (added.config().getRecvByteBufAllocator()
+          instanceof MaxMessagesRecvByteBufAllocator reads) {
+        reads.maxMessagesPerRead(READS_PER_POLL);
+      }
+    }
   }
 
   /** The handler is in its channel's pipeline, and reading may begin. */
@@ -168,12 +188,14 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
       return;
     }
     output.discard();
-    Future<?> _ = eventLoop().schedule(this::leaveLink, CLOSING_MILLIS, TimeUnit.MILLISECONDS);
     if (state == State.PAUSED) {
-      input.end(this::end);
+      inputEnded();
       return;
     }
-    closing = new InputSilence(eventLoop(), node.minRoundTripNanos(), this::isReading, this::end);
+    leaveLinkSoon();
+    closing =
+        new InputSilence(
+            eventLoop(), node.minRoundTripNanos(), receiver::takesInput, this::inputEnded);
     closing.start();
     // Unlike a TLS shutdown, this sends no data. If the other node has exited, data would make its
     // kernel reset the connection, and drop what it has not sent yet.
@@ -182,9 +204,21 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     }
   }
 
+  private void inputEnded() {
+    receiver.whenEmpty(this::end);
+    if (!hasLeftLink) {
+      leaveLinkSoon();
+    }
+  }
+
+  private void leaveLinkSoon() {
+    Future<?> _ = eventLoop().schedule(this::leaveLink, CLOSING_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
   private void leaveLink() {
     if (!hasLeftLink) {
       hasLeftLink = true;
+      receiver.leaveLink();
       owner.ended(this);
     }
   }
@@ -194,7 +228,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     loop.eventLoop().execute(this::end);
   }
 
-  /** Returns how many events it has passed on; from any thread. */
+  /** Returns how many events have arrived; from any thread. */
   public long eventsReceived() {
     return eventsReceived.getOpaque();
   }
@@ -245,7 +279,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
       end();
       return;
     }
-    reopened.config().setAutoRead(!isResting);
+    updateReading();
     greet(greeting);
     if (isDialer) {
       resumeOutput();
@@ -315,7 +349,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
   }
 
   /** Ends the link with a node that does not take what cannot be dropped. */
-  public void endIfOverfull() {
+  private void endIfOverfull() {
     if (output.isOverfull() && (channel.isOpen() || state == State.PAUSED)) {
       LOG.atWarn()
           .addKeyValue("node", node.name())
@@ -329,6 +363,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
   @Override
   public void flush() {
     output.flush();
+    endIfOverfull();
     if (state != State.ACTIVE && !isChannelRequested && output.isWaitingForChannel()) {
       isChannelRequested = true;
       owner.needed();
@@ -361,18 +396,27 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
       return;
     }
     counts.add(loopNumber, ClusterCounter.BYTES_RECEIVED, in.readableBytes());
+    if (closing != null) {
+      closing.interrupt();
+    }
     try {
-      handleInput(() -> input.read(in));
+      handleInput(
+          () -> {
+            receiver.beginRead(in.readableBytes());
+            input.read(in);
+          });
     } finally {
       in.release();
     }
   }
 
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    receiver.endPoll();
+  }
+
   private void handleInput(Runnable frames) {
     loop.readClock();
-    if (closing != null) {
-      closing.interrupt();
-    }
     try {
       frames.run();
     } catch (WireViolation violation) {
@@ -385,9 +429,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
       failed(bug);
       end();
     }
-    if (!core.keepsUp()) {
-      rest();
-    }
+    updateReading();
   }
 
   private void frame(ByteBuf in, int index, int length) {
@@ -398,30 +440,18 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     NodeMessage message = reader.read(in, index, length);
     if (message instanceof NodeMessage.Published) {
       eventsReceived.setOpaque(eventsReceived.getPlain() + 1);
-    } else if (hasLeftLink) {
-      return; // The end of the link has failed its calls and questions.
     }
     if (message != null) {
       counts.received(loopNumber, message);
-      if (!core.receive(loopNumber, node, message)) {
-        input.hold();
-        updateReading();
-        loop.afterOutput(this::handleHeldFrames);
-      }
+      receiver.receive(message);
     }
   }
 
-  private void handleHeldFrames() {
-    handleInput(input::proceed);
-    updateReading();
-  }
-
   private void updateReading() {
-    channel.config().setAutoRead(isReading());
-  }
-
-  private boolean isReading() {
-    return !isResting && !input.isHeld();
+    boolean isReading = receiver.takesInput();
+    if (isReading != channel.config().isAutoRead()) {
+      channel.config().setAutoRead(isReading);
+    }
   }
 
   private void emptyFrame() {
@@ -437,38 +467,13 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     }
   }
 
-  private void rest() {
-    if (!isResting) {
-      isResting = true;
-      updateReading();
-      Future<?> _ = loop.eventLoop().schedule(this::wakeUp, REST_MILLIS, TimeUnit.MILLISECONDS);
-    }
-  }
-
-  private void wakeUp() {
-    isResting = false;
-    if (core.keepsUp()) {
-      updateReading();
-    } else {
-      rest();
-    }
-  }
-
   // The end.
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     Channel gone = context.channel();
-    if (gone.equals(channel)) {
-      input.end(() -> closed(gone)); // Its last frame can say that another channel follows.
-    } else {
-      closed(gone);
-    }
-  }
-
-  private void closed(Channel gone) {
     if ((gone.equals(channel) && state != State.PAUSED) || output.leadsTo(gone)) {
-      input.end(this::end);
+      inputEnded();
     } else if (gone.equals(next)) {
       next = null;
     }
@@ -481,6 +486,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
         closing.cancel();
       }
       input.release();
+      receiver.discardWaiting();
       output.release();
       channel.close();
       Channel other = next;

@@ -12,7 +12,6 @@ import io.starling.transport.link.NettyLoop;
  * @param core handles the messages that arrive
  * @param node the other end
  * @param counts the counters of that node
- * @param queueBytes the value of {@code cluster.link.queue}
  * @param isCompressed whether this end compresses its output
  */
 public record LaneContext(
@@ -21,5 +20,5 @@ public record LaneContext(
     Core core,
     RemoteNode node,
     Counts counts,
-    long queueBytes,
+    LaneLimits limits,
     boolean isCompressed) {}

@@ -3,23 +3,26 @@ package io.starling.cluster.lane;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelPromise;
 import io.starling.cluster.wire.LaneDeflater;
 import io.starling.cluster.wire.LaneWriter;
+import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits to be written to one data connection: messages collected in large buffers, so that a
- * round of a loop leaves in few writes and few records of TLS. While the network does not take more
- * they stay here, and are counted.
+ * What waits to be written to one data connection. While the network keeps up, messages are
+ * collected in large buffers, so that a round of a loop leaves in few writes and few TLS records.
+ * Otherwise they wait in their realms' queues, which take turns by bytes.
  *
- * <p>Threads: {@link #append} and {@link #hasRoom} from any loop, since there may be more loops
- * than connections; then the order is that of appending. {@link #flush} and {@link #release} belong
- * to the connection's loop.
+ * <p>Threads: the public methods are safe for all, since there may be more loops than connections.
+ * The others belong to the connection's loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
 public final class LaneOutput {
@@ -29,32 +32,44 @@ public final class LaneOutput {
 
   private static final int CAPACITY_MIN = 1 << 10;
 
-  /** Answers are not dropped, but a node that does not take them may not use up the memory. */
-  private static final int OVERFULL = 4;
-
   /** Room for what stands in front of a payload. */
   private static final int ENVELOPE = 512;
 
-  /** A complete buffer, and the number of events in it. */
-  private record Batch(ByteBuf bytes, int events) {}
+  /** The messages of open calls may fill a realm's queue to this multiple of its limit. */
+  private static final int IN_CALL_FACTOR = 4;
 
-  private final long bytesMax;
+  /** A node that reads nothing for this long, while much waits, loses its link. */
+  static final Duration STALL = Duration.ofSeconds(10);
+
+  private static final int STALL_FACTOR = 3;
+
+  private final long queueBytes;
+  private final LinkMemory memory;
+  private final LongSupplier clock;
   private final LaneWriter writer = new LaneWriter();
 
   /** Null if the output is not compressed. */
   private final @Nullable LaneDeflater deflater;
 
-  private final Queue<Batch> complete = new ArrayDeque<>();
-  private @Nullable ByteBuf open;
-  private int eventsInOpen;
+  /** These leave first, then {@link #open}, and then {@link #queues}. */
+  private final Queue<FrameBlock> complete = new ArrayDeque<>();
+
+  private @Nullable FrameBlock open;
+  private final WaitingFrames queues;
+  private volatile long completeBytes;
   private long unsentEvents;
   private int capacity = CAPACITY_MIN;
   private volatile Channel channel;
 
-  /** The channel that takes the place of this one, and how many buffers still leave before. */
+  /** When the queues began, or last lost a block. */
+  private volatile long advancedAt;
+
+  /** The channel that takes the place of this one. */
   private @Nullable Channel next;
 
-  private int left;
+  /** The empty frame that ends this channel. */
+  private @Nullable FrameBlock last;
+
   private boolean released;
 
   /** Whether messages after the last frame must wait until {@link #resume}. */
@@ -63,13 +78,13 @@ public final class LaneOutput {
   /** Whether that last frame has left, so that there is no channel. */
   private volatile boolean isPaused;
 
-  /** The bytes that are complete and not handed to the network. */
-  private final AtomicLong waiting = new AtomicLong();
-
-  LaneOutput(Channel channel, long bytesMax, boolean isCompressed) {
+  LaneOutput(Channel channel, LaneLimits limits, boolean isCompressed, LongSupplier clock) {
     this.deflater = isCompressed ? new LaneDeflater() : null;
     this.channel = channel;
-    this.bytesMax = bytesMax;
+    this.queueBytes = limits.queueBytes();
+    this.memory = limits.sending();
+    this.clock = clock;
+    this.queues = new WaitingFrames(channel.alloc(), memory, WaitingFrames.BLOCK_BYTES);
   }
 
   /**
@@ -79,61 +94,95 @@ public final class LaneOutput {
    *     end of the round, since there is much
    */
   public synchronized int append(NodeMessage message) {
-    int events = message instanceof NodeMessage.Published ? 1 : 0;
-    unsentEvents += events;
+    unsentEvents += message instanceof NodeMessage.Published ? 1 : 0;
     if (released) {
       return 0;
     }
-    ByteBuf out = buffer(message.payload().size());
-    eventsInOpen += events;
-    int start = out.writerIndex();
-    writer.write(message, out);
-    int size = out.writerIndex() - start;
-    if (out.readableBytes() < FULL) {
+    if (isCongested()) {
+      beginQueueing();
+      return queues.add(LinkOrder.keyOf(message), message);
+    }
+    FrameBlock block = blockFor(message.payload().size());
+    int size = block.append(message, writer);
+    if (block.size() < FULL) {
       return size;
     }
     capacity = FULL;
-    complete(out);
+    complete(block);
     return -size;
   }
 
-  private ByteBuf buffer(int payload) {
-    ByteBuf present = open;
-    if (present != null && payload > FULL && present.isReadable()) {
+  private boolean isCongested() {
+    return !queues.isEmpty() || completeBytes > 2 * FULL || !channel.isWritable();
+  }
+
+  private void beginQueueing() {
+    if (queues.isEmpty()) {
+      writer.forgetNames();
+      advancedAt = clock.getAsLong();
+    }
+  }
+
+  private FrameBlock blockFor(int payload) {
+    FrameBlock present = open;
+    if (present != null && payload > FULL && present.size() > 0) {
       complete(present);
       present = null;
     }
     if (present == null) {
-      present = channel.alloc().directBuffer(Math.max(capacity, payload + ENVELOPE));
+      ByteBuf buffer = channel.alloc().directBuffer(Math.max(capacity, payload + ENVELOPE));
+      present = FrameBlock.inSequence(LinkOrder.BARRIER, buffer);
       open = present;
     }
     return present;
   }
 
-  private void complete(ByteBuf buffer) {
+  @SuppressWarnings("NonAtomicVolatileUpdate") // The lock guards all writes.
+  private void complete(FrameBlock block) {
     open = null;
-    complete.add(new Batch(buffer, eventsInOpen));
-    eventsInOpen = 0;
-    waiting.addAndGet(buffer.readableBytes());
+    block.charge(memory);
+    complete.add(block);
+    completeBytes += block.size();
   }
 
   /**
    * Hands all to the network that it takes; to be called again when it takes more, but not from
    * within its call that says so.
    */
+  @SuppressWarnings("ReferenceEquality") // The last block is known by its identity.
   void flush() {
+    int unflushed = 0;
     while (!isPaused && channel.isWritable()) {
-      ByteBuf next = next();
-      if (next == null) {
-        return;
+      FrameBlock block = next();
+      if (block == null) {
+        break;
       }
+      unflushed += block.size();
+      write(block);
       // Encrypted bytes are only counted by the channel when they are flushed.
-      channel.writeAndFlush(
-          deflater == null ? next : deflater.deflate(next, channel.alloc()), channel.voidPromise());
-      if (left > 0 && --left == 0) {
+      if (unflushed >= FULL || block == last) {
+        unflushed = 0;
+        channel.flush();
+      }
+      if (block == last) {
         goOn();
       }
     }
+    if (unflushed > 0) {
+      channel.flush();
+    }
+  }
+
+  /** A large block stays charged until the socket has it, because the channel takes it whole. */
+  private void write(FrameBlock block) {
+    ChannelPromise written = channel.voidPromise();
+    if (block.size() > 2 * FULL) {
+      written = written.unvoid().addListener(_ -> block.uncharge(memory));
+    } else {
+      block.uncharge(memory);
+    }
+    channel.write(
+        deflater == null ? block.frames : deflater.deflate(block.frames, channel.alloc()), written);
   }
 
   /**
@@ -155,14 +204,15 @@ public final class LaneOutput {
   /** Sends the queued messages on a new channel. */
   void resume(Channel other) {
     channel = other;
+    advancedAt = clock.getAsLong();
     isPausing = false;
     isPaused = false;
     flush();
   }
 
-  /** Returns whether messages are queued, and there is no channel for them; from any thread. */
+  /** Returns whether messages are queued, and there is no channel for them. */
   public synchronized boolean isWaitingForChannel() {
-    return isPaused && (open != null || !complete.isEmpty());
+    return isPaused && (open != null || !complete.isEmpty() || !queues.isEmpty());
   }
 
   private void endChannel(@Nullable Channel other) {
@@ -170,8 +220,8 @@ public final class LaneOutput {
       if (released) {
         return;
       }
-      complete(buffer(0).writeInt(0));
-      left = complete.size();
+      beginQueueing();
+      last = queues.addEmptyFrame();
       next = other;
     }
     flush();
@@ -188,6 +238,7 @@ public final class LaneOutput {
     isPaused = next == null;
     channel = Objects.requireNonNullElse(next, channel);
     next = null;
+    last = null;
   }
 
   /** Returns whether it sends on a channel, or is about to. */
@@ -195,21 +246,25 @@ public final class LaneOutput {
     return !isPaused && one.equals(next == null ? channel : next);
   }
 
-  private synchronized @Nullable ByteBuf next() {
-    Batch batch = complete.poll();
-    if (batch != null) {
-      waiting.addAndGet(-batch.bytes.readableBytes());
-      unsentEvents -= batch.events;
-      return batch.bytes;
+  @SuppressWarnings("NonAtomicVolatileUpdate") // The lock guards all writes.
+  private synchronized @Nullable FrameBlock next() {
+    FrameBlock block = complete.poll();
+    if (block != null) {
+      completeBytes -= block.size();
+    } else if (open != null) {
+      block = open;
+      open = null;
+      adaptCapacity(block.size());
+    } else {
+      block = queues.beginTurn(Set.of());
+      if (block == null) {
+        return null;
+      }
+      queues.endTurn(block, block.size(), true);
+      advancedAt = clock.getAsLong();
     }
-    ByteBuf next = open;
-    open = null;
-    if (next != null) {
-      unsentEvents -= eventsInOpen;
-      eventsInOpen = 0;
-      adaptCapacity(next.readableBytes());
-    }
-    return next;
+    unsentEvents -= block.events();
+    return block;
   }
 
   /** Follows the size of what a round leaves, up at once and down slowly. */
@@ -221,23 +276,45 @@ public final class LaneOutput {
     }
   }
 
-  /** Returns whether so many bytes fit into what may wait. */
-  public boolean hasRoom(long bytes) {
-    return bytes <= bytesMax - queuedBytes();
+  /** Returns whether any realm's queue would take a message, which spares finding its key. */
+  public boolean hasRoomForAny(long bytes) {
+    return queues.isEmpty() && bytes <= queueBytes && (bytes <= FULL || !memory.isFull());
   }
 
-  /** Returns whether so much waits that the other node cannot be worth it. */
+  /** Returns whether an event or a new call fits into a queue. */
+  public synchronized boolean hasRoom(int key, long bytes) {
+    return queues.hasRoom(key, bytes, queueBytes);
+  }
+
+  /** Returns whether a message of an open call fits into a queue. */
+  public boolean hasRoomInCall(int key, long bytes) {
+    if (queues.isEmpty() && (bytes <= FULL || !memory.isFull())) {
+      return true;
+    }
+    synchronized (this) {
+      // The error that would replace a small message is no smaller.
+      return bytes <= ENVELOPE || queues.hasRoom(key, bytes, IN_CALL_FACTOR * queueBytes);
+    }
+  }
+
+  /** Returns whether a queue could still grow to twice its size. */
+  public synchronized boolean isBelowHalf(int key) {
+    return hasRoom(key, queues.bytes(key));
+  }
+
+  /** Returns whether the link has to end, to free what waits here. */
   boolean isOverfull() {
-    return queuedBytes() > OVERFULL * bytesMax;
+    long waiting = queues.bytes();
+    return (waiting > STALL_FACTOR * queueBytes && clock.getAsLong() - advancedAt > STALL.toNanos())
+        || (!memory.isSmall(waiting) && memory.isExhausted());
   }
 
-  /**
-   * Returns the bytes that wait, here and in the network's queue; a batch that is begun is not
-   * counted.
-   */
+  /** Returns the bytes that wait here and in the channel, without a buffer that is begun. */
   public long queuedBytes() {
     ChannelOutboundBuffer network = channel.unsafe().outboundBuffer();
-    return waiting.get() + (network == null ? 0 : network.totalPendingWriteBytes());
+    return completeBytes
+        + queues.bytes()
+        + (network == null ? 0 : network.totalPendingWriteBytes());
   }
 
   /** Returns the events that were appended and not handed to the network, even after the end. */
@@ -255,13 +332,14 @@ public final class LaneOutput {
   synchronized void discard() {
     released = true;
     endCompression();
-    complete.forEach(batch -> batch.bytes.release());
+    complete.forEach(block -> block.release(memory));
     complete.clear();
-    waiting.set(0);
-    ByteBuf present = open;
+    completeBytes = 0;
+    queues.discard();
+    FrameBlock present = open;
     open = null;
     if (present != null) {
-      present.release();
+      present.release(memory);
     }
   }
 }

@@ -93,7 +93,7 @@ final class DataConnections implements Lane.Owner {
             home.core(),
             node,
             node.counts(),
-            node.queueBytes(),
+            home.laneLimits(),
             node.isCompressed());
     Lane lane = new Lane(context, connection.channel(), this);
     lanes[number] = lane;

@@ -1,11 +1,13 @@
 package io.starling.cluster.link;
 
 import io.starling.cluster.lane.Lane;
+import io.starling.cluster.lane.LaneOutput;
 import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.Counts;
 import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
+import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Published;
@@ -25,12 +27,13 @@ import java.util.stream.IntStream;
  */
 final class LinkedNode implements RemoteNode {
 
+  private static final Uri NO_REALM = Uri.of("");
+
   private final String name;
   private final UUID process;
   private final String zone;
   private final boolean isInSameZone;
   private final boolean isCompressed;
-  private final long queueBytes;
   private final Counts counts;
   private final Versions versions;
   private volatile int tag = -1;
@@ -47,18 +50,15 @@ final class LinkedNode implements RemoteNode {
    *
    * @param ownZone the zone of this node, or empty
    * @param compressesBetweenZones whether this node compresses what it sends to other zones
-   * @param queueBytes the bytes that may wait on each connection
    * @param counts what is counted for it
    */
-  LinkedNode(
-      Hello peer, String ownZone, boolean compressesBetweenZones, long queueBytes, Counts counts) {
+  LinkedNode(Hello peer, String ownZone, boolean compressesBetweenZones, Counts counts) {
     this.name = peer.node().name();
     this.process = peer.process();
     this.zone = peer.node().zone();
     this.isInSameZone = !zone.isEmpty() && zone.equals(ownZone);
     this.isCompressed =
         compressesBetweenZones && !isInSameZone && peer.versions().has(Capability.COMPRESSION);
-    this.queueBytes = queueBytes;
     this.counts = counts;
     this.versions = peer.versions();
   }
@@ -94,11 +94,6 @@ final class LinkedNode implements RemoteNode {
 
   void setTag(int told) {
     tag = told;
-  }
-
-  /** Returns the bytes that may wait on each connection. */
-  long queueBytes() {
-    return queueBytes;
   }
 
   /** Returns whether the data connections compress what they send to the node. */
@@ -188,16 +183,39 @@ final class LinkedNode implements RemoteNode {
 
   @Override
   public boolean hasRoom(int loop, long bytes) {
-    boolean room = senders.get(loop).lane.output().hasRoom(bytes);
-    if (!room) {
+    return hasRoom(loop, NO_REALM, bytes);
+  }
+
+  @Override
+  public boolean hasRoom(int loop, Uri realm, long bytes) {
+    LaneOutput output = senders.get(loop).lane.output();
+    return counted(
+        loop, output.hasRoomForAny(bytes) || output.hasRoom(LinkOrder.keyOf(realm), bytes));
+  }
+
+  @Override
+  public boolean hasRoomInCall(int loop, long call, long bytes) {
+    return counted(
+        loop, senders.get(loop).lane.output().hasRoomInCall(LinkOrder.keyIn(call), bytes));
+  }
+
+  private boolean counted(int loop, boolean hasRoom) {
+    if (!hasRoom) {
       counts.add(loop, ClusterCounter.DROPPED, 1);
     }
-    return room;
+    return hasRoom;
   }
 
   @Override
   public boolean keepsUp() {
-    return lanes.stream().allMatch(lane -> lane.output().hasRoom(queueBytes / 2));
+    return keepsUp(NO_REALM);
+  }
+
+  @Override
+  public boolean keepsUp(Uri realm) {
+    return lanes.stream()
+        .map(Lane::output)
+        .allMatch(output -> output.hasRoomForAny(0) || output.isBelowHalf(LinkOrder.keyOf(realm)));
   }
 
   @Override
@@ -253,7 +271,6 @@ final class LinkedNode implements RemoteNode {
       counts.sent(number, message, Math.abs(bytes));
       if (bytes < 0) {
         flush();
-        lane.endIfOverfull();
       } else if (!dirty) {
         dirty = true;
         loop.markDirty(this);

@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.starling.cluster.lane.LaneLimits;
 import io.starling.cluster.link.Greeting.LaneOpened;
 import io.starling.cluster.link.Greeting.TunnelWanted;
 import io.starling.cluster.link.Handshake.Outcome;
@@ -61,6 +62,7 @@ final class Links implements NodeLink.Home {
 
   private final Mesh.Place place;
   private final Limits limits;
+  private final LaneLimits laneLimits;
   private final boolean hasNoSecret;
   private final boolean compressesBetweenZones;
   private final Sockets sockets;
@@ -105,6 +107,7 @@ final class Links implements NodeLink.Home {
       Runnable changed) {
     this.place = place;
     this.limits = settings.limits();
+    this.laneLimits = LaneLimits.of(limits.queueBytes(), Runtime.getRuntime().maxMemory());
     this.hasNoSecret = settings.secrets().isEmpty();
     this.compressesBetweenZones = settings.compression();
     this.sockets = sockets;
@@ -177,11 +180,7 @@ final class Links implements NodeLink.Home {
                 (guest.side() == Side.ACCEPTOR ? agreement.theirs() : agreement.own()).carrier()),
             guest.connection(),
             new LinkedNode(
-                peer,
-                localNode.self().node().zone(),
-                compressesBetweenZones,
-                limits.queueBytes(),
-                node.counts()),
+                peer, localNode.self().node().zone(), compressesBetweenZones, node.counts()),
             System.nanoTime());
     if (localNode.isClosing() || !admission.link(link)) {
       guest.connection().close();
@@ -362,6 +361,11 @@ final class Links implements NodeLink.Home {
   @Override
   public Limits limits() {
     return limits;
+  }
+
+  @Override
+  public LaneLimits laneLimits() {
+    return laneLimits;
   }
 
   @Override

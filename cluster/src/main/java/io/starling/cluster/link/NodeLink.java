@@ -2,6 +2,7 @@ package io.starling.cluster.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
+import io.starling.cluster.lane.LaneLimits;
 import io.starling.cluster.link.Handshake.Side;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterSettings.Limits;
@@ -78,6 +79,8 @@ final class NodeLink implements FrameChannel.Owner, Admission.Present {
     OwnRoutes routes();
 
     Limits limits();
+
+    LaneLimits laneLimits();
 
     HandshakeTimeout handshakeTimeout();
 

@@ -206,7 +206,7 @@ public record ClusterSettings(
   /**
    * The bounds of links.
    *
-   * @param queueBytes the bytes that may wait for the network on each connection to another node;
+   * @param queueBytes the bytes of each realm that may wait on each connection to another node;
    *     above it events are dropped and calls refused
    * @param silence how long another node may say nothing before it gets no new calls; after twice
    *     the time the link to it ends
@@ -223,9 +223,9 @@ public record ClusterSettings(
               min = "64KiB",
               max = "4GiB",
               doc =
-                  "Maximum bytes queued for another node. Above it, events for that node"
-                      + " are dropped and calls are refused. Responses are always sent, and the"
-                      + " link closes at four times this size.")
+                  "Maximum bytes that one realm can queue on a connection to another node. Above"
+                      + " it, the realm's events for that node are dropped and its calls are"
+                      + " refused. A response fails its call above four times this size.")
           long queueBytes,
       @Key(
               fallback = "2s",

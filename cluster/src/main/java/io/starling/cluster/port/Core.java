@@ -7,7 +7,10 @@ import io.starling.router.port.Route;
 import io.starling.router.port.RouteTable;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The router, as the cluster sees it; tests have one that only remembers. */
 public interface Core {
@@ -37,9 +40,12 @@ public interface Core {
    */
   boolean receive(int loop, RemoteNode from, NodeMessage message);
 
-  /**
-   * Returns whether the loops keep up: while not, no more is read from other nodes; from any
-   * thread.
-   */
+  /** See {@link io.starling.router.RouterLoop#takeAwaitedRoom}. */
+  @Nullable BooleanSupplier takeAwaitedRoom(int loop);
+
+  /** See {@link io.starling.router.RouterLoop#shed}. */
+  void shed(int loop, RemoteNode from, NodeMessage message, Predicate<NodeMessage> queue);
+
+  /** Returns whether the loops have room for more messages; from any thread. */
   boolean keepsUp();
 }

@@ -31,7 +31,7 @@ final class FrameWriter {
   private static final int SLOT_CHARACTERS_MAX = Frames.SLOT_BYTES_MAX / 3;
 
   /** What the reader knows; null when it reads each frame alone. */
-  private final @Nullable SentNames names;
+  private @Nullable SentNames names;
 
   private @Nullable Values values;
   private byte[] bytes = new byte[INITIAL];
@@ -44,6 +44,10 @@ final class FrameWriter {
    */
   FrameWriter(boolean isAlone) {
     this.names = isAlone ? null : new SentNames();
+  }
+
+  void setNames(SentNames names) {
+    this.names = names;
   }
 
   /** Begins a frame; what was begun before is gone. */

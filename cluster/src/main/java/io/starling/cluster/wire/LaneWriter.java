@@ -64,7 +64,8 @@ public final class LaneWriter {
               Rejection.UNSUPPORTED,
               Rejection.UNREACHABLE,
               Rejection.CIRCUIT_OPEN,
-              Rejection.SESSION_INFO_TOO_LARGE));
+              Rejection.SESSION_INFO_TOO_LARGE,
+              Rejection.LINK_FULL));
 
   static final Codes<RelayStep> STEPS =
       new Codes<>(
@@ -94,6 +95,16 @@ public final class LaneWriter {
   /** Returns a writer of messages that are kept: each can be read without those before it. */
   public static LaneWriter ofSingles() {
     return new LaneWriter(true);
+  }
+
+  /** Assumes from now on that the receiver knows these names. */
+  public void setNames(SentNames names) {
+    frame.setNames(names);
+  }
+
+  /** Spells each name again, because other frames have reassigned the receiver's slots. */
+  public void forgetNames() {
+    frame.forgetNames();
   }
 
   /**

@@ -8,15 +8,32 @@ import org.jspecify.annotations.Nullable;
  * slots to choose from, and takes that which was used less lately: what every message mentions
  * stays, also when many others come by once.
  */
-final class SentNames {
+public final class SentNames {
 
   private static final int PAIRS_LOG = 11;
+  private static final int BLOCK_PAIRS_LOG = 5;
   private static final int MIX = 0x9E3779B9;
 
-  private final @Nullable Object[] names = new Object[Frames.SLOTS];
+  private final int pairsLog;
+  private final @Nullable Object[] names;
 
   /** For each pair of slots the one that was used last, 0 or 1. */
-  private final byte[] used = new byte[1 << PAIRS_LOG];
+  private final byte[] used;
+
+  SentNames() {
+    this(PAIRS_LOG);
+  }
+
+  private SentNames(int pairsLog) {
+    this.pairsLog = pairsLog;
+    this.names = new Object[2 << pairsLog];
+    this.used = new byte[1 << pairsLog];
+  }
+
+  /** Returns a few slots, for a block of frames that relies on no earlier frame. */
+  public static SentNames ofBlock() {
+    return new SentNames(BLOCK_PAIRS_LOG);
+  }
 
   /**
    * Finds the slot of a name.
@@ -24,7 +41,7 @@ final class SentNames {
    * @return the slot that has it, or with {@link Frames#SLOT_GIVEN} that which it got now
    */
   int slot(Object name) {
-    int pair = (name.hashCode() * MIX) >>> (Integer.SIZE - PAIRS_LOG);
+    int pair = (name.hashCode() * MIX) >>> (Integer.SIZE - pairsLog);
     int slot = 2 * pair + used[pair];
     if (name.equals(names[slot])) {
       return slot;

@@ -9,7 +9,6 @@ import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Accepted;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.Told;
-import io.starling.transport.metrics.TransportCounters;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
 import io.starling.wamp.uri.Uri;
@@ -33,7 +32,8 @@ class CompressedOutputTest {
     List<EmbeddedChannel> channels =
         List.of(new EmbeddedChannel(), new EmbeddedChannel(), new EmbeddedChannel());
     NodeMessage repeated = event(2, "temperature and humidity of sensor 7");
-    LaneOutput output = new LaneOutput(channels.get(0), 1 << 20, isCompressed);
+    LaneOutput output =
+        new LaneOutput(channels.get(0), LaneLimits.of(1 << 20, 1 << 30), isCompressed, () -> 0);
     output.append(repeated);
     output.pause();
     output.append(repeated);
@@ -48,7 +48,6 @@ class CompressedOutputTest {
     LaneInput input =
         new LaneInput(
             channels.getFirst().alloc(),
-            new TransportCounters(),
             (in, index, length) -> frames.add(ByteBufUtil.hexDump(in, index, length)));
     for (EmbeddedChannel channel : channels) {
       for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {

@@ -4,19 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.starling.cluster.link.FakeCore;
 import io.starling.cluster.link.Hellos;
 import io.starling.cluster.port.Counts;
 import io.starling.cluster.wire.LaneReader;
-import io.starling.router.Router;
-import io.starling.router.port.Limits;
 import io.starling.router.port.NodeMessage;
-import io.starling.router.port.Ports;
-import io.starling.router.port.RealmDirectory;
 import io.starling.testing.HeldInputContract;
-import io.starling.transport.link.LinkSettings;
 import io.starling.transport.link.NettyLoop;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.message.Payload;
@@ -37,6 +31,8 @@ import org.junit.jupiter.api.Test;
 /** The acceptor's end of a data connection that another one is to replace. */
 class LaneTest {
 
+  private static final LaneLimits LIMITS = LaneLimits.of(1 << 20, 1 << 30);
+
   private final EmbeddedChannel carried = new EmbeddedChannel();
   private final EmbeddedChannel lost = new EmbeddedChannel();
   private final EmbeddedChannel direct = new EmbeddedChannel();
@@ -44,25 +40,12 @@ class LaneTest {
   private final FakeCore core = new FakeCore();
   private int callsAtEnd = -1;
   private boolean isDrained;
-  private final NettyLoop loop = loop();
+  private final NettyLoop loop = LaneEnd.loopOf(carried, System::nanoTime);
   private final Lane lane =
       new Lane(
-          new LaneContext(loop, 0, core, Hellos.node("b"), new Counts(1, null), 1 << 20, false),
+          new LaneContext(loop, 0, core, Hellos.node("b"), new Counts(1, null), LIMITS, false),
           carried,
           new Told());
-
-  private NettyLoop loop() {
-    Router router =
-        new Router(
-            Limits.DEFAULT,
-            Ports.open(RealmDirectory.of(List.of())),
-            Router.Randomness.ofSeed(1),
-            1,
-            System.nanoTime());
-    LinkSettings settings =
-        new LinkSettings(UnpooledByteBufAllocator.DEFAULT, Limits.DEFAULT.outboundSoft());
-    return new NettyLoop(carried.eventLoop(), router.loop(0), settings);
-  }
 
   @BeforeEach
   void begin() {
@@ -117,8 +100,10 @@ class LaneTest {
     ByteBuf sent = carried.readOutbound();
     assertThat(new LaneReader().read(sent, 4, sent.getInt(0)))
         .isEqualTo(new NodeMessage.Accepted(1));
-    assertThat(sent.skipBytes(4 + sent.getInt(0))).isEqualTo(Unpooled.buffer().writeInt(0));
+    ByteBuf last = carried.readOutbound();
+    assertThat(last).isEqualTo(Unpooled.buffer().writeInt(0));
     sent.release();
+    last.release();
     assertThat(carried.outboundMessages()).isEmpty();
     carried.close();
     assertThat(told).containsExactly("begun", "needed");
@@ -135,10 +120,8 @@ class LaneTest {
     carried.pipeline().fireChannelRead(frames(1, 2)).fireChannelRead(frames(3));
 
     assertThat(core.calls).containsExactly(accepted(1));
-    assertThat(carried.config().isAutoRead()).isFalse();
     carried.runPendingTasks();
     assertThat(core.calls).containsExactly(accepted(1), accepted(2), accepted(3));
-    assertThat(carried.config().isAutoRead()).isTrue();
   }
 
   @Test
@@ -155,27 +138,41 @@ class LaneTest {
   }
 
   @Test
-  void aBusyLaneLetsItsLinkEndAndDeliversEventsUntilItsConnectionIsSilent() {
+  void aBusyLaneLetsItsLinkEndAndDeliversEventsAfterThat() {
     carried.freezeTime();
-    core.keepsUp = false;
     carried.writeInbound(frames(1));
+    core.keepsUp = false;
     lane.close();
-    pass(Duration.ofMillis(500));
-    assertThat(told).containsExactly("begun", "ended");
-    pass(Duration.ofSeconds(5));
-
-    core.keepsUp = true;
     for (int id = 1; id <= 20; id++) {
       pass(Duration.ofMillis(100));
       carried.writeInbound(frames(List.of(event(id), new NodeMessage.Accepted(id))));
     }
+    assertThat(told).containsExactly("begun", "ended");
+    pass(Duration.ofSeconds(5));
+    assertThat(isDrained).isFalse();
+
+    core.keepsUp = true;
+    pass(Duration.ofMillis(20));
+
     assertThat(core.eventCount).hasValue(20);
     assertThat(core.calls).containsExactly(accepted(1));
+    assertThat(isDrained).isTrue();
+    assertThat(told).containsExactly("begun", "ended");
+  }
+
+  @Test
+  void aClosingLaneReadsUntilItsConnectionIsSilent() {
+    carried.freezeTime();
+    lane.close();
+    for (int id = 1; id <= 20; id++) {
+      pass(Duration.ofMillis(100));
+      carried.writeInbound(frames(List.of(event(id))));
+    }
+    assertThat(core.eventCount).hasValue(20);
     assertThat(isDrained).isFalse();
 
     pass(Duration.ofMillis(300));
     assertThat(isDrained).isTrue();
-    assertThat(told).containsExactly("begun", "ended");
   }
 
   @Test
@@ -183,6 +180,7 @@ class LaneTest {
     core.causesBursts = true;
     ByteBuf input = frames(List.of(event(1), event(2)));
     carried.pipeline().fireChannelRead(input);
+    core.keepsUp = false;
 
     lane.abort();
     carried.runPendingTasks();
@@ -273,7 +271,7 @@ class LaneTest {
 
   private static ByteBuf frames(List<? extends NodeMessage> messages) {
     EmbeddedChannel wire = new EmbeddedChannel();
-    LaneOutput output = new LaneOutput(wire, 1 << 20, false);
+    LaneOutput output = new LaneOutput(wire, LIMITS, false, () -> 0);
     messages.forEach(output::append);
     output.flush();
     return wire.readOutbound();

@@ -92,6 +92,6 @@ class CompressionTest {
   }
 
   private static LinkedNode linkTo(Hello peer) {
-    return new LinkedNode(peer, "eu", true, 1 << 20, new Counts(1, null));
+    return new LinkedNode(peer, "eu", true, new Counts(1, null));
   }
 }

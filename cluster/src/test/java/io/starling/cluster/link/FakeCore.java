@@ -17,7 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A router that remembers what it was told, but for payloads, which are borrowed. */
 public final class FakeCore implements Core, NodeListener {
@@ -40,6 +42,10 @@ public final class FakeCore implements Core, NodeListener {
   public volatile boolean keepsUp = true;
   public volatile boolean causesBursts;
   volatile boolean remembers = true;
+  public volatile Consumer<NodeMessage> observer = _ -> {};
+  public volatile BooleanSupplier awaitedRoom;
+  public final AtomicLong shedCount = new AtomicLong();
+  public volatile Predicate<NodeMessage> reports = _ -> false;
 
   @Override
   public boolean install(RemoteNode owner, Uri realm, List<Route> come, List<Route> gone) {
@@ -106,7 +112,21 @@ public final class FakeCore implements Core, NodeListener {
     } else {
       calls.add(message.toString());
     }
+    observer.accept(message);
     return !causesBursts;
+  }
+
+  @Override
+  public BooleanSupplier takeAwaitedRoom(int loop) {
+    BooleanSupplier result = awaitedRoom;
+    awaitedRoom = null;
+    return result;
+  }
+
+  @Override
+  public void shed(int loop, RemoteNode from, NodeMessage message, Predicate<NodeMessage> queue) {
+    reports = queue;
+    shedCount.incrementAndGet();
   }
 
   @Override

@@ -15,8 +15,7 @@ class FarewellTest {
       boolean isConfirmed, Long announced, long lost, long notices) {
     FakeCore core = new FakeCore();
     Counts counts = new Counts(1, null);
-    Farewell farewell =
-        new Farewell(new LinkedNode(Hellos.of("b", 1), "", false, 1 << 20, counts), core);
+    Farewell farewell = new Farewell(new LinkedNode(Hellos.of("b", 1), "", false, counts), core);
     if (isConfirmed) {
       farewell.confirmed();
     }

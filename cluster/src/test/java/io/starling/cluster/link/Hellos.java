@@ -72,6 +72,6 @@ public final class Hellos {
 
   /** Returns another node that is not linked. */
   public static RemoteNode node(String name) {
-    return new LinkedNode(of(name, 1), "", false, 1 << 20, new Counts(1, null));
+    return new LinkedNode(of(name, 1), "", false, new Counts(1, null));
   }
 }

@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LinkedNodeTest {
 
-  private final LinkedNode node =
-      new LinkedNode(Hellos.of("b", 1), "", false, 1 << 20, new Counts(1, null));
+  private final LinkedNode node = new LinkedNode(Hellos.of("b", 1), "", false, new Counts(1, null));
 
   @Test
   void aNodeTakesCallsWhenItSaysSo() {

@@ -9,6 +9,7 @@ import io.starling.cluster.port.ClusterSettings;
 import io.starling.cluster.port.ClusterSettings.Limits;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.ClusterStatus.Traffic;
+import io.starling.router.port.IngressWait;
 import io.starling.router.port.NodeMessage.Offered;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
@@ -356,7 +357,7 @@ class MeshTest {
         new Limits(
             4 << 20, Duration.ofSeconds(8), Duration.ofSeconds(10), 64, 16, Duration.ofSeconds(30));
     TestNode a = start(TestNode.named("a").loops(1).limits(limits));
-    TestNode b = start(TestNode.named("b").loops(1).join(a));
+    TestNode b = start(TestNode.named("b").loops(1).limits(limits).join(a));
     a.awaitLinks("b");
     b.awaitLinks("a");
     b.core.keepsUp = false;
@@ -369,11 +370,12 @@ class MeshTest {
       a.loop(0)
           .submit(
               () -> {
-                if (node.hasRoom(0, text.length())) {
-                  node.send(0, event(sent.size(), text));
+                if (node.hasRoom(0, REALM, text.length())) {
+                  node.send(0, awaitedEvent(sent.size(), text));
                   sent.add((long) sent.size());
                 } else {
-                  full.set(true);
+                  // Before the receiver's own queue is full, it is only late.
+                  full.set(b.mesh.counters().get(ClusterCounter.BYTES_RECEIVED) > 16_700_000);
                 }
               })
           .sync();
@@ -381,12 +383,13 @@ class MeshTest {
 
     await().atMost(PATIENCE).until(() -> a.mesh.counters().queuedBytes() > 3 << 20);
     assertThat(a.mesh.counters().queuedBytes()).isLessThan(5 << 20);
-    assertThat(a.mesh.counters().get(ClusterCounter.DROPPED)).isEqualTo(1);
+    assertThat(a.mesh.counters().get(ClusterCounter.DROPPED)).isPositive();
     assertThat(node.takesCalls()).isTrue();
-    assertThat(node.keepsUp()).isFalse();
+    assertThat(node.keepsUp(REALM)).isFalse();
+    assertThat(node.keepsUp(Uri.of("other"))).isTrue();
     b.core.keepsUp = true;
     await().atMost(PATIENCE).until(() -> b.core.eventCount.get() == sent.size());
-    assertThat(node.keepsUp()).isTrue();
+    assertThat(node.keepsUp(REALM)).isTrue();
     assertInOrder(b.core);
   }
 
@@ -397,7 +400,7 @@ class MeshTest {
         new Limits(
             1 << 20, Duration.ofSeconds(4), Duration.ofSeconds(10), 64, 16, Duration.ofSeconds(30));
     TestNode a = start(TestNode.named("a").loops(1).limits(limits));
-    TestNode b = start(TestNode.named("b").loops(1).join(a));
+    TestNode b = start(TestNode.named("b").loops(1).limits(limits).join(a));
     a.awaitLinks("b");
     b.awaitLinks("a");
     b.core.keepsUp = false;
@@ -406,9 +409,11 @@ class MeshTest {
 
     await()
         .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(100))
         .until(
             () -> {
-              a.loop(0).submit(() -> sendTimes(10, node, text)).sync();
+              int count = a.mesh.counters().queuedBytes() < 4 << 20 ? 10 : 1;
+              a.loop(0).submit(() -> sendTimes(count, node, text)).sync();
               return !node.isReachable();
             });
 
@@ -419,8 +424,21 @@ class MeshTest {
 
   private static void sendTimes(int count, RemoteNode node, String text) {
     for (int i = 0; i < count; i++) {
-      node.send(0, event(i, text));
+      node.send(0, awaitedEvent(i, text));
     }
+  }
+
+  /** A busy node stops reading for these, because it may not drop them. */
+  private static Published awaitedEvent(long id, String text) {
+    return new Published(
+        REALM,
+        id,
+        Uri.of("news"),
+        Receivers.ALL,
+        Told.NOTHING,
+        null,
+        new IngressWait(1, 1_000),
+        Payload.of(text));
   }
 
   // Breaking.
@@ -651,7 +669,7 @@ class MeshTest {
     assertThat(a.core.gapNotices).hasValue(0);
   }
 
-  /** Node a sends 1,000 events to a node that reads none, stops, and returns when that knows. */
+  /** Node a sends 1,000 events to a node that handles none, stops, and returns when that knows. */
   private void stopAfterABurstTo(TestNode busy, int eventBytes) throws Exception {
     TestNode a = TestNode.named("a").join(busy).start();
     a.awaitLinks("busy");
@@ -664,7 +682,7 @@ class MeshTest {
     Runnable burst =
         () ->
             LongStream.rangeClosed(1, 1_000)
-                .forEach(id -> receiver.send(0, event(id, "x".repeat(eventBytes))));
+                .forEach(id -> receiver.send(0, awaitedEvent(id, "x".repeat(eventBytes))));
 
     a.loop(0).submit(burst).sync();
     a.mesh.leave();
@@ -676,7 +694,7 @@ class MeshTest {
   @Execution(CONCURRENT)
   void aBusyNodeDeliversAllEventsOfAStoppedNodeAfterTheLinkHasEnded() throws Exception {
     TestNode busy = start(TestNode.named("busy"));
-    stopAfterABurstTo(busy, 300); // More than one read takes, and less than the sockets hold.
+    stopAfterABurstTo(busy, 10_000); // More than the sockets hold.
 
     busy.core.keepsUp = true;
 
@@ -687,7 +705,10 @@ class MeshTest {
   @Test
   @Execution(CONCURRENT)
   void eventsThatAStoppedNodeCouldNotSendAreCountedAndReported() throws Exception {
-    TestNode busy = start(TestNode.named("busy"));
+    Limits small =
+        new Limits(
+            1 << 20, Duration.ofSeconds(8), Duration.ofSeconds(10), 64, 16, Duration.ofSeconds(30));
+    TestNode busy = start(TestNode.named("busy").limits(small));
     stopAfterABurstTo(busy, 30_000);
 
     busy.core.keepsUp = true;

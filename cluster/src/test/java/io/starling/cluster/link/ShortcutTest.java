@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.starling.cluster.lane.Lane;
+import io.starling.cluster.lane.LaneLimits;
 import io.starling.cluster.link.FrameChannel.Owner;
 import io.starling.cluster.link.Greeting.LaneOpened;
 import io.starling.cluster.link.Handshake.Side;
@@ -139,6 +140,11 @@ class ShortcutTest {
     @Override
     public EventLoop eventLoop() {
       return carried.eventLoop();
+    }
+
+    @Override
+    public LaneLimits laneLimits() {
+      return LaneLimits.of(1 << 20, 1 << 30);
     }
 
     @Override

@@ -32,7 +32,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -276,6 +278,16 @@ class RoutesSimulationTest {
 
     private void wake() {
       tasks.add(() -> ends.forEach(end -> end.hasNews = true));
+    }
+
+    @Override
+    public BooleanSupplier takeAwaitedRoom(int loop) {
+      return null;
+    }
+
+    @Override
+    public void shed(int loop, RemoteNode from, NodeMessage message, Predicate<NodeMessage> queue) {
+      throw new AssertionError("this simulation has no data connections");
     }
 
     @Override

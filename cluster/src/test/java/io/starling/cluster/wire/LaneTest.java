@@ -173,7 +173,7 @@ class LaneTest {
     assertViolation("05 00 01 00 00", "expected a payload of 1 bytes, found one of 0");
     assertViolation("07 00 01 04 01 00 80", "expected a known payload format, found 4");
     assertViolation("07 00 01 01 7f 00 80", "expected a length of at most 2, found 127");
-    assertViolation("06 00 01 08 00", "expected a code from 0 to 7 for Rejection, found 8");
+    assertViolation("06 00 01 09 00", "expected a code from 0 to 8 for Rejection, found 9");
     assertViolation("09 00 01 00 07", "expected a name, found slot 7, which is empty");
     assertViolation("09 00 01 30 00", "expected a valid name slot, found 12288");
     assertViolation("09 00 01 10 07 01 ff", "expected a name in UTF-8, found other bytes");

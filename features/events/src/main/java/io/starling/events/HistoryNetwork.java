@@ -43,6 +43,11 @@ record HistoryNetwork(
   }
 
   @Override
+  public boolean keepsUp(RemoteNode node) {
+    return node.keepsUp(name.realm());
+  }
+
+  @Override
   public boolean exchangesReplacements(RemoteNode node) {
     return node.has(Capability.EVENT_REPLACEMENTS);
   }

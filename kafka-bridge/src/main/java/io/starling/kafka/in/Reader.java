@@ -322,7 +322,7 @@ public final class Reader implements AutoCloseable, ConsumerThread.Work {
     if (batch.offset() > before) {
       stalledSince = null;
     }
-    if (!isSettled || !router.takesEvents()) {
+    if (!isSettled || !router.takesEvents(rule.realm())) {
       refused.add(batch);
     } else if (!batch.isRouted()) {
       batch.route(router, servesRealm, () -> ready.add(batch));

@@ -89,7 +89,9 @@ public final class Broker implements MetaEvents {
     this.outlet = new OutletFeed(loop, rules.settings().uri(), retained.incarnation(), outlet);
     this.publications =
         new Publications(loop, rules, topics, retained, histories, named, this.outlet, deliveries);
-    this.subscriptions = new Subscriptions(loop, rules, topics, retained, members, publications);
+    this.subscriptions =
+        new Subscriptions(
+            loop, rules, topics, retained, members, deliveries.crowds(), publications);
     this.tails = new HistoryTails(loop, histories);
     this.follows = new Follows(loop, rules, subscriptions, tails);
     this.missed = new MissedEvents(loop, rules.settings().uri(), members);
@@ -258,6 +260,15 @@ public final class Broker implements MetaEvents {
    */
   public void receive(NodeMessage.Published message, @Nullable IngressBatch ingressBatch) {
     publications.receive(Publication.of(message, ingressBatch));
+  }
+
+  /**
+   * Drops an event of another node, because too many of its realm's messages are waiting.
+   *
+   * @param queue takes the report for the subscribers, or returns false while it has no room
+   */
+  public void shed(NodeMessage.Published message, Predicate<NodeMessage> queue) {
+    deliveries.shed(Publication.of(message, null), queue);
   }
 
   /** Counts events that another node could not send here, and informs their subscribers. */

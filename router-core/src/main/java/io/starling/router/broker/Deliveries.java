@@ -7,12 +7,14 @@ import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
+import io.starling.router.loop.RemoteFanOut;
 import io.starling.router.memory.ValueSize;
 import io.starling.router.port.Capability;
 import io.starling.router.port.Counter;
 import io.starling.router.port.EventReceivers;
 import io.starling.router.port.Fate;
 import io.starling.router.port.Limits;
+import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
@@ -25,6 +27,7 @@ import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Receivers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +54,8 @@ final class Deliveries {
   private final LongMap<Members> members;
   private final Broker[] siblings;
   private final TransitDrops drops;
+  private final RemoteFanOut.Share remoteShare;
+  private final Crowds crowds = new Crowds();
   private final Matches<Subscription> matches = new Matches<>();
 
   /**
@@ -66,6 +71,7 @@ final class Deliveries {
     this.limits = loop.limits();
     this.members = members;
     this.siblings = siblings;
+    this.remoteShare = loop.remoteFanOut().newShare();
     this.drops = new TransitDrops(loop, topics);
   }
 
@@ -77,7 +83,7 @@ final class Deliveries {
   void route(Publication publication, long position) {
     matches.clear();
     topics.match(publication.topic(), matches);
-    routeHere(publication, position, AT_ONCE);
+    routeHere(publication, position, AT_ONCE, false);
     sendToNodes(publication, matches, publication.payload().size());
     matches.clear();
   }
@@ -92,11 +98,31 @@ final class Deliveries {
   void receive(Publication publication, long position, boolean isSuperseded) {
     matches.clear();
     topics.match(publication.topic(), matches);
-    routeHere(publication, position, isSuperseded ? position : AT_ONCE);
+    routeHere(publication, position, isSuperseded ? position : AT_ONCE, true);
     matches.clear();
   }
 
-  private void routeHere(Publication publication, long position, long positionHere) {
+  /** See {@link Broker#shed}. */
+  void shed(Publication publication, Predicate<NodeMessage> queue) {
+    matches.clear();
+    topics.match(publication.topic(), matches);
+    for (int i = 0; i < matches.size(); i++) {
+      if (matches.get(i).loops() != 0) {
+        drops.add(queue, matches.get(i));
+      }
+    }
+    if (interestedLoops() != 0) {
+      countOverload(publication);
+    }
+    matches.clear();
+  }
+
+  Crowds crowds() {
+    return crowds;
+  }
+
+  private void routeHere(
+      Publication publication, long position, long positionHere, boolean isRemote) {
     long loops = interestedLoops();
     if (publication.payload() instanceof EncodedPayload payload
         && (matches.size() > 1 || Long.bitCount(loops) > 1)) {
@@ -109,7 +135,7 @@ final class Deliveries {
       }
     }
     for (long others = loops & ~loop.bit(); others != 0; others &= others - 1) {
-      post(publication, position, Long.numberOfTrailingZeros(others));
+      post(publication, position, Long.numberOfTrailingZeros(others), isRemote);
     }
   }
 
@@ -122,7 +148,7 @@ final class Deliveries {
   }
 
   /** One mail for a loop, whatever the number of its subscribers. */
-  private void post(Publication publication, long position, int receiver) {
+  private void post(Publication publication, long position, int receiver, boolean isRemote) {
     Broker sibling = siblings[receiver];
     long bytes = publication.payload().size();
     if (publication.intake() == null && !sibling.loop().mailbox().hasRoom(bytes)) {
@@ -133,10 +159,13 @@ final class Deliveries {
     if (publication.intake() != null) {
       publication.intake().begin();
     }
-    loop.post(
-        sibling.loop(),
-        new Delivery(sibling.deliveries(), publication, position, matchesOn(sibling.loop().bit())),
-        bytes);
+    Deliveries there = sibling.deliveries();
+    List<Subscription> subscriptions = matchesOn(there.loop.bit());
+    long fanOut = isRemote ? there.crowds.deliveries(subscriptions, bytes) : 0;
+    if (fanOut > 0) {
+      there.remoteShare.posted(loop, fanOut);
+    }
+    loop.post(there.loop, new Delivery(there, publication, position, subscriptions, fanOut), bytes);
   }
 
   private List<Subscription> matchesOn(long loopBit) {
@@ -200,7 +229,7 @@ final class Deliveries {
     IngressBatch ingressBatch = publication.intake();
     if (ingressBatch != null) {
       ingressBatch.sentTo(node);
-    } else if (!node.hasRoom(loop.index(), bytes)) {
+    } else if (!node.hasRoom(loop.index(), topics.clusterName(), bytes)) {
       loop.count(Counter.EVENTS_DROPPED_LINK);
       loop.lost(passage(publication, Party.of(node), Fate.LINK_BUSY));
       return false;
@@ -234,7 +263,7 @@ final class Deliveries {
       if (receiver.loop().mailbox().hasRoom(bytes)) {
         loop.post(
             receiver.loop(),
-            new Delivery(receiver.deliveries(), publication, from, subscriptions),
+            new Delivery(receiver.deliveries(), publication, from, subscriptions, 0),
             bytes);
       } else {
         dropForMailbox(publication, receiver, found);
@@ -253,6 +282,10 @@ final class Deliveries {
     for (int i = 0; i < matching.size(); i++) {
       drops.add(home, matching.get(i));
     }
+    countOverload(publication);
+  }
+
+  private void countOverload(Publication publication) {
     loop.count(Counter.EVENTS_DROPPED_MAILBOX);
     loop.lost(passage(publication, Party.ROUTER, Fate.NODE_BUSY));
   }
@@ -262,7 +295,11 @@ final class Deliveries {
   }
 
   private record Delivery(
-      Deliveries receiver, Publication publication, long position, List<Subscription> subscriptions)
+      Deliveries receiver,
+      Publication publication,
+      long position,
+      List<Subscription> subscriptions,
+      long remoteFanOut)
       implements Mail {
 
     @Override
@@ -281,6 +318,9 @@ final class Deliveries {
     @Override
     public void discard() {
       publication.payload().release();
+      if (remoteFanOut > 0) {
+        receiver.remoteShare.handled(remoteFanOut);
+      }
       if (publication.intake() != null) {
         publication.intake().end();
       }

@@ -239,7 +239,9 @@ public final class RetainedWrites {
 
   private List<RemoteNode> replicas() {
     return loop.nodes().nodes().stream()
-        .filter(node -> node.has(Capability.RETAINED_EVENTS) && node.hasRoom(loop.index(), 0))
+        .filter(
+            node ->
+                node.has(Capability.RETAINED_EVENTS) && node.hasRoom(loop.index(), clusterName, 0))
         .sorted(
             Comparator.comparing((RemoteNode node) -> !node.takesCalls())
                 .thenComparing(RemoteNode::isInSameZone))

@@ -63,6 +63,7 @@ final class Subscriptions {
   private final MemberNotices notices;
   private final Watchers watchers;
   private final LongMap<Members> members;
+  private final Crowds crowds;
 
   /**
    * Makes the subscriptions of a realm on a loop.
@@ -76,6 +77,7 @@ final class Subscriptions {
       Topics topics,
       RetainedInMemory retained,
       LongMap<Members> members,
+      Crowds crowds,
       MetaEvents events) {
     this.loop = loop;
     this.rules = rules;
@@ -83,6 +85,7 @@ final class Subscriptions {
     this.retained = retained;
     this.watchers = new Watchers(loop, retained);
     this.members = members;
+    this.crowds = crowds;
     this.notices = new MemberNotices(events, MemberNotices.Kind.SUBSCRIPTION);
   }
 
@@ -276,6 +279,7 @@ final class Subscriptions {
         Boolean.TRUE.equals(request.options().attributes().get(RETAIN_AS_PUBLISHED));
     Membership membership =
         replayed ? group.addReplayed(subscriber, keepsRetainFlag) : group.add(subscriber);
+    crowds.joined(group);
     membership.wantsGaps = request.options().wantsGaps();
     membership.wantsHistoryGaps = request.options().has(SubscribeOptions.HISTORY_GAPS);
     membership.includesOwn = request.options().has(SubscribeOptions.INCLUDE_OWN);
@@ -349,6 +353,7 @@ final class Subscriptions {
     }
     if (group.size() == 0 && !group.hasSeparate()) {
       members.remove(group.id);
+      crowds.ended(group);
       topics.inWriteSection(() -> leaveLast(group, leaver));
     }
   }

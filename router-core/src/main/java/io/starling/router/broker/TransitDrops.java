@@ -2,12 +2,15 @@ package io.starling.router.broker;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
+import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.protocol.NodeRequest.Dropped;
+import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * The subscriptions whose events this loop has dropped on the way to another loop or node. Each is
@@ -21,12 +24,29 @@ public final class TransitDrops extends Timer {
 
   private record ForLoop(Broker home, long subscription) {}
 
-  private record ForNode(RemoteNode node, long subscription) {}
+  /** The queue takes a report, or returns false if it has no room. */
+  private record ForLink(Predicate<NodeMessage> queue, long subscription) {}
+
+  private record QueueToNode(RemoteNode node, int loop, Uri realm)
+      implements Predicate<NodeMessage> {
+
+    /** An unreachable node reports a gap when it returns. */
+    @Override
+    public boolean test(NodeMessage report) {
+      if (node.isReachable()) {
+        if (!node.hasRoom(loop, realm, 0)) {
+          return false;
+        }
+        node.send(loop, report);
+      }
+      return true;
+    }
+  }
 
   private final Loop loop;
   private final Topics topics;
   private final Set<ForLoop> forLoops = new LinkedHashSet<>();
-  private final Set<ForNode> forNodes = new LinkedHashSet<>();
+  private final Set<ForLink> forLinks = new LinkedHashSet<>();
 
   TransitDrops(Loop loop, Topics topics) {
     this.loop = loop;
@@ -41,7 +61,16 @@ public final class TransitDrops extends Timer {
   }
 
   void add(RemoteNode node, Subscription subscription) {
-    if (subscription.nodes().contains(node) && forNodes.add(new ForNode(node, subscription.id()))) {
+    if (subscription.nodes().contains(node)) {
+      add(new QueueToNode(node, loop.index(), topics.clusterName()), subscription);
+    }
+  }
+
+  /**
+   * Reports through a link's queue, at either end, so that the notice follows the earlier events.
+   */
+  void add(Predicate<NodeMessage> queue, Subscription subscription) {
+    if (forLinks.add(new ForLink(queue, subscription.id()))) {
       schedule();
     }
   }
@@ -55,8 +84,8 @@ public final class TransitDrops extends Timer {
   @Override
   public void expired(long nowNanos) {
     forLoops.removeIf(this::reportToLoop);
-    forNodes.removeIf(this::reportToNode);
-    if (!forLoops.isEmpty() || !forNodes.isEmpty()) {
+    forLinks.removeIf(this::reportToLink);
+    if (!forLoops.isEmpty() || !forLinks.isEmpty()) {
       schedule();
     }
   }
@@ -70,19 +99,14 @@ public final class TransitDrops extends Timer {
     return true;
   }
 
-  /** Returns false if the report must wait. An unreachable node reports a gap when it returns. */
-  private boolean reportToNode(ForNode drop) {
+  /** Returns false if the report must wait. */
+  private boolean reportToLink(ForLink drop) {
     Subscription subscription = topics.get(drop.subscription);
-    if (subscription == null || !drop.node.isReachable()) {
+    if (subscription == null) {
       return true;
     }
-    if (!drop.node.hasRoom(loop.index(), subscription.uri().length())) {
-      return false;
-    }
     Dropped report = new Dropped(subscription.match().name(), subscription.uri());
-    drop.node.send(
-        loop.index(),
+    return drop.queue.test(
         new Asked(loop.index(), topics.clusterName(), report.procedure(), report.payload()));
-    return true;
   }
 }

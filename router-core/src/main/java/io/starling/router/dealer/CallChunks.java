@@ -3,6 +3,7 @@ package io.starling.router.dealer;
 import io.starling.router.dealer.PendingCall.Chunk;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.Rejection;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Role;
@@ -57,7 +58,13 @@ final class CallChunks {
     if ((callee == null && call.policy() == null) || call.killed) {
       return;
     }
-    if (callee != null && call.accepted) {
+    if (callee instanceof RemoteCallee remote
+        && call.accepted
+        && !remote.node.hasRoomInCall(
+            call.home.loop().index(), call.invocation, chunk.payload().size())) {
+      calls.finish(call, WampUris.NETWORK_FAILURE, Rejection.LINK_FULL.text());
+      calls.giveUp(call);
+    } else if (callee != null && call.accepted) {
       chunk.payload().retain();
       callees.next(call, callee, chunk);
     } else if (callee instanceof LocalCallee local && callees.isHere(local)) {

@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallsFromNodes {
 
+  private static final Payload RESPONSE_DROPPED =
+      Payload.of(
+          "the callee has responded, but this realm's queue for the caller's node is full; see"
+              + " cluster.link.queue");
+
   private final Loop loop;
   private final Map<RemoteNode, LongMap<RemoteCall>> open = new HashMap<>();
 
@@ -82,6 +87,11 @@ public final class CallsFromNodes {
       call.invoked();
     }
     return rejection;
+  }
+
+  /** Rejects a call, because too many of its realm's messages are waiting on this node. */
+  public void shed(RemoteNode from, Offered offer) {
+    send(from, new Rejected(offer.call(), Rejection.OVER_BUDGET, offer.payload()));
   }
 
   /** The next chunk of a call. */
@@ -135,6 +145,13 @@ public final class CallsFromNodes {
 
   /** Sends an answer of the callee, whose payload is borrowed. */
   void answer(RemoteCall call, Answer answer) {
+    if (!call.node.hasRoomInCall(loop.index(), call.number, answer.payload().size())) {
+      if (answer.progress()) {
+        release(call, interrupt(call));
+      }
+      fail(call.node, call.number, WampUris.NETWORK_FAILURE, RESPONSE_DROPPED);
+      return;
+    }
     send(
         call.node,
         switch (answer) {

@@ -69,8 +69,8 @@ public final class CallsToNodes {
     if (!node.takesCalls()) {
       return Rejection.UNREACHABLE;
     }
-    if (!node.hasRoom(loop.index(), payload.size())) {
-      return Rejection.OVER_BUDGET;
+    if (!node.hasRoom(loop.index(), call.home.realm(), payload.size())) {
+      return Rejection.LINK_FULL;
     }
     call.invocation = numbers.next(call.home.realm(), loop.index());
     open.put(call.invocation, call);

@@ -93,7 +93,7 @@ public final class StrandedCalls extends Timer {
     switch (call) {
       case PendingCall local -> loop.post(local.home.loop(), () -> decide(local, callee), 0);
       case RemoteCall remote -> {
-        if (remote.node.hasRoom(loop.index(), 0)) {
+        if (remote.node.hasRoom(loop.index(), procedures.clusterName(), 0)) {
           Stranded offer = new Stranded(remote.number);
           remote.node.send(
               loop.index(),

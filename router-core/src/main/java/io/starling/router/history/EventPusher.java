@@ -117,7 +117,7 @@ final class EventPusher {
         local.receive(loop, commit);
         return commit != null;
       }
-      if (commit == null || !node.hasRoom(loop.index(), commit.runs().length)) {
+      if (commit == null || !node.hasRoom(loop.index(), requests.realm(), commit.runs().length)) {
         requests.tell(List.of(node), new EndPushes(match, uri));
         return false;
       }

@@ -53,6 +53,7 @@ public final class Loop {
   private final TimerWheel timers;
   private final Rounds rounds = new Rounds();
   private final PacedEvents pacedEvents = new PacedEvents(this);
+  private final RemoteFanOut remoteFanOut = new RemoteFanOut();
   private final RecentTraffic traffic;
   private final Mailbox<Mail> mailbox;
   private final ByteBudget keptArguments;
@@ -168,6 +169,10 @@ public final class Loop {
 
   public Mailbox<Mail> mailbox() {
     return mailbox;
+  }
+
+  public RemoteFanOut remoteFanOut() {
+    return remoteFanOut;
   }
 
   /** Bounds the arguments of open calls that are kept for another callee, of all realms. */

@@ -58,6 +58,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,6 +175,18 @@ public final class NodeInbox {
     } else {
       message.payload().retain();
       loop.post(home.loop, new Forwarded(home, from, message), message.payload().size());
+    }
+  }
+
+  /** See {@link io.starling.router.RouterLoop#shed}. */
+  public void shed(RemoteNode from, NodeMessage message, Predicate<NodeMessage> queue) {
+    if (message instanceof Offered offered) {
+      calls.incoming().shed(from, offered);
+    } else if (message instanceof Published event) {
+      LocalRealm realm = realm(from, event.realm());
+      if (realm != null) {
+        realm.broker().shed(event, queue);
+      }
     }
   }
 

@@ -30,7 +30,11 @@ public enum Rejection {
   /** It asks for session information that exceeds the limit. Never sent to a node either. */
   SESSION_INFO_TOO_LARGE(
       WampUris.PAYLOAD_SIZE_EXCEEDED,
-      "the callee asks for session information, but the caller's meta or roles are too large");
+      "the callee asks for session information, but the caller's meta or roles are too large"),
+  /** The realm's queue for its node is full. Decided on the caller's node too. */
+  LINK_FULL(
+      WampUris.UNAVAILABLE,
+      "this realm's queue for the callee's node is full; see cluster.link.queue");
 
   private final Uri error;
   private final String text;

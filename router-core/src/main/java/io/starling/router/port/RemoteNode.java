@@ -1,5 +1,6 @@
 package io.starling.router.port;
 
+import io.starling.wamp.uri.Uri;
 import java.util.UUID;
 
 /**
@@ -57,24 +58,40 @@ public interface RemoteNode {
     return 0;
   }
 
-  /**
-   * Returns whether a message fits into what waits for the network: otherwise events are dropped
-   * and calls are refused.
-   *
-   * @param loop the number of the sending loop
-   * @param bytes the size of the message's payload
-   */
+  /** Like {@link #hasRoom(int, Uri, long)}, for a message without a realm. */
   boolean hasRoom(int loop, long bytes);
 
   /**
-   * Returns whether the node takes what this one sends it: less than half of what may waits for the
-   * network. From any thread.
+   * Returns whether a message fits into its realm's queue. Otherwise events are dropped, and calls
+   * are refused.
+   *
+   * @param loop the number of the sending loop
+   * @param realm the realm's URI, or one of its {@link ClusterNames}
+   * @param bytes the size of the message's payload
    */
-  boolean keepsUp();
+  default boolean hasRoom(int loop, Uri realm, long bytes) {
+    return hasRoom(loop, bytes);
+  }
 
   /**
-   * Sends a message behind all that this loop has sent before; it is lost when the link ends. The
-   * payload is borrowed: it has been encoded when this returns.
+   * Returns whether a response or a later chunk of an open call fits into its realm's queue. These
+   * have a higher limit than new calls. Above it, the call fails.
+   */
+  default boolean hasRoomInCall(int loop, long call, long bytes) {
+    return true;
+  }
+
+  /** Like {@link #keepsUp(Uri)}, for the messages without a realm. */
+  boolean keepsUp();
+
+  /** Returns whether a realm's queues for this node are less than half full; from any thread. */
+  default boolean keepsUp(Uri realm) {
+    return keepsUp();
+  }
+
+  /**
+   * Sends a message after this loop's earlier ones of the same realm; see {@link LinkOrder}. It is
+   * lost when the link ends. The payload is borrowed: it has been encoded when this returns.
    *
    * @param loop the number of the sending loop, on whose thread this is called
    */

@@ -1,6 +1,8 @@
 package io.starling.router.simulation;
 
+import io.starling.router.RouterLoop;
 import io.starling.router.port.Capability;
+import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * One end of a link between two nodes: the other node, as this one sees it.
@@ -167,6 +170,11 @@ final class SimulatedLink implements RemoteNode {
   }
 
   @Override
+  public boolean hasRoomInCall(int loop, long call, long bytes) {
+    return bytes <= network.inCallBytes();
+  }
+
+  @Override
   public boolean keepsUp() {
     return lanes.stream().allMatch(lane -> lane.bytes() <= network.laneBytes() / 2);
   }
@@ -183,14 +191,18 @@ final class SimulatedLink implements RemoteNode {
   /** Has the other node take the next message of a lane. */
   private void deliver(int number) {
     SimulatedRouter receiver = there.router();
+    RouterLoop loop = receiver.loop(number % receiver.router().loops()).loop();
+    Predicate<NodeMessage> overloaded = network.overloaded();
     lanes
         .get(number)
         .deliver(
-            message ->
-                receiver
-                    .loop(number % receiver.router().loops())
-                    .loop()
-                    .receive(otherEnd, message, receiver.now()));
+            message -> {
+              if (overloaded != null && LinkOrder.mayBeRefused(message)) {
+                loop.shed(otherEnd, message, overloaded, receiver.now());
+              } else {
+                loop.receive(otherEnd, message, receiver.now());
+              }
+            });
   }
 
   /** Lets nothing through for now. */

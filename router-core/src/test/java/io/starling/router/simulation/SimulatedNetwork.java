@@ -8,8 +8,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What joins the nodes of a simulated cluster. Nodes that can reach each other are linked in time,
@@ -28,6 +30,8 @@ public final class SimulatedNetwork {
   private long starts;
   private boolean confirmsRoutes;
   private long laneBytes = Long.MAX_VALUE;
+  private @Nullable Predicate<NodeMessage> overloaded;
+  private long inCallBytes = Long.MAX_VALUE;
 
   SimulatedNetwork(RandomGenerator random) {
     this.random = random;
@@ -181,6 +185,24 @@ public final class SimulatedNetwork {
 
   boolean confirmsRoutes() {
     return confirmsRoutes;
+  }
+
+  /** Lets all nodes refuse what they may, and pass their reports to a queue; null ends that. */
+  public void setOverloaded(@Nullable Predicate<NodeMessage> queue) {
+    overloaded = queue;
+  }
+
+  @Nullable Predicate<NodeMessage> overloaded() {
+    return overloaded;
+  }
+
+  /** Limits the payload of the messages within an open call. */
+  public void setInCallBytes(long bytes) {
+    inCallBytes = bytes;
+  }
+
+  long inCallBytes() {
+    return inCallBytes;
   }
 
   long laneBytes() {

@@ -99,6 +99,9 @@ public final class NettyLoop {
 
   private int waitingFlushed;
 
+  /** The count of output bytes when {@link #afterTurn} last waited for all flushes. */
+  private long bytesFlushed;
+
   /** What connections do when the node stops that the router's core does not know. */
   private final Set<Runnable> strangers = new HashSet<>();
 
@@ -266,7 +269,7 @@ public final class NettyLoop {
   }
 
   /** Returns the extra time of a round with many receivers, which would each need another write. */
-  long batchingNanos() {
+  public long batchingNanos() {
     return Math.min(dirtyCount, FLUSHES_AT_ONCE) * BATCHING_NANOS_PER_LINK;
   }
 
@@ -304,8 +307,8 @@ public final class NettyLoop {
     }
   }
 
-  /** The other loops go first: they work while this one writes. */
-  private void endRound() {
+  /** Wakes the loops that have mail, and then flushes, so that they work while this one writes. */
+  public void endRound() {
     if (!roundEndAsked) {
       return; // Deferred work has ended the round early.
     }
@@ -380,15 +383,33 @@ public final class NettyLoop {
 
   /**
    * Returns how much more than usual the loop has encoded since its last flush. Input that raises
-   * this number should pause until {@link #afterOutput}, because small events with many subscribers
+   * this number should pause until {@link #afterTurn}, because small events with many subscribers
    * can otherwise fill the memory before any of them is written.
    */
   public long excessOutput() {
     return slowReceivers.burst.excess();
   }
 
+  /**
+   * Runs the next part of some input after the sockets have been polled. Links that wait for their
+   * flush collect its output too, which saves writes. So that this stays bounded, the part waits
+   * for all flushes whenever the output of an ordinary burst has been encoded.
+   */
+  public void afterTurn(Runnable work) {
+    long unflushed = counters.get(TransportCounter.BYTES_OUT) - bytesFlushed;
+    if (unflushed < settings.sending().ordinaryBurst() && excessOutput() == 0) {
+      runAfterFlush(work);
+    } else {
+      afterOutput(
+          () -> {
+            bytesFlushed = counters.get(TransportCounter.BYTES_OUT);
+            work.run();
+          });
+    }
+  }
+
   /** Runs work once all output so far is flushed, and the sockets have been polled. */
-  public void afterOutput(Runnable work) {
+  void afterOutput(Runnable work) {
     markDirty(
         new Flushable() {
           @Override

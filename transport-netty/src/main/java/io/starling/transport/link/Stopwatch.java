@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  *
  * <p>Threads: belongs to one loop.
  */
-final class Stopwatch {
+public final class Stopwatch {
 
   /** Slow steps that follow fast ones can go unnoticed for this many steps. */
   static final int STRIDE_MAX = 16;
@@ -21,11 +21,13 @@ final class Stopwatch {
   private int stride;
   private int stepsLeft;
 
-  Stopwatch(LongSupplier clock) {
+  /** Creates a stopwatch for a clock in nanoseconds. */
+  public Stopwatch(LongSupplier clock) {
     this.clock = clock;
   }
 
-  void start(long now) {
+  /** Starts again from zero. */
+  public void start(long now) {
     start = now;
     elapsed = 0;
     stride = 1;
@@ -33,7 +35,7 @@ final class Stopwatch {
   }
 
   /** Call this before each step. Returns the nanoseconds from the start to the latest reading. */
-  long step() {
+  public long step() {
     if (stepsLeft-- == 0) {
       long previous = elapsed;
       elapsed = read();
@@ -44,7 +46,7 @@ final class Stopwatch {
   }
 
   /** Returns the exact nanoseconds since the start. */
-  long read() {
+  public long read() {
     return clock.getAsLong() - start;
   }
 }

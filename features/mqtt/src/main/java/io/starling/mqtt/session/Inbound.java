@@ -286,7 +286,7 @@ final class Inbound {
       isThrottled = true;
       session.holdInput();
     }
-    if (!session.router().takesEvents()) {
+    if (!session.router().takesEvents(session.realm().uri())) {
       session.holdInput();
       new Congestion().expired(session.now());
     }
@@ -351,7 +351,7 @@ final class Inbound {
   private final class Congestion extends Timer {
     @Override
     public void expired(long nowNanos) {
-      if (session.router().takesEvents() || !session.isConnected()) {
+      if (session.router().takesEvents(session.realm().uri()) || !session.isConnected()) {
         session.releaseInput();
       } else {
         session.router().timers().schedule(this, nowNanos + RECHECK_NANOS);

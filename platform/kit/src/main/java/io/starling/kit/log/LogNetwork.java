@@ -24,6 +24,13 @@ public interface LogNetwork {
   /** Returns whether all members of the cluster are reachable. */
   boolean isWhole();
 
+  /**
+   * Returns whether the queue that carries this log's messages to a node is less than half full.
+   */
+  default boolean keepsUp(RemoteNode node) {
+    return node.keepsUp();
+  }
+
   /** Returns false for a node of a release that cannot replace damaged entries. */
   default boolean exchangesReplacements(RemoteNode node) {
     return true;

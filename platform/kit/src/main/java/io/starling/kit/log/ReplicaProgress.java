@@ -59,8 +59,7 @@ final class ReplicaProgress {
         && isAwaited
         && !isToBeAsked
         && sent == first - 1
-        && batchesInFlight < BATCHES_IN_FLIGHT_MAX
-        && node.keepsUp();
+        && batchesInFlight < BATCHES_IN_FLIGHT_MAX;
   }
 
   /** Takes the number of its last entry, or a refusal. */

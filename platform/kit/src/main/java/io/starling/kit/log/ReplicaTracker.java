@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Decides which nodes store the origin's entries, what each one is sent next, and when entries are
@@ -221,10 +222,13 @@ final class ReplicaTracker {
   }
 
   /** Returns the nodes that get a new batch now, before the origin has synced it. */
-  List<ReplicaProgress> takeStreaming(long first, int count, Quorum quorum) {
+  List<ReplicaProgress> takeStreaming(
+      long first, int count, Quorum quorum, Predicate<RemoteNode> keepsUp) {
     last = first + count - 1;
     List<ReplicaProgress> ready =
-        chosen(quorum).stream().filter(node -> node.isReadyFor(first)).toList();
+        chosen(quorum).stream()
+            .filter(node -> node.isReadyFor(first) && keepsUp.test(node.node))
+            .toList();
     for (ReplicaProgress node : ready) {
       node.batchesInFlight++;
       node.sent = last;

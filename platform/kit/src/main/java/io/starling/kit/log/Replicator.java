@@ -133,7 +133,9 @@ final class Replicator {
         return;
       }
       recent.add(first, entries);
-      ready = tracker.takeStreaming(first, entries.size(), context.quorum());
+      ready =
+          tracker.takeStreaming(
+              first, entries.size(), context.quorum(), context.network()::keepsUp);
     }
     if (!ready.isEmpty()) {
       byte[] batch = ReplicationBatch.ofOrigin(log, first, entries).encode();
@@ -291,7 +293,7 @@ final class Replicator {
       ReplicationBatch batch = question == null ? nextEntries(log, node) : question;
       if (question != null || batch.entries().isEmpty()) {
         context.send(node.node, batch.encode(), reached -> answered(node, batch, reached));
-      } else if (hasEnoughNodes() || node.node.keepsUp() || isNew(batch)) {
+      } else if (hasEnoughNodes() || context.network().keepsUp(node.node) || isNew(batch)) {
         context.send(node.node, batch.encode(), reached -> stored(node, reached));
       } else { // Other logs are catching up. The next tick tries again.
         stored(node, LogNetwork.REFUSED);

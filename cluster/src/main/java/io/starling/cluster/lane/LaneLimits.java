@@ -1,0 +1,16 @@
+package io.starling.cluster.lane;
+
+/**
+ * The bounds on what waits at the data connections of a node.
+ *
+ * @param queueBytes the value of {@code cluster.link.queue}, which applies to each realm
+ * @param sending the memory of all messages that wait for the network
+ * @param receiving the memory of all messages that have arrived, and wait for the router
+ */
+public record LaneLimits(long queueBytes, LinkMemory sending, LinkMemory receiving) {
+
+  /** Returns the limits of a node with this heap size. */
+  public static LaneLimits of(long queueBytes, long heap) {
+    return new LaneLimits(queueBytes, LinkMemory.forHeap(heap), LinkMemory.forHeap(heap));
+  }
+}
