@@ -15,7 +15,7 @@ import zlib
 
 import pytest
 
-from e2e.cluster.combined import apart, fixed, known, rules, shipped, typescript
+from e2e.cluster.combined import apart, fixed, rules, shipped, typescript
 from e2e.cluster.combined.addresses import Endpoint
 from e2e.cluster.combined.client import PlainClient, repeat_login
 from e2e.cluster.combined.dimensions import Combination, Load, Operation, Settings, draw
@@ -262,33 +262,9 @@ def test_an_impossible_episode_is_refused(arguments, message):
     assert message in refused.stderr
 
 
-def test_a_known_failure_hides_no_other_finding_and_no_other_combination(monkeypatch):
-    monkeypatch.setattr(known, 'KNOWN_FAILURES', [known.KnownFailure('late alarm', lambda each: each.combination.accident, 'comes-to-rest: alarm')])
-    alarm, crash = entry('unrest', 'alarm data_unreachable'), entry('crashes', 'a exited with 3')
-    assert Outcome('x', Combination(accident=True), changed([alarm])).verdict == 'known'
-    assert Outcome('x', Combination(accident=True), changed([alarm, crash])).verdict == 'FAILED'
-    assert Outcome('x', Combination(), changed([alarm])).verdict == 'FAILED'
-
-
-def lost(sent=LOST_AT + 1, node='a'):
-    return entry('missing', Request(Action.DURABLE_EVENT, Visit(Realm.QUIET, node), sent, answered=sent, item='item'))
-
-
-BACKLOG = fixed.CASES['disk-lost-behind-backlog']
-KILL = absence(Cause.KILL, start=LOST_AT + 6)
-
-VERDICTS = {
-    "a kill during the origin's backlog": ('FAILED', BACKLOG, [lost(), KILL]),
-    'an error during the backlog': ('known', BACKLOG, [failed()]),
-    'an error long before a backlog': ('FAILED', BACKLOG, [failed(), lambda ledger: setattr(ledger.noisy.bursts[-1], 'start', LOST_AT + 10)]),
-}
-
-
-@pytest.mark.parametrize('case', VERDICTS)
-def test_a_failure_is_known_only_under_the_conditions_of_its_fault(case):
-    verdict, combination, changes = VERDICTS[case]
-    ledger = changed([burst(), lambda ledger: ledger.noisy.bursts.pop(0), *changes])
-    assert Outcome('x', combination, ledger).verdict == verdict
+def test_any_finding_fails_its_episode():
+    assert Outcome('x', Combination(), changed([])).verdict == 'passed'
+    assert Outcome('x', Combination(), changed([entry('unrest', 'alarm data_unreachable')])).verdict == 'FAILED'
 
 
 def test_a_process_that_dies_is_reported_with_the_step_that_needed_it():

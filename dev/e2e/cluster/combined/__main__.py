@@ -6,7 +6,7 @@
     dev/run combined-trial --seed 7 --heap 128      one seed, with one value replaced
 
 A seed fixes the combination, but not the timing. The nodes come from STARLING_HOME or ./mvnw package, and their logs are copied to
-target/combined-trial. The exit code is 1 if an episode has a failure that is not listed as known. See docs/internals/combined-trial.md.
+target/combined-trial. The exit code is 1 if an episode fails. See docs/internals/combined-trial.md.
 """
 
 import argparse
@@ -128,7 +128,7 @@ def main() -> int:
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     verdicts = collections.Counter(_run(name, combination, release) for name, combination in chosen.items())
-    print(f'{verdicts["passed"]} episodes passed, {verdicts["known"]} had only known failures, {verdicts["FAILED"]} failed')
+    print(f'{verdicts["passed"]} episodes passed, {verdicts["FAILED"]} failed')
     return 1 if verdicts['FAILED'] else 0
 
 

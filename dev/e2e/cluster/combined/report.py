@@ -3,7 +3,6 @@
 import dataclasses
 from collections.abc import Iterator
 
-from e2e.cluster.combined import known
 from e2e.cluster.combined.dimensions import Combination
 from e2e.cluster.combined.ledger import Ledger
 from e2e.cluster.combined.rules import Finding, judge
@@ -22,12 +21,8 @@ class Outcome:
         self.findings = judge(self.ledger)
 
     @property
-    def unknown(self) -> list[Finding]:
-        return [finding for finding in self.findings if not known.name_of(finding, self.combination, self.ledger)]
-
-    @property
     def verdict(self) -> str:
-        return 'FAILED' if self.unknown else 'known' if self.findings else 'passed'
+        return 'FAILED' if self.findings else 'passed'
 
     def lines(self) -> Iterator[str]:
         """Yields a summary, followed by the details."""
@@ -36,11 +31,9 @@ class Outcome:
         acknowledged = sum(request.is_acknowledged for request in self.ledger.quiet.requests)
         delivered = sum(last - first + 1 for visit in self.ledger.noisy.visits for runs in visit.received.values() for first, last in runs)
         yield f'{self.verdict:6} {self.name}: {timeline[-1][0] - start:.0f} s, {acknowledged} quiet requests succeeded, {delivered} noisy events arrived'
-        unknown = self.unknown
-        for finding in sorted(self.findings, key=lambda each: each not in unknown)[:FINDINGS_SHOWN]:
+        for finding in self.findings[:FINDINGS_SHOWN]:
             times = f' at {finding.times[0] - start:.1f} to {finding.times[-1] - start:.1f} s' if finding.times else ''
-            name = known.name_of(finding, self.combination, self.ledger)
-            yield f'    {finding.rule}: {finding.what} ({finding.count} times{times})' + (f' [known: {name}]' if name else '')
+            yield f'    {finding.rule}: {finding.what} ({finding.count} times{times})'
         if len(self.findings) > FINDINGS_SHOWN:
             yield f'    and {len(self.findings) - FINDINGS_SHOWN} more findings'
         yield '  timeline:'
