@@ -27,8 +27,15 @@ public class LogThreads implements LogScheduler, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogThreads.class);
 
-  /** Threads that wait for the same disk; more would not make it faster. */
-  private static final int THREADS = 4;
+  private static final int READERS = 4;
+
+  /** Each writer waits for one log's sync, and a network volume completes many syncs at once. */
+  private static final int WRITERS_MAX = 16;
+
+  private static final int WRITERS_MIN = 4;
+
+  /** A writer holds two more copies of its batch, which must remain a small part of the heap. */
+  private static final long HEAP_BYTES_PER_WRITER = 32 << 20;
 
   private static final long IDLE_SECONDS = 10;
 
@@ -39,8 +46,9 @@ public class LogThreads implements LogScheduler, AutoCloseable {
 
   /** Creates the pools, whose threads' names start with a feature's name. */
   public LogThreads(String feature) {
-    this.writers = pool(feature + "-write-", THREADS);
-    this.readers = pool(feature + "-read-", THREADS);
+    long affordable = Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_WRITER;
+    this.writers = pool(feature + "-write-", Math.clamp(affordable, WRITERS_MIN, WRITERS_MAX));
+    this.readers = pool(feature + "-read-", READERS);
     this.repairs = Executors.newSingleThreadExecutor(threads(feature + "-repair-"));
     this.timer = Executors.newSingleThreadScheduledExecutor(threads(feature + "-time-"));
   }

@@ -215,6 +215,9 @@ public final class FileDisk implements Disk {
 
   private record OpenFile(FileChannel channel, DiskTimer timer) implements DiskFile {
 
+    /** The JDK keeps a buffer outside the heap for each thread, as large as its largest write. */
+    private static final int WRITE_BYTES_MAX = 1 << 20;
+
     @Override
     public long size() throws IOException {
       return channel.size();
@@ -238,7 +241,10 @@ public final class FileDisk implements Disk {
           () -> {
             long at = position;
             while (from.hasRemaining()) {
-              at += channel.write(from, at);
+              int length = Math.min(from.remaining(), WRITE_BYTES_MAX);
+              int written = channel.write(from.slice(from.position(), length), at);
+              from.position(from.position() + written);
+              at += written;
             }
           });
     }
