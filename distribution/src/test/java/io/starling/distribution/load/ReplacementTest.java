@@ -79,6 +79,12 @@ class ReplacementTest {
     Sweeps.runOnce(Replacement.class, folder, "careful", 1510420467L);
   }
 
+  /** With this seed, a removed node's replicas are rebuilt within half a second. */
+  @Test
+  void aQuickRepairDoesNotMakeTheNextStopLookLikeAPartition() throws Exception {
+    Sweeps.runOnce(Replacement.class, folder, "careful", 2129342635L);
+  }
+
   @Test
   void aHistoryThatStoppedNodesHideHasAnAlarm() {
     run("three of five");

@@ -278,9 +278,15 @@ public final class DownMembers {
     return all().stream().filter(it -> !it.up() && !isRebuilt(it)).toList();
   }
 
-  /** Returns the missing members that have been down for only a few seconds. */
+  /**
+   * Returns the members that have failed only a few seconds ago. That includes rebuilt ones,
+   * because a node that loses a further link so soon can take itself for a minority.
+   */
   public List<ClusterMember> justFailed() {
-    return missing().stream().filter(it -> !isDownFor(it, NOTICE)).toList();
+    return all().stream()
+        .filter(it -> !it.up() && !isDownFor(it, NOTICE) && !hasHandedOver(it))
+        .filter(it -> !isRebuilt(it) || (!it.replaced() && wasFollowed.test(it.id())))
+        .toList();
   }
 
   /** Returns false while all missing members may only be restarting. */
