@@ -18,11 +18,13 @@ import io.starling.cluster.port.Counts;
 import io.starling.cluster.wire.FrameSplitter;
 import io.starling.cluster.wire.LaneReader;
 import io.starling.cluster.wire.WireViolation;
+import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.transport.IoBackend;
 import io.starling.transport.link.Flushable;
 import io.starling.transport.link.NettyLoop;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,7 +47,8 @@ import org.slf4j.LoggerFactory;
  * <p>The other node has acknowledged many of the events that it sends, so a closing lane delivers
  * all of them, including those in its socket. If that takes long, its link ends without it.
  *
- * <p>Threads: confined to its loop, but for {@link #output} and {@link #flushFrom}.
+ * <p>Threads: confined to its loop, but for {@link #output}, {@link #keepsUp} and {@link
+ * #flushFrom}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
 @ChannelHandler.Sharable // Of its own channels.
@@ -112,6 +115,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
   private final LaneReader reader = new LaneReader();
   private final LaneInput input;
   private final LaneReceiver receiver;
+  private final BacklogNotices backlogs = new BacklogNotices(this::sendNow);
   private final AtomicLong eventsReceived = new AtomicLong();
 
   /** Where it reads. */
@@ -143,7 +147,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     this.output =
         new LaneOutput(channel, context.limits(), context.isCompressed(), loop::currentTime);
     this.input = new LaneInput(channel.alloc(), this::frame);
-    this.receiver = new LaneReceiver(context, this::handleInput);
+    this.receiver = new LaneReceiver(context, backlogs, this::handleInput);
   }
 
   @Override
@@ -339,6 +343,17 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     return output;
   }
 
+  /** Returns whether a realm's queues at both ends have ample room. */
+  public boolean keepsUp(Uri realm) {
+    return !backlogs.hasBacklogThere(realm)
+        && (output.hasRoomForAny(0) || output.isBelowHalf(LinkOrder.keyOf(realm)));
+  }
+
+  private void sendNow(NodeMessage message) {
+    counts.sent(loopNumber, message, Math.abs(output.append(message)));
+    flush();
+  }
+
   /** Writes what a loop has appended; on the thread of that loop. */
   public void flushFrom(NettyLoop sender) {
     if (sender == loop) {
@@ -441,7 +456,7 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
     if (message instanceof NodeMessage.Published) {
       eventsReceived.setOpaque(eventsReceived.getPlain() + 1);
     }
-    if (message != null) {
+    if (message != null && !backlogs.take(message)) {
       counts.received(loopNumber, message);
       receiver.receive(message);
     }

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * long, or cause too much output or mail. Then they wait in their realms' queues, which take turns
  * between the loop's flushes. The connection is still read, so that other realms' messages arrive.
  *
- * <p>A realm whose queue is full loses events, and its calls are rejected. Reading stops only for
- * messages that cannot be refused.
+ * <p>The sender learns of a growing queue through {@link BacklogNotices}. A realm whose queue is
+ * full loses events, and its calls are rejected. Reading stops only for messages that cannot be
+ * refused.
  *
  * <p>Threads: confined to the connection's loop.
  */
@@ -46,11 +47,17 @@ final class LaneReceiver {
   private static final int REPORT_FACTOR = 3;
   private static final int READING_FACTOR = 4;
 
+  /** A backlog begins at a quarter of the room, because more events are already on their way. */
+  private static final int BACKLOG_BEGIN_DIVISOR = 4;
+
+  private static final int BACKLOG_END_DIVISOR = 8;
+
   private final LaneContext context;
   private final NettyLoop loop;
   private final Core core;
   private final long queueBytes;
   private final LinkMemory memory;
+  private final BacklogNotices backlogs;
   private final Runnable nextTurns;
   private final WaitingFrames queues;
   private final Stopwatch stopwatch;
@@ -78,12 +85,13 @@ final class LaneReceiver {
    *
    * @param guard runs the turns, handles their failure, and then checks {@link #takesInput}
    */
-  LaneReceiver(LaneContext context, Consumer<Runnable> guard) {
+  LaneReceiver(LaneContext context, BacklogNotices backlogs, Consumer<Runnable> guard) {
     this.context = context;
     this.loop = context.loop();
     this.core = context.core();
     this.queueBytes = context.limits().queueBytes();
     this.memory = context.limits().receiving();
+    this.backlogs = backlogs;
     this.nextTurns = () -> guard.accept(this::giveTurns);
     this.queues = new WaitingFrames(loop.allocator(), memory, TURN_NANOS);
     this.stopwatch = new Stopwatch(loop::currentTime);
@@ -152,6 +160,9 @@ final class LaneReceiver {
       return;
     }
     queues.add(key, message);
+    if (message instanceof NodeMessage.Published && exceedsPart(key, BACKLOG_BEGIN_DIVISOR)) {
+      backlogs.begin(key);
+    }
     if (isOverfull(key)) {
       overfull = key;
     }
@@ -163,6 +174,12 @@ final class LaneReceiver {
   private boolean hasRoom(int key, NodeMessage message, int factor) {
     return (queues.isEmpty() && !memory.isFull())
         || queues.hasRoom(key, message.payload().size(), factor * queueBytes);
+  }
+
+  /** Returns whether a queue takes more than a part of its room for events. */
+  private boolean exceedsPart(int key, int divisor) {
+    long queued = queues.bytes(key);
+    return queued > 0 && !queues.hasRoom(key, (divisor - 1) * queued, REFUSAL_FACTOR * queueBytes);
   }
 
   private boolean isOverfull(int key) {
@@ -235,6 +252,9 @@ final class LaneReceiver {
     queues.endTurn(block, Math.max(nanos, mayContinue ? 1 : TURN_NANOS), block.isRead());
     if (block.isRead()) {
       block.release(memory);
+      if (!exceedsPart(block.key, BACKLOG_END_DIVISOR)) {
+        backlogs.end(block.key);
+      }
     }
     return mayContinue;
   }

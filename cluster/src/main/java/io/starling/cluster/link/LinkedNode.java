@@ -213,9 +213,7 @@ final class LinkedNode implements RemoteNode {
 
   @Override
   public boolean keepsUp(Uri realm) {
-    return lanes.stream()
-        .map(Lane::output)
-        .allMatch(output -> output.hasRoomForAny(0) || output.isBelowHalf(LinkOrder.keyOf(realm)));
+    return lanes.stream().allMatch(lane -> lane.keepsUp(realm));
   }
 
   @Override

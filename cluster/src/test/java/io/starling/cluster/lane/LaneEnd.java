@@ -72,6 +72,7 @@ final class LaneEnd implements Lane.Owner, AutoCloseable {
   long nanos;
   boolean hasEnded;
   boolean isPaused;
+  boolean isChannelNeeded;
   int moves;
   private final EmbeddedChannel home = new EmbeddedChannel();
 
@@ -148,7 +149,9 @@ final class LaneEnd implements Lane.Owner, AutoCloseable {
   }
 
   @Override
-  public void needed() {}
+  public void needed() {
+    isChannelNeeded = true;
+  }
 
   @Override
   public void close() {

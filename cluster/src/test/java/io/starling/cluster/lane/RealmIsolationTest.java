@@ -3,6 +3,7 @@ package io.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
+import io.netty.util.ReferenceCountUtil;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
@@ -198,6 +199,45 @@ class RealmIsolationTest {
   }
 
   @Test
+  void publishersPauseBeforeTheirRealmsQueueAtTheReceiverIsFull() {
+    b.core.keepsUp = false;
+    int sent = 0;
+    for (; sent < 300 && a.lane.keepsUp(BUSY); sent++) {
+      a.send(event(BUSY, 10_000));
+      exchange();
+    }
+    assertThat(b.core.shedCount).hasValue(0);
+    assertThat(a.lane.keepsUp(QUIET)).isTrue();
+
+    b.core.keepsUp = true;
+    exchange();
+
+    assertThat(arrived).hasSize(sent);
+    assertThat(a.lane.keepsUp(BUSY)).isTrue();
+  }
+
+  @Test
+  void theEndOfABacklogIsReportedWhenAPausedLaneReopens() {
+    b.core.keepsUp = false;
+    IntStream.range(0, 100).forEach(_ -> a.send(event(BUSY, 10_000)));
+    a.lane.pause();
+    a.pass(MOMENT);
+    exchange();
+    assertThat(a.isPaused).isTrue();
+    assertThat(a.lane.keepsUp(BUSY)).isFalse();
+
+    b.core.keepsUp = true;
+    b.pass(MOMENT);
+    assertThat(b.isChannelNeeded).isTrue();
+    b.lane.resume(b.addWire(), new byte[1], false);
+    ReferenceCountUtil.release(b.wire().readOutbound()); // The link reads the greeting.
+    a.lane.resume(a.addWire(), new byte[0], true);
+    exchange();
+
+    assertThat(a.lane.keepsUp(BUSY)).isTrue();
+  }
+
+  @Test
   void readingStopsOnlyForMessagesThatCannotBeRefused() {
     b.core.keepsUp = false;
     IntStream.range(0, 60).forEach(_ -> a.send(result(BUSY, 100_000)));
@@ -211,6 +251,11 @@ class RealmIsolationTest {
     transfer(Long.MAX_VALUE);
     assertThat(arrived).hasSize(60);
     assertThat(b.core.shedCount).hasValue(0);
+  }
+
+  private void exchange() {
+    transfer(Long.MAX_VALUE);
+    b.wire().carryTo(a.wire(), Integer.MAX_VALUE);
   }
 
   /** Lets the network take at least so many bytes, and returns how many it has carried. */

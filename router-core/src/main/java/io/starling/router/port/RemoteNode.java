@@ -84,7 +84,7 @@ public interface RemoteNode {
   /** Like {@link #keepsUp(Uri)}, for the messages without a realm. */
   boolean keepsUp();
 
-  /** Returns whether a realm's queues for this node are less than half full; from any thread. */
+  /** Returns whether a realm's queues at both ends of the link have ample room; from any thread. */
   default boolean keepsUp(Uri realm) {
     return keepsUp();
   }
