@@ -3,6 +3,7 @@ package io.starling.cluster.lane;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
+import io.starling.router.port.NodeMessage.Replied;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ final class BacklogNotices {
   private final Consumer<NodeMessage> output;
   private final Set<Integer> here = new HashSet<>();
   private final Set<Integer> there = ConcurrentHashMap.newKeySet();
+  private boolean areRefused;
 
   BacklogNotices(Consumer<NodeMessage> output) {
     this.output = output;
@@ -47,11 +49,18 @@ final class BacklogNotices {
 
   /** A notice names no realm, so that it does not wait behind that realm's messages. */
   private void send(Uri notice, int key) {
-    output.accept(new Asked(LinkOrder.number(key, 0, 0), NO_REALM, notice, Payload.EMPTY));
+    output.accept(new Asked(numberOf(key), NO_REALM, notice, Payload.EMPTY));
+  }
+
+  private static long numberOf(int key) {
+    return LinkOrder.number(key, 0, 0);
   }
 
   /** Applies a notice of the other end. Returns false for any other message. */
   boolean take(NodeMessage message) {
+    if (message instanceof Replied reply && reply.error() != null) {
+      areRefused |= reply.question() == numberOf(LinkOrder.keyIn(reply.question()));
+    }
     if (!(message instanceof Asked asked)) {
       return false;
     }
@@ -63,6 +72,11 @@ final class BacklogNotices {
       return false;
     }
     return true;
+  }
+
+  /** Returns whether the other end has an older release, which answers a notice with an error. */
+  boolean areRefused() {
+    return areRefused;
   }
 
   boolean hasBacklogThere(Uri realm) {
