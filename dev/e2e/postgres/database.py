@@ -40,7 +40,8 @@ server_login_retry = 1
 class Database:
     """The user `admin` has a password, and `trusted` needs none. The user `localhost` logs in with the server's own certificate."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, tls: bool = True) -> None:
+        self.tls = tls
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix='starling-postgres-', dir='/tmp'))
         self.port, self.pool_port = free_ports(2)
         self.url = f'postgresql://admin:{PASSWORD}@127.0.0.1:{self.port}/postgres'
@@ -87,7 +88,7 @@ class Database:
         return (self.directory / 'log').read_text(encoding='utf-8')
 
     def start(self) -> None:
-        command = f'{PROGRAMS}/postgres -D data -h 127.0.0.1 -p {self.port} --unix_socket_directories= --hba_file=hba --ssl=on --ssl_ca_file=server.crt'
+        command = f'{PROGRAMS}/postgres -D data -h 127.0.0.1 -p {self.port} --unix_socket_directories= --hba_file=hba --ssl={self.tls} --ssl_ca_file=server.crt'
         self.server = self._spawn(command)
 
         def is_ready() -> bool:

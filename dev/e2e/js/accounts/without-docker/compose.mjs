@@ -17,16 +17,22 @@ function run([command, ...rest], options) {
 }
 
 if (args[0] === 'run') run(['starling', ...args.slice(3)])
-const { services } = JSON.parse(execFileSync(`${TOOLS}/docker-compose/bin/docker-compose`, ['config', '--format=json']))
+const { services, secrets } = JSON.parse(execFileSync(`${TOOLS}/docker-compose/bin/docker-compose`, ['config', '--format=json']))
 
 /** Like a container, a service does not see the variables of the shell that deploys it. */
 function environmentOf(name) {
   const { PATH, STARLING_JAVA_OPTS } = process.env
   const variables = Object.entries(services[name].environment).filter(([key, value]) => value !== null && !key.includes('CLUSTER'))
-  return { PATH, STARLING_JAVA_OPTS, HOME: resolve(), ...Object.fromEntries(variables.map(([key, value]) => [key, withLocalSecrets(value)])) }
+  return { PATH, STARLING_JAVA_OPTS, HOME: resolve(), ...Object.fromEntries(variables.map(([key, value]) => [key, withLocalSecrets(value, name)])) }
 }
 
-const withLocalSecrets = text => text.replace('/run/secrets', 'secrets')
+/** Points the paths of the secrets that a service has mounted to their files. */
+function withLocalSecrets(text, service) {
+  return text.replace(/\/run\/secrets\/([\w-]+)/, (path, name) => {
+    if (!services[service].secrets?.some(({ source }) => source === name)) return path
+    return text.includes('://') ? encodeURI(secrets[name].file) : secrets[name].file
+  })
+}
 
 function fromDockerfile(name) {
   const text = read(`${name}.Dockerfile`)
@@ -78,7 +84,7 @@ async function stop(name) {
 if (line === 'compose build') {
   run('npm run build -- --outDir /srv --emptyOutDir'.split(' '), { cwd: '..' })
 } else if (line.startsWith('compose exec -T node1 ')) {
-  run(args.slice(4).map(withLocalSecrets), { env: environmentOf('node1') })
+  run(args.slice(4).map(each => withLocalSecrets(each, 'node1')), { env: environmentOf('node1') })
 } else if (line.startsWith('compose run --rm -T accounts ')) {
   const { command, ...options } = fromDockerfile('accounts')
   run([...command, ...args.slice(5)], options)

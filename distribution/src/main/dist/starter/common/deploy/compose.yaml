@@ -11,10 +11,12 @@ x-node: &node
     STARLING__STORE__KEYS: ${STORE_KEYS:?}
     STARLING__NODE__BOOTSTRAP: ${BOOTSTRAP:-true}
     STARLING__LISTENERS__HTTP__ORIGINS: https://${DOMAIN:?}
-    STARLING__POSTGRES__CONNECTIONS__DEFAULT__URL: ${PRODUCTION_DATABASE_URL:?} # @POSTGRES@
+    STARLING__POSTGRES__CONNECTIONS__DEFAULT__URL: ${CONTAINER_DATABASE_URL:?} # @POSTGRES@
     STARLING_AUTHID: # The login of commands, from .env.
     STARLING_SECRET_FILE:
-  secrets: [admin]
+  secrets:
+    - admin
+    - database-authority # @POSTGRES@
   configs: [{source: node, target: /etc/starling/starling.yaml}]
   labels: {checksum: "${NODE_CHECKSUM:-}"}
   restart: unless-stopped
@@ -41,20 +43,24 @@ services:
     environment:
       APP_URL: ws://node1:18080/ws,ws://node2:18080/ws,ws://node3:18080/ws
       APP_PASSWORD: ${SERVICE_PASSWORD:?}
-      DATABASE_URL: ${PRODUCTION_DATABASE_URL:?} # @POSTGRES@
+      DATABASE_URL: ${CONTAINER_DATABASE_URL:?} # @POSTGRES@
+    secrets: [database-authority] # @POSTGRES@
+    labels: {checksum: "${AUTHORITY_CHECKSUM:-}"} # @POSTGRES@
     restart: unless-stopped
 
-  accounts: # One copy, because it counts login attempts in memory. # @ACCOUNTS@
+  accounts: # One copy, because it counts each address's requests in memory. # @ACCOUNTS@
     build: {context: .., dockerfile: deploy/accounts.Dockerfile} # @ACCOUNTS@
     environment: # @ACCOUNTS@
       APP_URL: ws://node1:18080/ws,ws://node2:18080/ws,ws://node3:18080/ws # @ACCOUNTS@
       ACCOUNTS_SECRET: ${ACCOUNTS_SECRET:?} # @ACCOUNTS@
       BETTER_AUTH_SECRET: ${BETTER_AUTH_SECRET:?} # @ACCOUNTS@
       BETTER_AUTH_URL: https://${DOMAIN:?} # @ACCOUNTS@
-      DATABASE_URL: ${PRODUCTION_DATABASE_URL:?} # @ACCOUNTS@
+      DATABASE_URL: ${CONTAINER_DATABASE_URL:?} # @ACCOUNTS@
       MAIL_FROM: ${MAIL_FROM:?} # @ACCOUNTS@
       SMTP_URL: ${SMTP_URL:?} # @ACCOUNTS@
       TRUSTED_PROXIES: ${TRUSTED_PROXIES:-} # @ACCOUNTS@
+    secrets: [database-authority] # @ACCOUNTS@
+    labels: {checksum: "${AUTHORITY_CHECKSUM:-}"} # @ACCOUNTS@
     restart: unless-stopped # @ACCOUNTS@
  # @ACCOUNTS@
   proxy:
@@ -70,6 +76,7 @@ configs:
 
 secrets:
   admin: {file: ./secrets/admin}
+  database-authority: {file: ./secrets/database-authority} # @POSTGRES@
 
 volumes:
   node1:

@@ -46,6 +46,8 @@ sed -i.old "s/^NODE_CHECKSUM=.*/NODE_CHECKSUM='$(cksum <node.yaml)'/" .env && rm
 # The folder keeps this machine's other users out. The nodes' user must be able to read the file.
 mkdir -p secrets && chmod 700 secrets
 echo "$ADMIN_PASSWORD" >secrets/admin && chmod 644 secrets/admin
+# shellcheck source=/dev/null # @POSTGRES@
+. ./database-url.sh # @POSTGRES@
 docker compose build
 
 if [ "${BOOTSTRAP:-true}" = true ]; then

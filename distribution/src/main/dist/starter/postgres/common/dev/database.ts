@@ -1,11 +1,18 @@
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { Client } from 'pg'
+import { connectionOptions } from '../database-url'
 import { starling } from './generate'
 
+async function connect(url: string) {
+  const client = new Client(await connectionOptions(url))
+  await client.connect()
+  return client
+}
+
 async function execute(url: string, sql: string) {
-  const client = new Client(url)
-  await client.connect().catch((error) => {
+  const client = await connect(url).catch((error) => {
     throw new Error(`Cannot connect to DATABASE_URL: ${error.message || error.code}`)
   })
   await client.query(sql).finally(() => client.end())
@@ -16,11 +23,16 @@ export async function openDatabase({ temporary }: { temporary: boolean }) {
   const server = process.env.DATABASE_URL
   if (!server) throw new Error('Add DATABASE_URL=postgresql://USER:PASSWORD@localhost/DATABASE to .env')
   const url = new URL(server)
+  // The node and the service can run in other folders.
+  url.search = url.search.replace(/(?<=[?&]ssl(?:rootcert|cert|key)=)(?!system(?:&|$))[^&]+/g, (path) =>
+    encodeURIComponent(resolve(decodeURIComponent(path))),
+  )
   const name = `test_${randomBytes(8).toString('hex')}`
   if (temporary) {
     await execute(server, `CREATE DATABASE ${name}`)
     url.pathname = name
     url.searchParams.delete('dbname')
+    url.search = url.search.replaceAll('+', '%20') // For libpq, a plus is no space.
   }
   const database = {
     url: url.href,

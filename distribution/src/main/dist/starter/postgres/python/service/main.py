@@ -5,6 +5,7 @@ import os
 import api
 import asyncpg
 from connection import app, hide_errors
+from database_url import create_pool
 from limit import limit_rate
 from starling_wamp.typed import Call
 
@@ -34,7 +35,7 @@ async def send_mail(request: api.SendMailArguments, call: Call[object]) -> None:
 
 async def main() -> None:
     global db
-    async with asyncpg.create_pool(os.environ['DATABASE_URL'], min_size=1) as db, app:
+    async with create_pool(os.environ['DATABASE_URL']) as db, app:
         print('The service is ready.')
         await app.serve_forever()
 

@@ -1,9 +1,10 @@
 import { Pool } from 'pg'
 import { post, sendMail } from '../api'
+import { connectionOptions } from '../database-url'
 import { app, hideErrors } from './connection'
 import { limitRate } from './limit'
 
-const db = new Pool({ connectionString: process.env.DATABASE_URL }).on('error', console.error)
+const db = new Pool(await connectionOptions(process.env.DATABASE_URL ?? '')).on('error', console.error)
 
 // The trigger in schema.sql updates the live list and starts the task.
 await post.register(

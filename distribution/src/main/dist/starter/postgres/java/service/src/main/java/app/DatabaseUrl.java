@@ -27,7 +27,9 @@ class DatabaseUrl implements JdbcConnectionDetails {
 
   @Override
   public String getJdbcUrl() {
-    return "jdbc:postgresql://" + parts.group("address");
+    String[] address = parts.group("address").split("\\?", 2);
+    String query = address.length == 2 ? "?" + JdbcParameters.fromLibpq(address[1]) : "";
+    return "jdbc:postgresql://" + address[0] + query;
   }
 
   @Override
