@@ -30,6 +30,7 @@ export async function followCustomers(t, site) {
     await bob.click('Create an account')
     await bob.picture('sign up')
     await refuses(bob, 'short password', 'Sign up', { Name: 'Bob', Email: ann.email, Password: 'short' }, /at least 8/)
+    await refuses(bob, 'common password', 'Sign up', { Password: 'password' }, /too common/)
     await refuses(bob, 'taken address', 'Sign up', { Password: PASSWORD }, /already has an account/)
     await refuses(bob, 'bad address', 'Sign up', { Email: 'bob@example' }, /email address/)
     await refuses(bob, 'blank name', 'Sign up', { Name: ' ', Email: bob.email }, /enter a name/)

@@ -25,6 +25,7 @@ export const callOf = action => readFileSync(RECIPE, 'utf8').match(`\\| ${action
 /** Returns the node, and the terminal of the account server. */
 export async function startProject(t) {
   linkPackages()
+  copyLinkedFiles()
   const node = await startNode({ home: STARLING_HOME, dataDir: 'data' })
   t.after(node.stop)
   const terminal = new Terminal('.', {
@@ -57,12 +58,18 @@ function save(text, file) {
   writeFileSync(file, text)
 }
 
+function copyLinkedFiles() {
+  for (const [, file, link] of readFileSync(RECIPE, 'utf8').matchAll(/^\| \[`(.+?)`]\((.+?)\)/gm)) {
+    save(readFileSync(resolve(dirname(RECIPE), link)), file)
+  }
+}
+
 function linkPackages() {
   writeFileSync('package.json', '{"type": "module"}')
-  mkdirSync('node_modules/@starling-wamp', { recursive: true })
+  for (const scope of ['@starling-wamp', '@zxcvbn-ts']) mkdirSync(join('node_modules', scope), { recursive: true })
   symlinkSync(CLIENT, 'node_modules/@starling-wamp/client')
   symlinkSync(join(WORKSPACE, 'node_modules/tsx'), 'node_modules/tsx')
-  for (const name of ['better-auth', 'nodemailer', 'pg']) {
+  for (const name of ['@zxcvbn-ts/language-common', 'better-auth', 'nodemailer', 'pg']) {
     symlinkSync(join(ROOT, 'dev/e2e/js/node_modules', name), join('node_modules', name))
   }
 }

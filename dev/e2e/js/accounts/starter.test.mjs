@@ -1,5 +1,6 @@
 // Creates projects with `starling init --accounts`, outside the checkout. Run it with ./isolated, as run.sh does.
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { appendFileSync, existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { request } from 'node:https'
@@ -137,24 +138,41 @@ async function receiveMail(t) {
 async function guess(source, forwardedFor, password = 'wrong one') {
   const headers = { 'content-type': 'application/json', 'x-forwarded-for': forwardedFor }
   const options = { method: 'POST', headers, localAddress: source, rejectUnauthorized: false }
-  const sent = request('https://localhost/api/auth/sign-in/email', options).end(JSON.stringify({ email: 'x@example.com', password }))
+  const sent = request('https://localhost/api/auth/sign-in/email', options).end(JSON.stringify({ email: `${randomUUID()}@example.com`, password }))
   const [response] = await once(sent, 'response')
   return response.resume().statusCode
 }
 
 async function inProduction(t) {
   const { mails, url } = await receiveMail(t)
-  const { env, start, run, read } = await init(t, '', { MAIL_FROM: 'The Shop <shop@example.com>', TRUSTED_PROXIES: `${OUTER_PROXY}/32 192.0.2.0/24` })
+  const { folder, env, start, run, read } = await init(t, '', { MAIL_FROM: 'The Shop <shop@example.com>', TRUSTED_PROXIES: `${OUTER_PROXY}/32 192.0.2.0/24` })
   let database
   async function startDatabase() {
     database = start(`. '${WORKSPACE}/database.sh'; serve_database`)
     await database.expect('ready to accept connections')
   }
   await startDatabase()
-  env.PRODUCTION_DATABASE_URL = (await run(`. '${WORKSPACE}/database.sh'; echo $DATABASE_URL`)).split('\n')[0]
+  const databaseUrl = (await run(`. '${WORKSPACE}/database.sh'; echo $DATABASE_URL`)).split('\n')[0]
+  await run(`(cd -P data/postgres/cluster && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=db -keyout server.key -out server.crt &&
+    chown --reference=. server.key) && cp data/postgres/cluster/server.crt authority.pem &&
+    psql ${databaseUrl} -c 'ALTER SYSTEM SET ssl = on' -c 'SELECT pg_reload_conf()'`)
+  env.PRODUCTION_DATABASE_URL = `${databaseUrl}?sslmode=require&sslrootcert=${encodeURIComponent(join(folder, 'authority.pem'))}`
   assert.match(await run('npm install && ! sh deploy/up.sh localhost && test ! -e deploy/.env'), /SMTP_URL: set it to your mail server/)
   env.SMTP_URL = url
   await run('sh deploy/up.sh localhost')
+
+  await t.test("the containers get a copy of the database's authority", async () => {
+    assert.equal(read('deploy/secrets/database-authority'), read('authority.pem'))
+    assert.doesNotMatch(await run(`cd deploy && ${ROOT}/dev/e2e/target/docker-compose/bin/docker-compose config`), /authority\.pem/)
+  })
+
+  await t.test('the proxy forbids framing, and demands HTTPS except on localhost', async () => {
+    const headers = await run('curl -skI https://localhost/')
+    assert.match(headers, /content-security-policy: frame-ancestors 'none'/i)
+    assert.doesNotMatch(headers, /strict-transport-security/i)
+    const config = await run(`cd deploy && DOMAIN=shop.example ${ROOT}/dev/e2e/target/caddy/bin/caddy adapt`)
+    assert.match(config, /"Strict-Transport-Security":\["max-age=31536000"]/)
+  })
 
   const stopping = service => async () => {
     await run(`cd deploy && docker compose stop ${service}`)

@@ -1,8 +1,13 @@
+import { dictionary } from '@zxcvbn-ts/language-common'
 import { APIError, type GenericEndpointContext } from 'better-auth'
 import { createAuthMiddleware } from 'better-auth/api'
 
 const CONTROL = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069]/u
 const VISIBLE = /[^\s\p{Default_Ignorable_Code_Point}\p{Cf}\p{M}\u2800]/u
+const COMMON_PASSWORDS = new Set(dictionary['passwords-common'].filter(({ length }) => length >= 8))
+
+/** The page that a reset link opens. A stranger must not use up a customer's mails with links to another. */
+const RESET_PAGE = '/'
 
 const refusal = (code: string) => new APIError('BAD_REQUEST', { code })
 
@@ -11,10 +16,20 @@ export async function checkUser({ name, email }: { name: string; email: string }
   if (email.length > 254) throw refusal('INVALID_EMAIL')
 }
 
+function checkNewPassword(password: unknown) {
+  // Better Auth hashes the normalized form.
+  if (COMMON_PASSWORDS.has(String(password).normalize('NFKC').toLowerCase()))
+    throw refusal('PASSWORD_TOO_COMMON')
+}
+
 export const checkRequest = createAuthMiddleware(async ({ path, body }) => {
   // Better Auth would accept a recent login instead of the password.
   if (path === '/delete-user' && !body?.password) throw refusal('INVALID_PASSWORD')
   if (path === '/sign-up/email' && body?.image) throw refusal('IMAGE_NOT_ALLOWED')
+  if (path === '/sign-up/email') checkNewPassword(body?.password)
+  if (path === '/reset-password') checkNewPassword(body?.newPassword)
+  if (path === '/request-password-reset' && body?.redirectTo !== RESET_PAGE)
+    throw refusal('INVALID_REDIRECT_URL')
 })
 
 /**

@@ -1,15 +1,11 @@
 // Better Auth keeps the accounts in PostgreSQL, and issues the tokens that realm.yaml trusts.
 import type { BetterAuthOptions } from 'better-auth'
 import { jwt } from 'better-auth/plugins'
-import { Pool } from 'pg'
 import { checkRequest, checkUser, confirmLogin } from './checks'
 import { app, setting } from './connection'
-import { sendResetPassword } from './mail'
-
-const database = new Pool({ connectionString: setting('DATABASE_URL'), connectionTimeoutMillis: 5000 })
-// Without both listeners, a lost connection would end the process.
-database.on('error', () => {})
-database.on('connect', (client) => client.on('error', (error) => console.error(`Database: ${error.message}`)))
+import { database } from './database'
+import { limitGuesses, resetBy } from './guesses'
+import { resetMails, sendResetPassword } from './mail'
 
 /** Closes the customer's Starling sessions. Devices that are still logged in reconnect. */
 async function disconnect({ userId }: { userId: string }) {
@@ -17,10 +13,12 @@ async function disconnect({ userId }: { userId: string }) {
 }
 
 /** Ends the customer's other reset links, and the logins that were stored during the reset. */
-async function onPasswordReset({ user }: { user: { id: string } }) {
+async function onPasswordReset({ user }: { user: { id: string } }, request?: Request) {
+  if (request) resetBy.set(request, user)
   await database.query('DELETE FROM verification WHERE value = $1', [user.id])
   await database.query('DELETE FROM session WHERE "userId" = $1', [user.id])
   await disconnect({ userId: user.id })
+  await resetMails.clear(user.id)
 }
 
 const definePayload = () => ({ roles: ['customer'] })
@@ -37,14 +35,15 @@ export const options = {
   },
   verification: { storeIdentifier: 'hashed' },
   user: { deleteUser: { enabled: true } },
-  // No form uses these routes, and they would bypass the checks, onPasswordReset or the rate limits.
-  disabledPaths: ['/change-password', '/delete-user/callback', '/update-user', '/verify-password'],
   hooks: { before: checkRequest },
   databaseHooks: {
     user: { create: { before: checkUser } },
     session: { create: { after: confirmLogin }, delete: { after: disconnect } },
   },
-  plugins: [jwt({ jwt: { issuer: 'accounts', audience: 'starling', expirationTime: '1m', definePayload } })],
+  plugins: [
+    jwt({ jwt: { issuer: 'accounts', audience: 'starling', expirationTime: '1m', definePayload } }),
+    limitGuesses,
+  ],
   // Every open page renews its token each minute, and a whole office can share one address.
   rateLimit: { customRules: { '/get-session': false, '/delete-user': { window: 10, max: 3 } } },
   advanced: { ipAddress: { trustedProxies: process.env.TRUSTED_PROXIES?.match(/\S+/g) ?? [] } },

@@ -3,6 +3,7 @@ WORKDIR /app
 COPY package*.json ./
 COPY vendor vendor
 RUN npm install --omit=dev --no-audit --no-fund
+COPY database-url.ts ./
 COPY accounts accounts
 USER node
 ENV NODE_ENV=production ACCOUNTS_HOST=0.0.0.0 ACCOUNTS_PORT=3000

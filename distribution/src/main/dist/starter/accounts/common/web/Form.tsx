@@ -9,8 +9,10 @@ const explanations: Record<string, string> = {
   INVALID_NAME: 'Please enter a name of up to 50 visible characters.',
   INVALID_PASSWORD: 'The password is wrong.',
   INVALID_TOKEN: 'This link has expired or has been used. Please request a new one.',
+  PASSWORD_TOO_COMMON: 'That password is too common. Please choose another one.',
   PASSWORD_TOO_LONG: 'A password can have up to 128 characters.',
   PASSWORD_TOO_SHORT: 'A password needs at least 8 characters.',
+  TOO_MANY_GUESSES: 'There were too many wrong passwords. Please try again in 15 minutes, or reset yours.',
   USER_ALREADY_EXISTS_USE_ANOTHER_EMAIL: 'This email address already has an account. Please log in.',
   VALIDATION_ERROR: 'That is not valid. Please check the email address.',
 }
