@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,8 +50,8 @@ import org.slf4j.LoggerFactory;
  * <p>A token is good for one login: that spends it, and has another one written to the file before
  * it is answered. So a token that was seen is of no use, and who got in and did not make an
  * administrator finds the next one where the first was; a wrong one spends nothing. The token is
- * deleted as soon as an administrator can log in, except in development mode. Each login is logged
- * and in the audit log.
+ * deleted as soon as an administrator can log in, except in development. Each login is logged and
+ * in the audit log.
  *
  * <p>An operator who has lost the administrator's password can write a {@link DeviceSecret} to the
  * file. This <i>recovery token</i> is valid for one login, which deletes the file.
@@ -85,7 +86,7 @@ public final class Bootstrap {
   private final Executor executor;
   private final Witness witness;
   private volatile @Nullable String token;
-  private volatile boolean keepsToken;
+  private volatile BooleanSupplier keepsToken = () -> false;
   private @Nullable String recoveryToken;
 
   /** Is told of logins with a token. */
@@ -120,10 +121,10 @@ public final class Bootstrap {
 
   /**
    * Keeps a token even if there is an administrator, so that local commands need no login in
-   * development mode. Call it before {@link #prepare}.
+   * development. Call it before {@link #prepare}.
    */
-  public void keepToken() {
-    keepsToken = true;
+  public void keepTokenWhile(BooleanSupplier isDevelopment) {
+    keepsToken = isDevelopment;
   }
 
   /**
@@ -390,7 +391,7 @@ public final class Bootstrap {
   }
 
   private boolean isRetired() {
-    return !keepsToken && hasAdministrator();
+    return hasAdministrator() && !keepsToken.getAsBoolean();
   }
 
   /** Returns whether an administrator other than {@value #USER} can log in. */

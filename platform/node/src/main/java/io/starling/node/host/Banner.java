@@ -148,7 +148,7 @@ public final class Banner {
       EffectiveConfiguration effective, Path dataDirectory, String token) {
     String realm = effective.configuration().security().masterRealm();
     Path file = dataDirectory.resolve(Bootstrap.FILE);
-    if (effective.developmentMode()) {
+    if (LocalDevelopment.of(effective, dataDirectory).getAsBoolean()) {
       return bootstrapFile("Administer", effective, dataDirectory);
     }
     return List.of(

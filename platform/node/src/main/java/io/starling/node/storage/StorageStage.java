@@ -11,6 +11,7 @@ import io.starling.node.host.CloseStack;
 import io.starling.node.host.DataDirectory;
 import io.starling.node.host.DepartureFile;
 import io.starling.node.host.Drill;
+import io.starling.node.host.LocalDevelopment;
 import io.starling.node.host.NodeException;
 import io.starling.node.host.UnfinishedLoad;
 import io.starling.security.model.Cidr;
@@ -60,9 +61,7 @@ public record StorageStage(
     NewDisk disk = new NewDisk(path, used.clusterListener() != null);
     Administration administration = Administration.open(used, path, disk);
     stack.push(CloseStack.Layer.BASE, administration::close);
-    if (effective.developmentMode()) {
-      administration.bootstrap().keepToken();
-    }
+    administration.bootstrap().keepTokenWhile(LocalDevelopment.of(effective, path));
     Logins logins = new Logins(used, administration, issuerClient);
     stack.push(CloseStack.Layer.BASE, issuerClient::close);
     stack.push(CloseStack.Layer.BASE, logins.authenticator()::close);
