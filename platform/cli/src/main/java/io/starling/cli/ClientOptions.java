@@ -3,6 +3,7 @@ package io.starling.cli;
 import io.starling.client.ClientConfig;
 import io.starling.client.WampClient;
 import io.starling.wamp.message.SerializerFormat;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -12,6 +13,8 @@ import picocli.CommandLine.Option;
 
 /** Where a command of the WAMP client connects, and as whom. */
 public final class ClientOptions {
+  private static final Path PROJECT_DATA = Path.of("data");
+
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   @Option(
@@ -48,7 +51,7 @@ public final class ClientOptions {
 
   /** Returns the router, for people. */
   public String target() {
-    return String.join(", ", connection.urls()) + " " + realm;
+    return String.join(", ", located().withFallback(connection.urls())) + " " + realm;
   }
 
   /** Returns the serializer asked for, or null when the router chooses. */
@@ -58,11 +61,16 @@ public final class ClientOptions {
 
   /** Returns where and as whom to connect. */
   public ClientConfig.Builder builder() {
-    return connection.builder(realm);
+    return located().builder(realm);
   }
 
   /** Returns the same for the session of a number, so that sessions take the routers in turn. */
   public ClientConfig.Builder builder(int session) {
-    return connection.builder(realm, session);
+    return located().builder(realm, session);
+  }
+
+  private ConnectionOptions located() {
+    connection.fallBackToNodeIn(PROJECT_DATA);
+    return connection;
   }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -138,6 +139,9 @@ final class ConnectionOptions {
   @SuppressWarnings("UnusedVariable") // Defaults reads it.
   private @Nullable String context;
 
+  /** The node that is tried if no router accepts the connection. */
+  private @Nullable String fallback;
+
   ConnectionOptions() {}
 
   /**
@@ -197,6 +201,21 @@ final class ConnectionOptions {
     if (urls.equals(List.of(DEFAULT))) { // Others that are named come next as they are.
       urls = List.of(DEFAULT, ADMINISTRATION);
     }
+  }
+
+  /**
+   * Tries the node of this data directory after the default address. A saved login is meant for the
+   * default address alone, so it gets no second one.
+   */
+  void fallBackToNodeIn(Path dataDirectory) {
+    if (!saysWhere() && urls.equals(List.of(DEFAULT)) && !hasSavedLogin()) {
+      fallback = NodeUrl.findLocal(dataDirectory).filter(url -> !url.equals(DEFAULT)).orElse(null);
+    }
+  }
+
+  /** Returns these routers, followed by the fallback if there is one. */
+  List<String> withFallback(List<String> routers) {
+    return Stream.concat(routers.stream(), Stream.ofNullable(fallback)).toList();
   }
 
   /** Connects there instead. */
@@ -262,7 +281,7 @@ final class ConnectionOptions {
       List<String> routers, String realm, Authentication... authentication) {
     try {
       ClientConfig.Builder builder =
-          ClientConfig.builder(routers, realm)
+          ClientConfig.builder(withFallback(routers), realm)
               .authentication(authentication)
               .agent("starling-cli")
               .trust(trust())
@@ -294,18 +313,21 @@ final class ConnectionOptions {
    * realm is therefore offered an anonymous login as the second choice.
    */
   private Authentication[] logins(String realm) {
-    ParseResult line = spec.commandLine().getParseResult();
-    boolean isSaved =
-        saysWho()
-            && method != AuthMethod.ANONYMOUS
-            && !line.hasMatchedOption("--authid")
-            && !line.hasMatchedOption("--authmethod");
     List<Authentication> offered =
         new ArrayList<>(isNegotiated() ? negotiated() : List.of(authentication()));
-    if (isSaved && realm.equals(DEVELOPMENT_REALM)) {
+    if (hasSavedLogin() && realm.equals(DEVELOPMENT_REALM)) {
       offered.add(1, Authentication.anonymous());
     }
     return offered.toArray(Authentication[]::new);
+  }
+
+  /** Returns whether the login comes from a context or from the environment. */
+  private boolean hasSavedLogin() {
+    ParseResult line = spec.commandLine().getParseResult();
+    return saysWho()
+        && method != AuthMethod.ANONYMOUS
+        && !line.hasMatchedOption("--authid")
+        && !line.hasMatchedOption("--authmethod");
   }
 
   private boolean isNegotiated() {
