@@ -3,6 +3,7 @@ import { useErrorBoundary, useMemo, useState } from 'preact/hooks'
 import { ActiveAlarms, usePolledAlarms } from './alarms'
 import { actAs, call, type Login } from './api'
 import { integrationsOf } from './integrations'
+import { useLoginLink } from './link'
 import { asRefusal, useLoad } from './load'
 import { BOOTSTRAP, logOut, storedLogin } from './login'
 import { Menu, Tabs } from './menu'
@@ -35,6 +36,14 @@ export function App() {
   // This must happen before the pages' effects send their first requests.
   useMemo(() => actAs(login, (refusal) => leave(`You have been logged out: ${refusal.message}.`)), [login])
 
+  const isFollowingLink = useLoginLink(setLogin, (refusal) => {
+    setReason(`The link has not logged you in: ${refusal.message}.`)
+    setLogin(undefined)
+  })
+
+  if (isFollowingLink) {
+    return null
+  }
   if (!login) {
     return <LoginPage reason={reason} onLogin={setLogin} />
   }
