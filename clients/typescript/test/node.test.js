@@ -208,6 +208,11 @@ test('a node that cannot start says why', async () => {
   await assert.rejects(startNode({ home: HOME, config: { limitz: {} } }), /limitz/)
 })
 
+test("a node reports its listeners' addresses", () => {
+  assert.equal(node.consoleUrl, `http://${node.address('admin-http')}/console`)
+  assert.throws(() => node.address('mqtt'), /no listener mqtt, only .*admin-http/)
+})
+
 longTest('20,000 concurrent publications all succeed', async () => {
   const app = await node.connect()
   const payload = ['x'.repeat(1000)]

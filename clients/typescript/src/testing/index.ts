@@ -38,6 +38,10 @@ export interface TestNode {
   readonly consoleUrl: string
   /** The end of the node's log. */
   readonly log: string
+  /** Resolves to the reason if the node exits without a call of `stop` or `restart`. */
+  readonly ended: Promise<string>
+  /** Returns a listener's `host:port`. If its `bind` has the port 0, the port changes at a restart. */
+  address(listener: string): string
   /** Connects a client that is closed when the node stops. */
   connect(options?: Partial<ClientOptions<Duration>>): Promise<Client>
   /** Runs an administrative command of `starling` against the node, and resolves to its output. */
@@ -81,16 +85,23 @@ export async function startNode(options: TestNodeOptions<Duration> = {}): Promis
   const url = `ws://127.0.0.1:${await proxy.listen()}/ws`
   const realm = config.realms[0]?.uri
   const clients: Client[] = []
+  let reportEnd: (reason: string) => void
+  const ended = new Promise<string>((resolve) => {
+    reportEnd = resolve
+    void node.ended.then(resolve)
+  })
 
   return {
     url,
     realm,
     get consoleUrl() {
-      return `http://${node.adminAddress}/console`
+      return `http://${node.address('admin-http')}/console`
     },
     get log() {
       return node.log
     },
+    ended,
+    address: (listener) => node.address(listener),
     async connect(clientOptions) {
       const client = createClient({ url, realm, ...clientOptions })
       clients.push(client)
@@ -98,7 +109,7 @@ export async function startNode(options: TestNodeOptions<Duration> = {}): Promis
       return client
     },
     run(...line) {
-      const target = [`--url=ws://${node.adminAddress}/ws`, `--data-dir=${dataDir}`]
+      const target = [`--url=ws://${node.address('admin-http')}/ws`, `--data-dir=${dataDir}`]
       const running = promisify(execFile)(command, [...line, ...target], { maxBuffer: Infinity })
       running.child.stdin?.end()
       return running
@@ -116,6 +127,7 @@ export async function startNode(options: TestNodeOptions<Duration> = {}): Promis
       proxy.target = undefined
       await node.stop(signal)
       ;[node, port] = await launch()
+      void node.ended.then(reportEnd)
       proxy.target = port
     },
     async stop() {

@@ -11,11 +11,14 @@ const LOG_TAIL_LENGTH = 8000
 export class NodeProcess {
   /** The end of the node's output. */
   log = ''
-  /** The admin listener's host and port. */
-  adminAddress = ''
+  /** The host and port of each listener. */
+  listeners: Record<string, string | string[]> = {}
+  /** Resolves to the reason if the process exits without a call of `stop`. */
+  readonly ended: Promise<string>
   readonly #child: ChildProcess
   readonly #exited: Promise<void>
   #outcome: string | undefined
+  #isStopping = false
 
   private constructor(command: string, args: string[], directory: string, onLog?: (line: string) => void) {
     // A test is over before the optimizing compiler pays off.
@@ -41,6 +44,9 @@ export class NodeProcess {
       this.#outcome = outcome
       process.off('exit', kill)
     })
+    this.ended = new Promise((resolve) => {
+      void this.#exited.then(() => this.#isStopping || resolve(`${command} ${this.#outcome}`))
+    })
   }
 
   /** Resolves when the node is ready, with the port of its WebSocket listener. */
@@ -60,7 +66,7 @@ export class NodeProcess {
         .then(JSON.parse)
         .catch(() => undefined)
       if (ready) {
-        node.adminAddress = ready.listeners['admin-http']
+        node.listeners = ready.listeners
         return [node, Number(ready.listeners.http.split(':').at(-1))]
       }
       await delay(POLL_INTERVAL)
@@ -70,7 +76,19 @@ export class NodeProcess {
     throw new Error(`${command} ${problem}.\n${node.log}`)
   }
 
+  /** Returns a listener's first host and port. */
+  address(listener: string): string {
+    const [address] = [this.listeners[listener] ?? []].flat()
+    if (address === undefined) {
+      throw new TypeError(
+        `The node has no listener ${listener}, only ${Object.keys(this.listeners).join(', ')}.`,
+      )
+    }
+    return address
+  }
+
   stop(signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+    this.#isStopping = true
     this.#child.kill(signal)
     return this.#exited
   }
