@@ -1,5 +1,6 @@
 // Creates projects with `starling init`, and runs their commands.
 import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -10,6 +11,8 @@ import { eventually } from './terminal.mjs'
 import { ROOT } from './workspace.mjs'
 
 const TEMPLATES = join(ROOT, 'distribution/src/main/dist/starter')
+const STARTED = 'Ctrl-C stops everything.\nThe service is ready.'
+const CONSOLE = 'http://127.0.0.1:5273/console'
 /** Declares a test only in the suite `starter`. */
 const expensiveTest = (name, body) => process.env.STARLING_E2E_STARTER && test(name, body)
 const read = (...path) => readFileSync(join(...path), 'utf8')
@@ -25,7 +28,7 @@ test('a TypeScript project passes its test and its type check', async t => {
 expensiveTest('a TypeScript project serves its page, and follows edits of its service and contract', async t => {
   const { folder, terminal, openTerminal } = await init(t, 'typescript')
   terminal.start('exec npm start')
-  await terminal.expect('Ctrl-C stops everything.\nThe service is ready.')
+  await terminal.expect(STARTED)
   const [, url] = terminal.output.match(/Open (\S+)/)
   assert.equal((await fetch(`${url}@fs${folder}/data/bootstrap-token`)).status, 403)
 
@@ -63,10 +66,75 @@ expensiveTest('a TypeScript project serves its page, and follows edits of its se
   await ada.sees('Online: ada')
   assert.deepEqual(ada.errors, [])
 
-  const [, console] = terminal.output.match(/console is at (\S+)\./)
-  assert.equal(console, 'http://127.0.0.1:5273/console')
   await terminal.stop('SIGINT')
-  await eventually(() => fetch(console).then(() => false, () => true), () => 'the node has outlived Ctrl-C')
+  await eventually(() => fetch(CONSOLE).then(() => false, () => true), () => 'the node has outlived Ctrl-C')
+  assert.doesNotMatch(terminal.output, /The node has ended/)
+})
+
+expensiveTest('a user follows everything that npm start and the README suggest, and starts again', async t => {
+  const { folder, openTerminal } = await init(t, 'typescript')
+  const browser = await launch()
+  t.after(() => browser.close())
+  const [developer, commands] = [await Customer.open(browser, 'about:blank'), openTerminal()]
+  const suggested = read(folder, 'README.md').match(/commands find the running node:\n\n((?: {4}.*\n)+)/)[1]
+  const edit = (file, before, after) => writeFileSync(join(folder, file), read(folder, file).replace(before, after))
+
+  async function start() {
+    const terminal = openTerminal()
+    terminal.start('npm_config_offline=true npm start; echo "[exit code $?]"')
+    await terminal.expect(STARTED)
+    const [, url, user, password] = terminal.output.match(/Open (\S+) and log in as (\w+) .* "(.*)"/)
+    await developer.page.goto(terminal.output.match(/console is at (\S+)\n/)[1])
+    await developer.sees('Log out')
+    await developer.page.reload()
+    await developer.sees('Log out')
+    assert.doesNotMatch(developer.page.url(), /password/)
+
+    await commands.run(`(set -e\n${suggested}\necho followed)`)
+    assert.match(commands.output, /followed/)
+    const customer = await Customer.open(browser, url)
+    await customer.logIn(user, password)
+    await customer.sees('ada Hi')
+    return terminal
+  }
+
+  const first = await start()
+  // "Add a procedure"
+  edit('contract.yaml', 'procedures:\n', 'procedures:\n  app.greet:\n    result: {type: string}\n')
+  edit('realm.yaml', 'grants:\n', 'grants:\n  - {roles: [people], permissions: [wamp.call], uri: app.greet}\n')
+  edit('service/main.ts', /$/, "await app.register('app.greet', () => 'Welcome', { invoke: 'roundrobin' })\n")
+  const greet = "starling call app.greet --realm app --authid ada --secret 'open sesame'"
+  await eventually(() => commands.run(greet).then(() => commands.shows('Welcome')), () => commands.output + first.output)
+
+  // A login from the environment is meant for the default address.
+  await commands.run(`STARLING_AUTHID=ada ${greet.replace('--authid ada', '')}`)
+  assert.match(commands.output, /18080/)
+  assert.doesNotMatch(commands.output, /Welcome/)
+
+  process.kill(Number(execFileSync('pgrep', ['-g', String(first.group), '-f', 'java.* start '])), 'SIGKILL')
+  await first.expect('The node has ended: ... exited with SIGKILL. To start again, run: npm start\n[exit code 1]')
+
+  await (await start()).stop('SIGINT')
+  rmSync(join(folder, 'data'), { recursive: true })
+  await start()
+  assert.deepEqual(developer.errors, [])
+})
+
+expensiveTest('a project whose node has lost its token to an administrator starts again', async t => {
+  const { folder, terminal, openTerminal } = await init(t, 'typescript')
+  const [server, commands] = [openTerminal(), openTerminal()]
+  writeFileSync(join(folder, 'server.yaml'), 'realms: []\n')
+  server.start('exec starling start --config server.yaml --data-dir data')
+  await server.expect('Ready.')
+  await commands.run('echo a long password | starling user add starling.master root --group administrators --password-file -')
+  await server.expect('the bootstrap token was removed')
+  await server.stop('SIGTERM')
+  writeFileSync(join(folder, 'data/url'), 'ws://127.0.0.1:5273/ws\n')
+
+  terminal.start('exec npm start')
+  await terminal.expect(STARTED)
+  await commands.run('starling user list starling.master')
+  assert.match(commands.output, /root/)
 })
 
 expensiveTest('a Python project passes its test, and builds its page', async t => {

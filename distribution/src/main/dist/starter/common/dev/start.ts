@@ -4,6 +4,7 @@ import { relative, resolve } from 'node:path'
 import { createServer, type ViteDevServer } from 'vite'
 import { accountsOrigin } from './accounts' // @ACCOUNTS@
 import { definitions, port, startBackend } from './backend'
+import { createConsoleLink } from './console'
 
 const consolePort = port + 100
 const portAdvice = `To use other ports, run: PORT=${port + 1} npm start`
@@ -13,7 +14,19 @@ const { node, load, restartService, stop } = await startBackend('data', consoleP
   if (/listener .*in use/.test(error.message)) console.error(portAdvice)
   process.exit(1)
 })
-writeFileSync('data/url', `ws://127.0.0.1:${consolePort}/ws\n`) // Commands such as `starling status` read it.
+// Commands such as `starling status` read this file. While it exists, the node lets them in without a login.
+writeFileSync('data/url', `${node.url}\n`)
+
+// Only the first reason counts, because Ctrl-C also ends the node.
+let exiting: Promise<void> | undefined
+function exit(code: number, message?: string) {
+  if (!exiting && message) console.error(message)
+  exiting ??= stop().finally(() => process.exit(code))
+  return exiting
+}
+node.ended.then((reason) => exit(1, `The node has ended: ${reason}. To start again, run: npm start`))
+
+const consoleLink = await createConsoleLink(node).catch((error) => exit(1, error.stderr || error.message))
 
 // Vite calls this again when it restarts, because it then has a new watcher.
 function watchService({ watcher }: ViteDevServer) {
@@ -53,20 +66,16 @@ for (const file of definitions) {
   })
 }
 
-await web.listen().catch(async (error) => {
-  console.error(`${error.message}. ${portAdvice}`)
-  await stop()
-  process.exit(1)
-})
+await web.listen().catch((error) => exit(1, `${error.message}. ${portAdvice}`))
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
   process.removeAllListeners(signal) // Vite would exit before the node has stopped.
-  process.on(signal, () => stop().finally(() => process.exit()))
+  process.on(signal, () => exit(0))
 }
 
 console.log(`
 Open ${web.resolvedUrls?.local[0]} and log in as ada or bob, with the password "open sesame". // @NO_ACCOUNTS@
 Open ${web.resolvedUrls?.local[0]} and sign up. Password reset links appear here. // @ACCOUNTS@
-The console is at ${node.consoleUrl}. Log in as bootstrap, with the password in data/bootstrap-token.
+The console is at ${consoleLink}
 Ctrl-C stops everything.
 `)
