@@ -22,7 +22,13 @@ async function revoke({ args: [id], details }: Invocation) {
   return true
 }
 
-function authorize({ args: [session, topic, action] }: Invocation) {
+// Other options outlast an owner: `retain` leaves a command for the next one, and `x_after` reads the past.
+const harmless = /^(match|acknowledge|timeout|get_retained|x_(details|gaps|history_gaps|retained_(state|end)))$/
+const isHarmless = ([name, value]: [string, unknown]) =>
+  harmless.test(name) || (name === 'x_after' && value === 'latest')
+
+function authorize({ args: [session, topic, action, options] }: Invocation) {
+  if (!Object.entries(options).every(isHarmless)) return false
   const allowed = ['presence.watch', 'subscribe status', 'call stop', 'publish commands', 'subscribe replies']
   const [root, id = '', ...rest] = topic.split('.')
   const isOwn = root === 'devices' && owners.get(keyOf(session.authid, id))

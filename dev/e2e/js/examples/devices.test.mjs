@@ -12,13 +12,14 @@ import { DEADLINE, eventually } from './terminal.mjs'
 import { DEVICES, ROOT, workspace } from './workspace.mjs'
 
 const require = createRequire(`${DEVICES}/`)
-const { connect, password } = require('@starling-wamp/client')
+const { connect, generateDeviceSecret, password, readHistory, watchMap } = require('@starling-wamp/client')
 const { watchRoom } = require('@starling-wamp/client/presence')
 
 const STEPS = stepsOf(join(ROOT, 'docs/recipes/devices.md'))
 const [CERTIFICATE, APPLY] = STEPS.filter(({ action }) => action === 'sh').map(({ text }) => text)
 const RECOVERY_SECONDS = 15
 const KEEP_ALIVE_END_SECONDS = 15
+const [HELLO, WELCOME, CHALLENGE, AUTHENTICATE, SUBSCRIBE, SUBSCRIBED] = [1, 2, 4, 5, 32, 33]
 const FORBIDDEN = { uri: 'wamp.error.not_authorized' }
 
 const commandOf = terminal => STEPS.find(({ action, argument }) => action === 'terminal' && argument === terminal).text.trim()
@@ -78,6 +79,24 @@ class Fleet {
     t.after(() => app.close())
     return app
   }
+
+  /** Subscribes with options that the client library never sends. */
+  subscribeRaw(t, authid, topic, options) {
+    const WebSocket = require('ws')
+    const socket = new WebSocket('wss://localhost:18083/ws', 'wamp.2.json', { ca: readFileSync(join(this.folder, 'certificate.pem')) })
+    t.after(() => socket.close())
+    const send = (...message) => socket.send(JSON.stringify(message))
+    socket.on('open', () => send(HELLO, 'fleet', { authid, authmethods: ['password'], roles: { subscriber: {} } }))
+    return new Promise((resolve, reject) =>
+      socket.on('error', reject).on('message', data => {
+        const message = JSON.parse(data)
+        if (message[0] === CHALLENGE) send(AUTHENTICATE, 'open sesame', {})
+        else if (message[0] === WELCOME) send(SUBSCRIBE, 1, options, topic)
+        else if (message[0] === SUBSCRIBED) resolve()
+        else reject({ uri: message[4], message })
+      }),
+    )
+  }
 }
 
 class Owner {
@@ -131,9 +150,9 @@ class Owner {
   }
 }
 
-test('the service, the hooks and a device have at most 60 lines of code', () => {
+test('the service, the hooks and a device have at most 65 lines of code', () => {
   const lines = ['service.ts', 'web/fleet.ts', 'device.ts'].flatMap(file => readFileSync(join(DEVICES, file), 'utf8').match(/.+/g))
-  assert.ok(lines.length <= 60, `${lines.length} lines`)
+  assert.ok(lines.length <= 65, `${lines.length} lines`)
 })
 
 test('the recipe', async t => {
@@ -207,6 +226,64 @@ test('the recipe', async t => {
       (await service.callForResult('starling.user.add', ['fleet', { username, password: secret }])).kwargs.warnings
     assert.equal(await warningsFor('genuine', shed.secret), undefined)
     assert.match(String(await warningsFor('lookalike', `sds_${'x'.repeat(28)}`)), /lacks the checksum of a device secret/)
+  })
+
+  const barn = await bob.add('barn')
+
+  await t.test("an owner can neither read a device's past nor leave a command for its future", async t => {
+    const [status, commands] = [`devices.${barn.id}.status`, `devices.${barn.id}.commands`]
+    await fleet.shell.run(`starling history set fleet ${status} --durable`)
+    await (await fleet.connect(t, barn.id, barn.secret)).publish(status, [{ watts: 1 }], { retain: true })
+    const attempts = {
+      'a history page': owner => readHistory(owner, status),
+      x_after: owner => owner.subscribe(status, () => {}, { after: 'earliest' }),
+      _after: () => fleet.subscribeRaw(t, 'bob', status, { _after: 'earliest' }),
+      get_events: async owner => owner.call('wamp.subscription.get_events', [(await owner.subscribe(status, () => {})).id]),
+      'a retained command': owner => owner.publish(commands, [{ id: '1', name: 'stop' }], { retain: true }),
+    }
+    for (const [name, attempt] of Object.entries(attempts)) {
+      await t.test(name, async t => assert.rejects(attempt(await fleet.connect(t, 'bob', 'open sesame')), FORBIDDEN))
+    }
+  })
+
+  await t.test('a handover that keeps the id leaves nothing of the former owner', async t => {
+    const [status, commands] = [`devices.${barn.id}.status`, `devices.${barn.id}.commands`]
+    await fleet.shell.run('starling grant create fleet --role service --permission wamp.call --uri starling.session.reauthorize')
+    const service = await fleet.connect(t, 'service', readFileSync(join(fleet.folder, 'service.secret'), 'utf8').trim())
+    const owners = await watchMap(service, { uri: 'owners.', match: 'prefix' })
+    const former = await fleet.connect(t, 'bob', 'open sesame')
+    const ca = readFileSync(join(fleet.folder, 'certificate.pem'))
+    const logIn = secret => require('mqtt').connect('mqtts://localhost:8883', { ca, clientId: barn.id, username: barn.id, password: secret, clean: false })
+    const before = logIn(barn.secret)
+    await before.subscribeAsync(`devices/${barn.id}/commands`, { qos: 1 })
+    await before.endAsync()
+    await former.publish(commands, ['queued'])
+    const overheard = []
+    await former.subscribe(status, ({ args }) => overheard.push(args))
+
+    await owners.delete(`owners.bob.${barn.id}`)
+    await service.call('starling.user.delete', ['fleet', barn.id])
+    await service.publish(status, [], { retain: true, options: { x_retained_remove: true } })
+    assert.deepEqual((await service.call('starling.session.reauthorize', [], { kwargs: { authid: 'bob' } })).unconfirmed, [])
+    const secret = generateDeviceSecret()
+    await service.call('starling.user.add', ['fleet', { username: barn.id, password: secret, groups: ['devices'] }])
+    await owners.set(`owners.ada.${barn.id}`, { id: barn.id, name: 'barn' })
+
+    await ada.expect(['barn offline', 'garage online', 'yard online'], 2)
+    assert.equal((await ada.rows(3))[0], 'barn offline')
+    const [device, received] = [logIn(secret), []]
+    t.after(() => device.endAsync(true))
+    device.on('message', (_, payload) => received.push(JSON.parse(payload)))
+    await device.subscribeAsync(`devices/${barn.id}/commands`, { qos: 1 })
+    await device.publishAsync(`devices/${barn.id}/status`, '{"watts":2}', { qos: 1, retain: true })
+    await eventually(async () => (await ada.rows(3))[0] === 'barn offline 2 W', () => 'no report')
+    await ada.click('barn', 'Queue a stop')
+    await eventually(() => received.length > 0, () => 'no command')
+    assert.deepEqual(received.map(({ name }) => name), ['stop'])
+    await assert.rejects(former.publish(commands, ['late']), FORBIDDEN)
+    assert.deepEqual(overheard.filter(([report]) => report), [])
+    await ada.click('barn', 'Revoke')
+    await ada.expect(['garage online', 'yard online'], 2)
   })
 
   await t.test('a device goes offline, and its command waits for it', async () => {
