@@ -18,7 +18,13 @@ public final class LinkNumbers {
 
   /** Creates a source that skips the numbers in use, because its count wraps around. */
   public LinkNumbers(LongPredicate isInUse) {
+    this(isInUse, 0);
+  }
+
+  /** Creates a source that has already counted this far. */
+  LinkNumbers(LongPredicate isInUse, long count) {
     this.isInUse = isInUse;
+    this.count = count;
   }
 
   /** Returns a number that is not in use. */
@@ -30,7 +36,7 @@ public final class LinkNumbers {
     long number;
     do {
       number = LinkOrder.number(lastKey, ++count, loop);
-    } while (isInUse.test(number));
+    } while (count > LinkOrder.COUNT_MAX && isInUse.test(number));
     return number;
   }
 }

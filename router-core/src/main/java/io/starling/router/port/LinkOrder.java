@@ -54,6 +54,9 @@ public final class LinkOrder {
   private static final long HAS_KEY = 1L << (KEY_BITS + COUNT_BITS + LOOP_BITS);
   private static final int MIX = 0x9E3779B9;
 
+  /** The count in a number wraps around after this value. */
+  public static final long COUNT_MAX = (1L << COUNT_BITS) - 1;
+
   private LinkOrder() {}
 
   /** Returns the key of a realm's queue, given its URI or one of its {@link ClusterNames}. */
@@ -90,7 +93,7 @@ public final class LinkOrder {
 
   /** Returns the number for a new call, question or relay. */
   public static long number(int key, long count, int loop) {
-    long wrapped = count & ((1L << COUNT_BITS) - 1);
+    long wrapped = count & COUNT_MAX;
     return HAS_KEY | ((long) key << (COUNT_BITS + LOOP_BITS)) | (wrapped << LOOP_BITS) | loop;
   }
 

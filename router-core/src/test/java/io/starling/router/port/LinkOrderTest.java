@@ -2,7 +2,6 @@ package io.starling.router.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.router.meta.LinkNumbers;
 import io.starling.router.port.NodeMessage.Accepted;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.wamp.message.Payload;
@@ -29,13 +28,6 @@ class LinkOrderTest {
     assertThat(number).isPositive();
     assertThat(LinkOrder.keyIn(number)).isEqualTo(largestKey);
     assertThat(LinkOrder.loopOf(number)).isEqualTo(63);
-  }
-
-  @Test
-  void aNumberInUseIsSkipped() {
-    long first = new LinkNumbers(_ -> false).next(REALM, 1);
-
-    assertThat(new LinkNumbers(number -> number == first).next(REALM, 1)).isNotEqualTo(first);
   }
 
   @Test
