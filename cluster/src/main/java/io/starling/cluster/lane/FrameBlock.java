@@ -1,5 +1,7 @@
 package io.starling.cluster.lane;
 
+import static java.util.Objects.requireNonNull;
+
 import io.netty.buffer.ByteBuf;
 import io.starling.cluster.wire.FrameSplitter;
 import io.starling.cluster.wire.LaneReader;
@@ -83,7 +85,8 @@ final class FrameBlock {
       seal();
       unread = new ArrayDeque<>();
       for (int at = 0; at < size(); at += FrameSplitter.HEAD + frames.getInt(at)) {
-        unread.add(reader.read(frames, at + FrameSplitter.HEAD, frames.getInt(at)));
+        // This node wrote the frame, so its type is known.
+        unread.add(requireNonNull(reader.read(frames, at + FrameSplitter.HEAD, frames.getInt(at))));
       }
     }
     NodeMessage message = unread.removeFirst();
