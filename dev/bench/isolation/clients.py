@@ -206,8 +206,9 @@ class NatsClient(Client):
         """Repeats the request until the servers have elected a leader."""
         while True:
             with contextlib.suppress(TimeoutError):
-                if 'error' not in json.loads(await asyncio.wait_for(self._request(f'$JS.API.{subject}', json.dumps(request)), 4 * self._RETRY_SECONDS)):
-                    return
+                async with asyncio.timeout(4 * self._RETRY_SECONDS):  # wait_for can swallow the caller's cancellation.
+                    if 'error' not in json.loads(await self._request(f'$JS.API.{subject}', json.dumps(request))):
+                        return
             await asyncio.sleep(self._RETRY_SECONDS)
 
     async def _join(self, host: str, realm: str) -> None:
