@@ -33,12 +33,13 @@ final class Crowds {
   }
 
   /** Returns the work for one event, in deliveries of a small one. */
-  long deliveries(List<Subscription> subscriptions, long bytes) {
+  int deliveries(List<Subscription> subscriptions, long bytes) {
     long members = 0;
     for (int i = 0; i < subscriptions.size(); i++) {
       Members group = groups.isEmpty() ? null : groups.get(subscriptions.get(i).id());
       members += group == null ? MEMBERS_MIN / 2 : group.size();
     }
-    return Math.min(members, MEMBERS_MAX) * (1 + bytes / BYTES_PER_DELIVERY);
+    long work = Math.min(members, MEMBERS_MAX) * (1 + bytes / BYTES_PER_DELIVERY);
+    return Math.clamp(work, 0, Integer.MAX_VALUE);
   }
 }

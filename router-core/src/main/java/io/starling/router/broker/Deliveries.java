@@ -161,7 +161,7 @@ final class Deliveries {
     }
     Deliveries there = sibling.deliveries();
     List<Subscription> subscriptions = matchesOn(there.loop.bit());
-    long fanOut = isRemote ? there.crowds.deliveries(subscriptions, bytes) : 0;
+    int fanOut = isRemote ? there.crowds.deliveries(subscriptions, bytes) : 0;
     if (fanOut > 0) {
       there.remoteShare.posted(loop, fanOut);
     }
@@ -299,7 +299,7 @@ final class Deliveries {
       Publication publication,
       long position,
       List<Subscription> subscriptions,
-      long remoteFanOut)
+      int remoteFanOut)
       implements Mail {
 
     @Override
