@@ -120,6 +120,39 @@ expensiveTest('a user follows everything that npm start and the README suggest, 
   assert.deepEqual(developer.errors, [])
 })
 
+expensiveTest("commands keep a project's node and the node at the default address apart", async t => {
+  const { terminal, openTerminal } = await init(t, 'typescript')
+  const [other, commands] = [openTerminal(), openTerminal()]
+  const asAda = "--realm app --authid ada --secret 'open sesame'"
+  async function subscribe(options) {
+    const subscriber = openTerminal()
+    subscriber.start(`starling subscribe app.messages ${options}; echo "[exit code $?]"`)
+    await subscriber.expect('"subscribed"')
+    return subscriber
+  }
+  async function hasFailed(subscriber) {
+    await eventually(() => /exit code|"lost"/.test(subscriber.output), () => subscriber.output)
+    assert.match(subscriber.output, /exit code 1/)
+  }
+
+  terminal.start('exec npm start')
+  other.start('exec starling start --data-dir other')
+  await Promise.all([terminal.expect(STARTED), other.expect('Ready.')])
+  const [atProject, atOther] = [await subscribe(asAda), await subscribe('')]
+  await commands.run(`starling bench connect --sessions 2 --warmup off ${asAda}; echo "[exit code $?]"`)
+  assert.match(commands.output, /exit code 0/)
+
+  await terminal.stop('SIGINT')
+  await hasFailed(atProject)
+  await commands.run('starling call app.post --realm misspelt')
+  assert.match(commands.output, /no_such_realm/)
+
+  await other.stop('SIGTERM')
+  await hasFailed(atOther)
+  await commands.run('starling call app.post')
+  assert.match(commands.output, /18080/)
+})
+
 expensiveTest('a project whose node has lost its token to an administrator starts again', async t => {
   const { folder, terminal, openTerminal } = await init(t, 'typescript')
   const [server, commands] = [openTerminal(), openTerminal()]

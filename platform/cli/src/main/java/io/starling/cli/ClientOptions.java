@@ -1,12 +1,18 @@
 package io.starling.cli;
 
+import io.starling.client.AbortException;
 import io.starling.client.ClientConfig;
+import io.starling.client.ConnectionException;
 import io.starling.client.WampClient;
 import io.starling.wamp.message.SerializerFormat;
+import io.starling.wamp.message.WampUris;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,12 +38,50 @@ public final class ClientOptions {
 
   /** Connects and joins the realm. */
   public WampClient connect() {
-    return connection.connect(builder());
+    return connect(this::builder);
   }
 
   /** Connects and joins the realm, for as long as {@code serving} lasts. */
   public WampClient connect(Serving serving) {
-    return connection.connect(builder().listener(serving).executor(serving));
+    return connect(() -> builder().listener(serving).executor(serving));
+  }
+
+  /**
+   * Tries a project's node if no router at the default address has the realm. The two are no
+   * cluster, so a session never moves from one to the other.
+   */
+  private WampClient connect(Supplier<ClientConfig.Builder> config) {
+    CompletableFuture<WampClient> first = connection.connecting(config.get());
+    Optional<String> project = connection.alternativeIn(PROJECT_DATA);
+    if (project.isEmpty() || !lacksRealm(failureOf(first))) {
+      return Replies.await(first);
+    }
+    connection.connectTo(project.get());
+    CompletableFuture<WampClient> second = connection.connecting(config.get());
+    // A stopped project leaves its URL behind, which must not hide the first error.
+    return Replies.await(failureOf(second) instanceof ConnectionException ? first : second);
+  }
+
+  private static @Nullable Throwable failureOf(CompletableFuture<WampClient> attempt) {
+    try {
+      WampClient _ = attempt.join();
+      return null;
+    } catch (CompletionException e) {
+      return e.getCause();
+    }
+  }
+
+  private static boolean lacksRealm(@Nullable Throwable failure) {
+    return failure instanceof ConnectionException
+        || (failure instanceof AbortException refusal
+            && refusal.uri().equals(WampUris.NO_SUCH_REALM.text()));
+  }
+
+  /** Chooses between the default address and a project's node, for the builders that follow. */
+  public void findRouter() {
+    if (connection.alternativeIn(PROJECT_DATA).isPresent()) {
+      connect().close();
+    }
   }
 
   /** Connects, starts a service, and waits until the session has ended for good. */
@@ -51,7 +95,7 @@ public final class ClientOptions {
 
   /** Returns the router, for people. */
   public String target() {
-    return String.join(", ", located().withFallback(connection.urls())) + " " + realm;
+    return String.join(", ", connection.urls()) + " " + realm;
   }
 
   /** Returns the serializer asked for, or null when the router chooses. */
@@ -61,16 +105,11 @@ public final class ClientOptions {
 
   /** Returns where and as whom to connect. */
   public ClientConfig.Builder builder() {
-    return located().builder(realm);
+    return connection.builder(realm);
   }
 
   /** Returns the same for the session of a number, so that sessions take the routers in turn. */
   public ClientConfig.Builder builder(int session) {
-    return located().builder(realm, session);
-  }
-
-  private ConnectionOptions located() {
-    connection.fallBackToNodeIn(PROJECT_DATA);
-    return connection;
+    return connection.builder(realm, session);
   }
 }

@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -139,9 +139,6 @@ final class ConnectionOptions {
   @SuppressWarnings("UnusedVariable") // Defaults reads it.
   private @Nullable String context;
 
-  /** The node that is tried if no router accepts the connection. */
-  private @Nullable String fallback;
-
   ConnectionOptions() {}
 
   /**
@@ -204,18 +201,13 @@ final class ConnectionOptions {
   }
 
   /**
-   * Tries the node of this data directory after the default address. A saved login is meant for the
-   * default address alone, so it gets no second one.
+   * Returns the node of this data directory, if it may be tried after the default address. A saved
+   * login is meant for the default address alone.
    */
-  void fallBackToNodeIn(Path dataDirectory) {
-    if (!saysWhere() && urls.equals(List.of(DEFAULT)) && !hasSavedLogin()) {
-      fallback = NodeUrl.findLocal(dataDirectory).filter(url -> !url.equals(DEFAULT)).orElse(null);
-    }
-  }
-
-  /** Returns these routers, followed by the fallback if there is one. */
-  List<String> withFallback(List<String> routers) {
-    return Stream.concat(routers.stream(), Stream.ofNullable(fallback)).toList();
+  Optional<String> alternativeIn(Path dataDirectory) {
+    return !saysWhere() && urls.equals(List.of(DEFAULT)) && !hasSavedLogin()
+        ? NodeUrl.findLocal(dataDirectory).filter(url -> !url.equals(DEFAULT))
+        : Optional.empty();
   }
 
   /** Connects there instead. */
@@ -226,11 +218,6 @@ final class ConnectionOptions {
   /** Returns whether it is said who the user is. */
   boolean saysWho() {
     return authid != null || method != null;
-  }
-
-  /** Connects and joins the realm. */
-  WampClient connect(ClientConfig.Builder builder) {
-    return Replies.await(connecting(builder));
   }
 
   /** Begins to connect and to join the realm. */
@@ -281,7 +268,7 @@ final class ConnectionOptions {
       List<String> routers, String realm, Authentication... authentication) {
     try {
       ClientConfig.Builder builder =
-          ClientConfig.builder(withFallback(routers), realm)
+          ClientConfig.builder(routers, realm)
               .authentication(authentication)
               .agent("starling-cli")
               .trust(trust())

@@ -26,6 +26,7 @@ public final class Serving implements SessionListener, Executor {
   private final Terminal terminal;
   private final long count;
   private long done;
+  private boolean hasJoined;
   private boolean isLost;
 
   /**
@@ -99,15 +100,19 @@ public final class Serving implements SessionListener, Executor {
 
   @Override
   public synchronized void joined(SessionInfo session) {
+    hasJoined = true;
     if (isLost) {
       isLost = false;
       terminal.complain(Json.write(Map.of("joined", session.id())));
     }
   }
 
+  /** A client that has never joined reports its own failure, and another one may follow it. */
   @Override
-  public void closed(RuntimeException cause) {
-    end.completeExceptionally(cause);
+  public synchronized void closed(RuntimeException cause) {
+    if (hasJoined) {
+      end.completeExceptionally(cause);
+    }
   }
 
   @Override

@@ -103,6 +103,7 @@ final class BenchOptions {
     check("--loops", loops, 1, LOOPS_MAX);
     ProcessCpu router = router();
     ClientConfig.Builder _ = client.builder();
+    client.findRouter();
     AtomicInteger made = new AtomicInteger();
     Sessions sessions =
         new Sessions(
