@@ -38,10 +38,6 @@ export interface TestNode {
   readonly consoleUrl: string
   /** The end of the node's log. */
   readonly log: string
-  /** Resolves to the reason if the node exits without a call of `stop` or `restart`. */
-  readonly ended: Promise<string>
-  /** Returns a listener's `host:port`. If its `bind` has the port 0, the port changes at a restart. */
-  address(listener: string): string
   /** Connects a client that is closed when the node stops. */
   connect(options?: Partial<ClientOptions<Duration>>): Promise<Client>
   /** Runs an administrative command of `starling` against the node, and resolves to its output. */
@@ -59,8 +55,16 @@ export interface TestNode {
   stop(): Promise<void>
 }
 
+/** The result of `startNode`. Other implementations of `TestNode` do not need these members. */
+export interface StartedNode extends TestNode {
+  /** Resolves to the reason if the node exits without a call of `stop` or `restart`. */
+  readonly ended: Promise<string>
+  /** Returns a listener's `host:port`. If its `bind` has the port 0, the port changes at a restart. */
+  address(listener: string): string
+}
+
 /** Starts a node on free loopback ports. */
-export async function startNode(options: TestNodeOptions<Duration> = {}): Promise<TestNode> {
+export async function startNode(options: TestNodeOptions<Duration> = {}): Promise<StartedNode> {
   const { home = process.env.STARLING_HOME } = options
   const startTimeout = milliseconds('startTimeout', options.startTimeout ?? 120_000)
   const config = configOf(options)

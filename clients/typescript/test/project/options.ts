@@ -11,7 +11,7 @@ import {
   startTask,
   type WriteOptions,
 } from '@starling-wamp/client'
-import { startNode, type TestNodeOptions } from '@starling-wamp/client/testing'
+import { startNode, type TestNode, type TestNodeOptions } from '@starling-wamp/client/testing'
 import type { TypedCallOptions } from '@starling-wamp/client/typed'
 
 type Numeric<Time extends number | undefined> = Time
@@ -38,3 +38,11 @@ export async function passBoth(client: ClientOptions, call: CallOptions, map: Li
   await startTask(app, 'a', [], { delay: '5s' })
   await (await startNode({ startTimeout: '1m' })).connect({ silenceTimeout: '5s' })
 }
+
+type Addresses = 'url' | 'realm' | 'consoleUrl'
+type Faults = 'cutConnections' | 'silenceConnections' | 'goOffline' | 'goOnline' | 'restart'
+
+/** A user's own implementation needs no further members. */
+export const asTestNode = (
+  double: Pick<TestNode, Addresses | Faults | 'log' | 'connect' | 'run' | 'stop'>,
+): TestNode => double
