@@ -23,12 +23,12 @@ async function revoke({ args: [id], details }: Invocation) {
 }
 
 // Other options outlast an owner: `retain` leaves a command for the next one, and `x_after` reads the past.
-const harmless = /^(match|acknowledge|timeout|get_retained|x_(details|gaps|history_gaps|retained_(state|end)))$/
-const isHarmless = ([name, value]: [string, unknown]) =>
-  harmless.test(name) || (name === 'x_after' && value === 'latest')
+const standard = /^(match|acknowledge|timeout|get_retained|disclose_me|exclude_me|receive_progress)$/
+const extended = /^x_(details|gaps|history_gaps|idempotent|retained_state|retained_end)$/
+const isHarmless = (name: string) => standard.test(name) || extended.test(name)
 
-function authorize({ args: [session, topic, action, options] }: Invocation) {
-  if (!Object.entries(options).every(isHarmless)) return false
+function authorize({ args: [session, topic, action, { x_after = 'latest', ...options }] }: Invocation) {
+  if (x_after !== 'latest' || !Object.keys(options).every(isHarmless)) return false
   const allowed = ['presence.watch', 'subscribe status', 'call stop', 'publish commands', 'subscribe replies']
   const [root, id = '', ...rest] = topic.split('.')
   const isOwn = root === 'devices' && owners.get(keyOf(session.authid, id))

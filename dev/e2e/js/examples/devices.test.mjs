@@ -230,6 +230,22 @@ test('the recipe', async t => {
 
   const barn = await bob.add('barn')
 
+  await t.test('an owner can use the options that affect only one request', async t => {
+    const owner = await fleet.connect(t, 'bob', 'open sesame')
+    const device = await fleet.connect(t, barn.id, barn.secret)
+    await device.register(`devices.${barn.id}.stop`, ({ details }) => details.caller_authid)
+    const options = { discloseMe: true, idempotent: true, options: { receive_progress: true } }
+    assert.equal(await owner.call(`devices.${barn.id}.stop`, [], options), 'bob')
+    await owner.publish(`devices.${barn.id}.commands`, [], { discloseMe: true, excludeMe: false })
+
+    // MQTT clients receive their own messages, so their publications have `exclude_me: false`.
+    const login = { ca: readFileSync(join(fleet.folder, 'certificate.pem')), username: 'bob', password: 'open sesame' }
+    const overMqtt = await require('mqtt').connectAsync('mqtts://localhost:8883', { ...login, protocolVersion: 5 })
+    t.after(() => overMqtt.endAsync(true))
+    await overMqtt.subscribeAsync(`devices/${barn.id}/status`, { qos: 1 })
+    await overMqtt.publishAsync(`devices/${barn.id}/commands`, '{}', { qos: 1 })
+  })
+
   await t.test("an owner can neither read a device's past nor leave a command for its future", async t => {
     const [status, commands] = [`devices.${barn.id}.status`, `devices.${barn.id}.commands`]
     await fleet.shell.run(`starling history set fleet ${status} --durable`)
