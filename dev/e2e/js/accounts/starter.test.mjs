@@ -93,6 +93,13 @@ async function inDevelopment(t) {
       },
     },
   }
+  await t.test("the console's link and the README's commands work", async () => {
+    const developer = await Shopper.open(site, 'Developer', terminal.output.match(/console is at (\S+)\n/)[1])
+    await developer.sees('Log out')
+    await developer.page.close()
+    await run(`(set -e\n${read('README.md').match(/commands find the running node:\n\n((?: {4}.*\n)+)/)[1]})`)
+  })
+
   const { ann, list } = await followCustomers(t, site)
 
   await t.test('a customer whom the router refuses stays logged in', async () => {
