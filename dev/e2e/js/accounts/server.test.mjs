@@ -246,7 +246,7 @@ test('the account server', async t => {
     const remote = `smtp://[::ffff:127.0.0.1]:${port}` // The account server does not know this name for loopback.
 
     const refusing = await startCopy(t, { SMTP_URL: remote })
-    await refusing.expect('Cannot use SMTP_URL: ...STARTTLS')
+    await refusing.expect('Cannot use SMTP_URL: ...STARTTLS...add ?requireTLS=false')
     for (let i = 0; i < 4; i++) {
       refusing.output = ''
       await requestReset('secret@example.com')

@@ -24,9 +24,14 @@ const smtp = sendsMail ? openTransport(setting('SMTP_URL')) : undefined
 /** The period is shorter than a link's hour, so a customer who gets no further mail has a valid link. */
 export const resetMails = limitAttempts('mail', { max: 3, minutes: 45 })
 
+function explain({ message, code }: Error & { code?: string }) {
+  const advice = 'For a mail server without TLS on a private network, add ?requireTLS=false to SMTP_URL.'
+  return code === 'ETLS' ? `${message}. ${advice}` : message
+}
+
 /** Reports wrong settings at the start, before a customer needs a mail. */
 export function checkMail() {
-  smtp?.verify().catch((error) => console.error(`Cannot use SMTP_URL: ${error.message}`))
+  smtp?.verify().catch((error) => console.error(`Cannot use SMTP_URL: ${explain(error)}`))
 }
 
 export async function sendResetPassword({ user, url }: { user: { id: string; email: string }; url: string }) {
@@ -36,6 +41,6 @@ export async function sendResetPassword({ user, url }: { user: { id: string; ema
   // Waiting for the mail server would reveal which addresses have an account.
   smtp.sendMail({ to: user.email, subject: 'Reset your password', text }).catch(async (error) => {
     await resetMails.giveBack(user.id).catch(console.error)
-    console.error(`Cannot send a password reset mail through SMTP_URL: ${error.message}`)
+    console.error(`Cannot send a password reset mail through SMTP_URL: ${explain(error)}`)
   })
 }
