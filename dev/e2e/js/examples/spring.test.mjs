@@ -74,7 +74,7 @@ async function initWithPostgres(t) {
   const port = await freePort()
   await project.run("mkdir data && echo 'p@ss:w/rd+%' >data/password")
   await project.start(`. '${WORKSPACE}/database.sh'; PGPORT=${port}; serve_database`).expect('ready to accept connections')
-  project.env.DATABASE_URL = `postgresql://workspace:p%40ss%3Aw%2Frd+%25@127.0.0.1:${port}/postgres`
+  project.env.DATABASE_URL = `postgresql://workspace:p%40ss%3Aw%2Frd+%25@127.0.0.1:${port}/postgres?sslmode=prefer&connect_timeout=60`
   return project
 }
 
