@@ -1,11 +1,14 @@
 package io.starling.kit.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.starling.router.loop.SimilarLines;
 import io.starling.store.log.JournalEntry;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -30,7 +33,7 @@ class LogWriterTest {
     node.folder().disks().forEach(disk -> disk.failSyncAfter(0));
     write(2);
 
-    assertThat(loggedDiskErrors()).isOne();
+    assertThat(logged(DISK_ERROR)).isOne();
   }
 
   @Test
@@ -40,7 +43,33 @@ class LogWriterTest {
     write(2);
 
     assertThat(node.log().failure()).contains("has been closed");
-    assertThat(loggedDiskErrors()).isZero();
+    assertThat(logged(DISK_ERROR)).isZero();
+  }
+
+  @Test
+  void aBatchThatReachesAClosedLogIsRefusedWithoutAWarning() {
+    write(1);
+    node.log().close();
+    time.advance(400);
+    JournalEntry entry = new JournalEntry(2, time.millis(), new byte[1]);
+    byte[] batch = ReplicationBatch.ofRepair(7, 1, List.of(entry)).encode();
+    List<Long> answers = new ArrayList<>();
+
+    node.log().receive("other", 0, ByteBuffer.wrap(batch), answers::add);
+    time.advance(400);
+
+    assertThat(answers).containsExactly(LogNetwork.REFUSED);
+    assertThat(logged("cannot write replicas of another node's durable events")).isZero();
+  }
+
+  /** Each replica would otherwise be logged as one that cannot be opened. */
+  @Test
+  void aClosedLogDoesNotLookForItsReplicas() {
+    write(1);
+    LocalLogs local = node.log().local();
+    local.close();
+
+    assertThatIOException().isThrownBy(local::tidy).withMessageContaining("has been closed");
   }
 
   private void write(long id) {
@@ -50,12 +79,12 @@ class LogWriterTest {
   }
 
   /** Each logged line uses up a part of the host's allowance for its message. */
-  private long loggedDiskErrors() {
-    return allowance(new SimilarLines()) - allowance(node.host().lines());
+  private long logged(String message) {
+    return allowance(new SimilarLines(), message) - allowance(node.host().lines(), message);
   }
 
-  private static long allowance(SimilarLines lines) {
-    return Stream.generate(() -> lines.levelFor(DISK_ERROR, Level.ERROR))
+  private static long allowance(SimilarLines lines, String message) {
+    return Stream.generate(() -> lines.levelFor(message, Level.ERROR))
         .takeWhile(Level.ERROR::equals)
         .count();
   }
