@@ -75,6 +75,7 @@ class HandOverTest {
     leaving.storage().handOver();
 
     assertThat(leaving.history().hasRoom()).isFalse();
+    assertThat(leaving.storage().isLeaving()).isTrue();
     publish(other, 1);
     assertThat(leaving.ids()).isEmpty();
     leaving.publish(2, 2);

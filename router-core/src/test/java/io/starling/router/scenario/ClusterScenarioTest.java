@@ -3,6 +3,7 @@ package io.starling.router.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.Counter;
+import io.starling.router.port.Fate;
 import io.starling.router.port.IngressEvent;
 import io.starling.router.port.NodeMessage.Offered;
 import io.starling.router.port.RemoteNode;
@@ -342,6 +343,34 @@ class ClusterScenarioTest extends ScriptedTest {
             B -> [70, 1, {}, ['done']]
             A <- [50, 1, {}, ['done']]
             """);
+  }
+
+  @Test
+  void theErrorAndTheAdviceNameANodeThatDrains() {
+    play(
+        OPEN_CALL
+            + """
+            node 2 drains
+            A -> [48, 2, {}, 'com.proc']
+            A <- [8, 48, 2, {}, *, ["every callee's node is stopping or unreachable"], ...]
+            """);
+
+    Fate fate = Fate.of(WampUris.NO_AVAILABLE_CALLEE);
+    assertThat(fate.text()).contains("a node is stopping");
+    assertThat(fate.remedy()).startsWith("if a node was stopping, only retry");
+  }
+
+  @Test
+  void aNodeThatHasHandedItsEventsOverNamesThatCause() {
+    scenario().put(FollowScenarioTest.DURABLE);
+    TestHistories.of(scenario()).forEach(TestHistories::handOver);
+
+    play(
+        """
+        P joins durable
+        P -> [16, 1, {'acknowledge': true}, 'com.log']
+        P <- [8, 16, 1, {}, *, ['this node is leaving the cluster; connect to another node'], ...]
+        """);
   }
 
   @Test

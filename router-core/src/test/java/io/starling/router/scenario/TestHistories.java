@@ -33,6 +33,7 @@ final class TestHistories implements HistoryStorage {
   private long sequences;
   private long clockAhead;
   private boolean isRestarting;
+  private boolean isLeaving;
   private int parts;
   private int pages;
   private int eventsRead;
@@ -79,6 +80,16 @@ final class TestHistories implements HistoryStorage {
             .filter(history -> position.belongsTo(history.settings))
             .map(history -> Place.START.with(history.sequence, history.events.size(), null))
             .reduce(Place.START, Place::merged));
+  }
+
+  @Override
+  public void handOver() {
+    isLeaving = true;
+  }
+
+  @Override
+  public boolean isLeaving() {
+    return isLeaving;
   }
 
   /** Returns how often other nodes have asked this one for events. */
@@ -325,6 +336,11 @@ final class TestHistories implements HistoryStorage {
         }
       }
       return null;
+    }
+
+    @Override
+    public boolean hasRoom() {
+      return !isLeaving;
     }
 
     @Override
