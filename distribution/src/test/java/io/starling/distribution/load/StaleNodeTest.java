@@ -126,7 +126,7 @@ class StaleNodeTest {
   }
 
   @Test
-  void eachHolderIsForgottenOnlyByForceAndTheLastOneCountsAsALoss() throws Exception {
+  void eachHolderIsForgottenOnlyByForceAndTheLastOneClaimsNoLoss() throws Exception {
     List<Host> holders = startStale(3, 1);
     fleet.awaitReady(fleet.add());
     Thread.sleep(NOTICE);
@@ -135,9 +135,15 @@ class StaleNodeTest {
     assertNeeds(holders.getLast());
     assertThat(fleet.hasAlarm("durable_data_lost.*")).isFalse();
 
+    assertThatThrownBy(() -> forget(holders.getLast(), false))
+        .hasMessageEndingWith("use --force to accept that risk");
     forget(holders.getLast(), true);
-    fleet.awaitAlarm("durable_data_lost task.*possibly_lost.*ends an hour after.*");
     fleet.awaitNoAlarm("data_.*");
+    Thread.sleep(NOTICE);
+    assertThat(fleet.hasAlarm("durable_data_lost.*")).isFalse();
+    assertThat(fleet.call(fleet.hosts.getFirst(), "why.dropped"))
+        .asString()
+        .contains("task", "possibly_lost", "no node knows whether");
     assertThat(fleet.cluster.backUp()).exists();
   }
 

@@ -251,7 +251,7 @@ final class MemberRemoval {
               + String.join("; ", problems)
               + ". The node stays in the cluster. "
               + remedy
-              + ", or use --force to accept the loss");
+              + ", or use --force to accept that risk");
     }
     problems.forEach(problem -> call.warn("forced: " + problem));
   }

@@ -30,11 +30,14 @@ public record LossReports(Losses losses, InstantSource clock) implements Feature
           "realm",
           "cause");
 
-  /** The cause for a removed member of which no node knows whether it had newer data. */
+  /**
+   * The cause for a removed member of which no node knows whether it had newer data. It raises no
+   * alarm, because the alarm states that messages were lost.
+   */
   public static final LossCause POSSIBLY_LOST =
       LossCause.durable(
           "possibly_lost",
-          "a node that may have had newer data was removed; the unknown amount counts as 1",
+          "a node was removed, and no node knows whether it had newer data; this counts as 1",
           "if its disk still exists, start that node with node.rejoin");
 
   private static final Duration SAVE_DELAY = Duration.ofSeconds(1);
@@ -104,16 +107,15 @@ public record LossReports(Losses losses, InstantSource clock) implements Feature
     Map<String, String> recent = new TreeMap<>();
     losses.all().stream()
         .filter(count -> count.cause().isDurable() && count.latestMillis() > since)
+        .filter(count -> !count.cause().label().equals(POSSIBLY_LOST.label()))
         .sorted(Comparator.comparingLong(Count::latestMillis))
         .forEach(count -> recent.put(count.subject().toString(), text(count)));
     return recent;
   }
 
   private String text(Count latest) {
-    boolean isCertain = !latest.cause().label().equals(POSSIBLY_LOST.label());
     return latest.subject()
-        + (isCertain ? " has" : " may have")
-        + " lost durable messages ("
+        + " has lost durable messages ("
         + losses.byCause(latest.subject()).get(latest.cause().label())
         + " with the cause "
         + latest.cause().label()
