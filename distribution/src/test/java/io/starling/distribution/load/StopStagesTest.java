@@ -47,16 +47,29 @@ class StopStagesTest extends AlarmScenarios {
   }
 
   @Test
-  void aNodeWhoseLeaveIsRefusedAcceptsClientsAgain() throws Exception {
-    Host leaving = start(2);
-    createRealm();
-    change("history.set", Map.of("uri", ORDERS, "durable", true, "copies", 1));
+  void aNodeThatCannotCopyItsDataKeepsItsClientsUnlessItIsForcedToLeave() throws Exception {
+    Host leaving = startTwoWithoutReplicas();
     WampClient client = join(leaving);
-    client.publish(PublishRequest.to(ORDERS).withArgs("x".repeat(50_000)).withAcknowledge()).join();
-    fleet.hosts.getFirst().process().setDiskFull(true);
+    storeWhatTheOtherNodeCannotTake(client);
 
-    assertThatThrownBy(() -> fleet.call(leaving, "cluster.leave"))
-        .hasMessageContaining("could lose data");
+    assertThatThrownBy(leave(false)::join).hasMessageContainingAll("could lose data", ORDERS);
+
+    assertThat(client.state().isConnected()).isTrue();
+    client.publish(PublishRequest.to(ORDERS).withAcknowledge()).join();
+
+    leave(true).join();
+    assertThat(client.state().isConnected()).isFalse();
+  }
+
+  @Test
+  void aNodeWhoseLeaveIsRefusedAfterItsDrainAcceptsClientsAgain() throws Exception {
+    Host leaving = startTwoWithoutReplicas();
+    WampClient client = keepACallOpen(leaving);
+    CompletableFuture<?> leave = leave(false);
+    fleet.await("the node drains", () -> !fleet.cluster.isReady(leaving));
+    storeWhatTheOtherNodeCannotTake(client);
+
+    assertThatThrownBy(leave::join).hasMessageContaining("could lose data");
 
     assertThat(client.state().isConnected()).isFalse();
     assertThat(fleet.cluster.isReady(leaving)).isTrue();
@@ -68,11 +81,7 @@ class StopStagesTest extends AlarmScenarios {
     Host leaving = start(2, LONG_DRAIN);
     store();
     WampClient waiting = keepACallOpen(leaving);
-    WampClient root =
-        fleet.cluster.join(
-            fleet.hosts.getFirst(), "starling.master", "root", new SessionListener() {});
-    CompletableFuture<?> leave =
-        root.call(CallRequest.to("starling.cluster.leave").withKwargs(Map.of("node", "node-1")));
+    CompletableFuture<?> leave = leave(false);
     Thread.sleep(Duration.ofSeconds(5));
 
     leaving.terminate();
@@ -93,6 +102,28 @@ class StopStagesTest extends AlarmScenarios {
     items.writeAt(host, EnumSet.of(ItemKind.HISTORY, ItemKind.VALUE, ItemKind.TASK));
 
     assertThat(Simulation.current().elapsed().minus(ready)).isLessThan(Duration.ofSeconds(1));
+  }
+
+  private Host startTwoWithoutReplicas() throws Exception {
+    Host last = start(2, LONG_DRAIN);
+    createRealm();
+    change("history.set", Map.of("uri", ORDERS, "durable", true, "copies", 1));
+    return last;
+  }
+
+  private void storeWhatTheOtherNodeCannotTake(WampClient client) {
+    client.publish(PublishRequest.to(ORDERS).withArgs("x".repeat(50_000)).withAcknowledge()).join();
+    fleet.hosts.getFirst().process().setDiskFull(true);
+  }
+
+  /** Asks the first node to remove the second. */
+  private CompletableFuture<?> leave(boolean isForced) {
+    return fleet
+        .cluster
+        .join(fleet.hosts.getFirst(), "starling.master", "root", new SessionListener() {})
+        .call(
+            CallRequest.to("starling.cluster.leave")
+                .withKwargs(Map.of("node", "node-1", "force", isForced)));
   }
 
   private static Map<?, ?> historyRow(Map<?, ?> status) {

@@ -312,6 +312,11 @@ public final class EventFeature implements Feature, StoredData {
   }
 
   @Override
+  public void prepareHandOver() throws IOException {
+    storage.prepareHandOver();
+  }
+
+  @Override
   public void handOver() throws IOException {
     storage.handOver();
   }

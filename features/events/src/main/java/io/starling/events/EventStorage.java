@@ -2,6 +2,7 @@ package io.starling.events;
 
 import io.starling.kit.data.Damage;
 import io.starling.kit.log.LogFiles;
+import io.starling.kit.log.LogHost;
 import io.starling.kit.log.ReplicatedLog;
 import io.starling.kit.report.Subject;
 import io.starling.router.history.api.DeletedEvents;
@@ -257,11 +258,20 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     }
   }
 
+  /** See {@link LogHost#copyToOthers}. */
+  void prepareHandOver() throws IOException {
+    awaitCopies(() -> LogHost.copyToOthers(logs()));
+  }
+
   @Override
   public void handOver() throws IOException {
+    awaitCopies(() -> work.logs().handOver(this::logs));
+  }
+
+  private void awaitCopies(Supplier<CompletableFuture<?>> copying) throws IOException {
     handOverLock.lock();
     try {
-      work.logs().handOver(this::logs).join();
+      copying.get().join();
     } catch (CompletionException failure) {
       throw failure.getCause() instanceof IOException cause ? cause : new IOException(failure);
     } finally {

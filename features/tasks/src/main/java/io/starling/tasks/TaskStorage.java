@@ -338,6 +338,15 @@ final class TaskStorage implements StoredData {
   }
 
   @Override
+  public void prepareHandOver() throws IOException {
+    try {
+      LogHost.copyToOthers(logs()).join();
+    } catch (CompletionException failure) {
+      throw new IOException(FailureText.of(failure), failure);
+    }
+  }
+
+  @Override
   public void handOver() throws IOException {
     try {
       Duration patience = dataFolders.handOverPatience();

@@ -194,6 +194,15 @@ final class SpoolData implements StoredData {
     // There are no replicas.
   }
 
+  @Override
+  public void prepareHandOver() throws IOException {
+    Unsent unsent = bridge.unsent().orElse(null);
+    if (unsent != null) {
+      awaitNone(unsent::spooled);
+    }
+    requireNoOrphans();
+  }
+
   /** Accepts events until the spools are empty, and refuses them only for the rest. */
   @Override
   public void handOver() throws IOException {
@@ -204,6 +213,10 @@ final class SpoolData implements StoredData {
       awaitNone(unsent::unconfirmed);
       note();
     }
+    requireNoOrphans();
+  }
+
+  private void requireNoOrphans() throws IOException {
     if (orphaned > 0) {
       throw new IOException(
           "a spool in the folder kafka has events, but its connection is not in kafka.clients");

@@ -86,6 +86,10 @@ record SessionData(StoreThread sessions, Uri masterRealm, String node) implement
     }
   }
 
+  /** Only the hand-over itself can find out whether other nodes take the messages. */
+  @Override
+  public void prepareHandOver() {}
+
   @Override
   public void handOver() throws IOException {
     sessions.handOver();

@@ -39,6 +39,14 @@ public interface StoredData {
   void repair();
 
   /**
+   * Does the part of a {@link #handOver} during which the node still accepts everything, and waits
+   * for that. It needs no cancellation. The node calls it before it sends its clients away.
+   *
+   * @throws IOException if the hand-over would fail
+   */
+  void prepareHandOver() throws IOException;
+
+  /**
    * Moves the data off this node, which is about to leave its cluster, and waits for that.
    *
    * @throws IOException if some data would be lost

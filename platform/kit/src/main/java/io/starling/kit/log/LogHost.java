@@ -87,9 +87,9 @@ public final class LogHost {
    * @return fails with an {@link IOException} that names a log; the node then accepts entries again
    */
   public CompletableFuture<?> handOver(Supplier<List<? extends ReplicatedLog<?>>> logs) {
-    return handOverEach(logs.get())
+    return copyToOthers(logs.get())
         .thenRun(() -> isLeaving = true)
-        .thenCompose(_ -> handOverEach(logs.get()))
+        .thenCompose(_ -> copyToOthers(logs.get()))
         .whenComplete((_, failure) -> isLeaving = failure == null);
   }
 
@@ -98,8 +98,11 @@ public final class LogHost {
     isLeaving = false;
   }
 
-  /** A failed log does not stop the others, because the node may be forced to leave. */
-  private static CompletableFuture<?> handOverEach(List<? extends ReplicatedLog<?>> logs) {
+  /**
+   * Runs one round of a {@link #handOver}, which by itself refuses no entries. A failed log does
+   * not stop the others, because the node may be forced to leave.
+   */
+  public static CompletableFuture<?> copyToOthers(List<? extends ReplicatedLog<?>> logs) {
     CompletableFuture<?> all = CompletableFuture.completedFuture(null);
     for (ReplicatedLog<?> log : logs) {
       CompletableFuture<?> earlier = all;

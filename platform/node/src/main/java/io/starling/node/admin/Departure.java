@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class Departure {
 
   static final String QUERY = "cluster.departure";
+
+  /** The query's flag for a leave that any problem refuses. An older node does not send it. */
+  static final String UNFORCED = "unforced";
 
   private static final long DECISION_SECONDS = 120;
 
@@ -39,7 +43,7 @@ final class Departure {
   private static final class Attempt {
     final String id;
     final CompletableFuture<Boolean> decision = new CompletableFuture<>();
-    volatile String step = "clients";
+    volatile String step = "";
     volatile @Nullable List<String> problems;
     volatile boolean isOver;
 
@@ -72,7 +76,8 @@ final class Departure {
     if (request == Request.PREPARE && (current == null || current.isOver)) {
       Attempt started = new Attempt(id);
       current = started;
-      Thread.ofVirtual().name("starling-departure").start(() -> run(started));
+      boolean isUnforced = Boolean.TRUE.equals(query.get(UNFORCED));
+      Thread.ofVirtual().name("starling-departure").start(() -> run(started, isUnforced));
     }
     Attempt attempt = current;
     if (attempt == null || !attempt.id.equals(id)) {
@@ -94,12 +99,24 @@ final class Departure {
             isDiskFull.getAsBoolean());
   }
 
+  /**
+   * Moves the clients and the data, and returns the problems. The clients stay if a refusal is
+   * certain. It is not on a full disk, because other nodes may hold all data already.
+   */
+  private List<String> move(Consumer<String> progress, boolean isUnforced) {
+    if (isUnforced && !isDiskFull.getAsBoolean()) {
+      List<String> problems = data.prepareHandOver(progress);
+      if (!problems.isEmpty()) {
+        return problems;
+      }
+    }
+    progress.accept("clients");
+    return clients.moveClients() ? data.handOver(progress) : List.of("the node is stopping");
+  }
+
   /** The decision takes effect on the thread that makes it, so before its request is answered. */
-  private void run(Attempt attempt) {
-    List<String> problems =
-        clients.moveClients()
-            ? data.handOver(step -> attempt.step = step)
-            : List.of("the node is stopping");
+  private void run(Attempt attempt, boolean isUnforced) {
+    List<String> problems = move(step -> attempt.step = step, isUnforced);
     CompletableFuture<?> _ =
         attempt
             .decision

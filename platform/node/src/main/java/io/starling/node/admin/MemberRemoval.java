@@ -272,7 +272,9 @@ final class MemberRemoval {
   private Map<?, ?> send(Request request) {
     try {
       return reports.askNode(
-          member.name(), Departure.QUERY, Map.of("attempt", id, "request", request.name()));
+          member.name(),
+          Departure.QUERY,
+          Map.of("attempt", id, "request", request.name(), Departure.UNFORCED, !isForced));
     } catch (AdminException _) {
       return Map.of();
     }

@@ -70,12 +70,25 @@ public final class LocalData {
    * @param progress gets the name of each folder when its turn starts
    */
   public List<String> handOver(Consumer<String> progress) {
+    return attemptForAll(StoredData::handOver, progress);
+  }
+
+  /** Like {@link #handOver}, for {@link StoredData#prepareHandOver}. */
+  public List<String> prepareHandOver(Consumer<String> progress) {
+    return attemptForAll(StoredData::prepareHandOver, progress);
+  }
+
+  private interface Step {
+    void applyTo(StoredData data) throws IOException;
+  }
+
+  private List<String> attemptForAll(Step step, Consumer<String> progress) {
     List<String> problems = new ArrayList<>();
     all.forEach(
         (folder, data) -> {
           progress.accept(folder);
           try {
-            data.handOver();
+            step.applyTo(data);
           } catch (IOException | RuntimeException failure) {
             problems.add(Objects.requireNonNullElse(failure.getMessage(), FailureText.of(failure)));
           }

@@ -51,6 +51,9 @@ public record StoreData(Store store, Uri masterRealm) implements StoredData {
   @Override
   public void repair() {}
 
+  @Override
+  public void prepareHandOver() {}
+
   /** Each change goes to all nodes at once. The report shows any that has reached none. */
   @Override
   public void handOver() {}
