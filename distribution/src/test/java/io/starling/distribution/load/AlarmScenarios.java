@@ -81,6 +81,11 @@ abstract class AlarmScenarios {
 
   /** Returns the raw response to an HTTP request. The JDK's client needs real time. */
   static String get(int port, String path) throws InterruptedException {
+    return request(port, "GET " + path, "");
+  }
+
+  /** Like {@link #get}, with a method before the path, and headers that each end with CRLF. */
+  static String request(int port, String target, String headers) throws InterruptedException {
     StringBuilder response = new StringBuilder();
     Channel channel =
         new Bootstrap()
@@ -98,7 +103,8 @@ abstract class AlarmScenarios {
             .connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
             .sync()
             .channel();
-    String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+    String request =
+        target + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" + headers + "\r\n";
     channel.writeAndFlush(Unpooled.copiedBuffer(request, UTF_8));
     channel.closeFuture().sync();
     return response.toString();

@@ -2,6 +2,7 @@ package io.starling.distribution.load;
 
 import static io.starling.distribution.load.Deployment.ORDERS;
 import static io.starling.distribution.load.Deployment.PROCEDURE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,7 @@ import io.starling.simulator.InVirtualTime;
 import io.starling.simulator.Simulation;
 import io.starling.testing.FullTier;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +76,34 @@ class StopStagesTest extends AlarmScenarios {
     assertThat(client.state().isConnected()).isFalse();
     assertThat(fleet.cluster.isReady(leaving)).isTrue();
     join(leaving).publish(PublishRequest.to(ORDERS).withAcknowledge()).join();
+  }
+
+  @Test
+  void aLeaveOverHttpOutlastsTheDrain() throws Exception {
+    String realms =
+        """
+        realms=[{uri: starling.master, authmethods: [trust, password],
+          users: [{username: root, password: the-secret}],
+          grants: [{permissions: [wamp.call], uri: starling., match: prefix, roles: [root]}],
+          sources: [{usernames: all, authmethod: trust, cidr: 127.0.0.0/8},
+            {usernames: all, authmethod: password, cidr: 127.0.0.0/8}]}]
+        """;
+    Host leaving = start(2, "limits.drain-timeout=6m", realms);
+    Host other = fleet.hosts.getFirst();
+    restart(
+        other,
+        realms,
+        "listeners.admin-http.enabled=true",
+        "listeners.admin-http.bind=127.0.0.1:4000");
+    fleet.awaitReady(other);
+    createRealm();
+    keepACallOpen(leaving);
+    String login = Base64.getEncoder().encodeToString("root:the-secret".getBytes(UTF_8));
+
+    assertThat(
+            request(
+                4000, "POST /cluster/leave?node=node-1", "Authorization: Basic " + login + "\r\n"))
+        .contains("200 OK", "\"left\"");
   }
 
   @Test

@@ -83,6 +83,7 @@ public final class AdminProcedure {
   private boolean isHarmless;
   private boolean needsNamedRealm;
   private boolean isExternal;
+  private boolean limitsItsOwnTime;
   private List<String> pageKeys = List.of();
 
   private AdminProcedure(String name, Scope scope, Work work, Argument... arguments) {
@@ -261,6 +262,17 @@ public final class AdminProcedure {
   public AdminProcedure harmless() {
     isHarmless = true;
     return this;
+  }
+
+  /** Says that the configuration limits its duration, so the time limit for HTTP does not apply. */
+  public AdminProcedure withOwnTimeLimit() {
+    limitsItsOwnTime = true;
+    return this;
+  }
+
+  /** Returns what {@link #withOwnTimeLimit} has declared. */
+  public boolean hasOwnTimeLimit() {
+    return limitsItsOwnTime;
   }
 
   /** Returns whether it may remove or replace something, which ignored input could have limited. */

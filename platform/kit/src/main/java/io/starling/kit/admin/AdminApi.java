@@ -23,6 +23,7 @@ import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,6 +106,7 @@ public final class AdminApi {
   private record Match(Route route, Map<String, String> path) {}
 
   private final List<Route> routes = new ArrayList<>();
+  private final Set<Uri> withOwnTimeLimit = new HashSet<>();
   private final AdminProcedures procedures;
   private final Settings settings;
   private final BooleanSupplier isOpen;
@@ -132,6 +134,9 @@ public final class AdminApi {
     routes.add(new Route(CALL, null));
     for (AdminProcedure procedure : procedures.all()) {
       procedure.paths().forEach(path -> routes.add(new Route(path, procedure)));
+      if (procedure.hasOwnTimeLimit()) {
+        withOwnTimeLimit.add(Uri.of("starling." + procedure.name()));
+      }
     }
     this.procedures = procedures;
     this.settings = settings;
@@ -374,16 +379,14 @@ public final class AdminApi {
       ProgressEvents events,
       ValueMemory.Share memory) {
     Payload payload = Payload.of(asked.args(), asked.kwargs());
+    CallOptions options =
+        withOwnTimeLimit.contains(asked.procedure())
+            ? CallOptions.DEFAULT
+            : CallOptions.DEFAULT.withTimeoutMillis(settings.callTimeout().toMillis());
     if (request.takesEvents()) {
       RunningCall call =
           session.start(
-              asked.procedure(),
-              payload,
-              CallOptions.DEFAULT
-                  .withReceiveProgress(true)
-                  .withTimeoutMillis(settings.callTimeout().toMillis()),
-              events::add,
-              memory);
+              asked.procedure(), payload, options.withReceiveProgress(true), events::add, memory);
       events.onAbandoned(call::cancel);
       return call.outcome().join();
     }
@@ -391,8 +394,7 @@ public final class AdminApi {
         session.start(
             asked.procedure(),
             request.body().isLarge() ? ActingSession.encoded(payload) : payload,
-            RunningCall.cancelableWhileWaiting(
-                CallOptions.DEFAULT.withTimeoutMillis(settings.callTimeout().toMillis())),
+            RunningCall.cancelableWhileWaiting(options),
             memory);
     events.onAbandoned(call::cancel);
     return call.outcome().join();

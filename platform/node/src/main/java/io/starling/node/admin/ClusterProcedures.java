@@ -61,6 +61,7 @@ final class ClusterProcedures {
             .keywords(flag("force"))
             .selectsBy(text("node"))
             .tells("cluster.member_left")
+            .withOwnTimeLimit()
             .at("POST /cluster/leave"),
         ofMaster("cluster.leave", this::leave, text("node").optional())
             .keywords(flag("force"))
