@@ -1,6 +1,6 @@
 """Sends the same seeded packet sequences to Starling and to Mosquitto, and compares what the clients get.
 
-docs/internals/mqtt-conformance.md lists the known differences, which the comparison leaves out.
+dev/inventories/mqtt-conformance.md lists the known differences, which the comparison leaves out.
 """
 
 import argparse

@@ -16,12 +16,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares {@code docs/internals/conformance.md} with the tests whose names begin with a number of
+ * Compares {@code dev/inventories/conformance.md} with the tests whose names begin with a number of
  * that page, in the test sources of all modules. After a wanted change, {@code -Dpage=write} writes
  * the page.
  */
 class ConformancePageTest {
-  private static final Path PAGE = Path.of("../docs/internals/conformance.md");
+  private static final Path PAGE = Path.of("../dev/inventories/conformance.md");
   private static final int RULES = 130;
   private static final String NOT_YET = "not yet: ";
   private static final Pattern ROW = Pattern.compile("\\| (\\d+) \\| (.+) \\| (.*?) ?\\|");

@@ -23,7 +23,7 @@ class GuardsPageTest {
   @Test
   void everyGuardNamesTestsThatExist() throws IOException {
     List<Matcher> rows =
-        Files.readAllLines(Path.of("../docs/internals/guards.md")).stream()
+        Files.readAllLines(Path.of("../dev/inventories/guards.md")).stream()
             .map(ROW::matcher)
             .filter(Matcher::matches)
             .toList();

@@ -45,10 +45,12 @@ class PageLinksTest {
 
   private static List<Path> pages() throws IOException {
     try (Stream<Path> top = Files.list(ROOT);
-        Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+        Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
+        Stream<Path> inventories = Files.list(ROOT.resolve("dev/inventories"))) {
       return Stream.of(
               top,
               docs,
+              inventories,
               Stream.of(Path.of("../dev/bench/README.md"), Path.of("../dev/e2e/README.md")))
           .flatMap(paths -> paths)
           .filter(path -> path.toString().endsWith(".md"))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The conformance page lists exactly the statements that the tests name. */
 class ConformancePageTest {
 
-  private static final Path PAGE = Path.of("../../docs/internals/mqtt-conformance.md");
+  private static final Path PAGE = Path.of("../../dev/inventories/mqtt-conformance.md");
   private static final String TABLE = "| test | MQTT 3.1.1 | MQTT 5 |\n|---|---|---|\n";
 
   @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that are scripts, played in every {@link Topology} unless {@link PlayedIn} selects some.
- * The numbers in names (t032_) are those of {@code docs/internals/conformance.md}.
+ * The numbers in names (t032_) are those of {@code dev/inventories/conformance.md}.
  */
 @ParameterizedClass(name = "{0}")
 @MethodSource("topologies")
