@@ -7,7 +7,7 @@ import { homeOf, llmsTextOf, sidebarOf } from '../src/contents.ts'
 import { withDiagrams } from '../src/diagrams.ts'
 import { brokenLinks } from '../src/links.ts'
 import { anchorOf, withoutComments, withTabs } from '../src/markdown.ts'
-import { readPages } from '../src/pages.ts'
+import { CONTENTS, readPages } from '../src/pages.ts'
 import { redirectsOf } from '../src/redirects.ts'
 
 const here = fileURLToPath(new URL('..', import.meta.url))
@@ -29,7 +29,7 @@ const { texts, images } = readPages(root)
 if (references) {
   texts.set('references.md', readFileSync(join(here, 'src/references.md'), 'utf8'))
 }
-const contents = texts.get('index.md') ?? ''
+const contents = texts.get(CONTENTS) ?? ''
 texts.set('index.md', homeOf(texts.get('source/index.md') ?? '', contents))
 
 rmSync(srcDir, { recursive: true, force: true })
@@ -87,6 +87,7 @@ export default defineConfig({
     logo: '/icon.svg',
     nav: [
       { text: 'Quick start', link: '/source/#quick-start' },
+      { text: 'Contents', link: '/contents' },
       ...(references ? [{ text: 'API references', link: '/references' }] : []),
       { text: version, link: '/source/CHANGELOG' },
     ],

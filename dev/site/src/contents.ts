@@ -1,12 +1,12 @@
 // Derives the navigation, the home page and llms.txt from the manual's table of contents, docs/README.md.
 import { posix as path } from 'node:path'
 import type { DefaultTheme } from 'vitepress'
-import { mapLinks } from './markdown.ts'
+import { mapLinks, split } from './markdown.ts'
+import { CONTENTS } from './pages.ts'
 
 type Item = DefaultTheme.SidebarItem
 
 const HEADING = /^(#{2,3}) (.+)$/
-const ON_HOME = /^(Example|Features)\n/
 const ENTRY = /^( *)(?:- |(\d+\. ))\[([^\]]+)\]\(\.\/([^)]+)\)/
 
 /** Returns a group for each heading, with the first link of each list item below it. */
@@ -37,15 +37,27 @@ export function sidebarOf(contents: string): Item[] {
   return sections
 }
 
-/** Returns the introduction, example and features of the README, which is in `source/`, and the table of contents. */
+function sectionOf(page: string, title: string): string {
+  const section = page.split('\n## ').find((part) => part.startsWith(`${title}\n`))
+  if (!section) {
+    throw new Error(`The home page needs the section ${title}`)
+  }
+  return section.slice(title.length)
+}
+
+/** Returns the introduction, code and features of the README, which is in `source/`, and the first pages to read. */
 export function homeOf(readme: string, contents: string): string {
-  const [opening, ...parts] = readme.split('\n## ')
-  const shown = parts.filter((part) => ON_HOME.test(part)).map((part) => part.replace(ON_HOME, ''))
-  const introduction = mapLinks([opening, ...shown].join(''), (link) =>
+  const [opening] = readme.split('\n## ')
+  const code = split(sectionOf(readme, 'Example')).find((part) => part.language)?.text
+  const introduction = mapLinks(`${opening}\n${code}${sectionOf(readme, 'Features')}`, (link) =>
     link.startsWith('.') ? `./${path.join('source', link)}` : link,
   )
-  const sections = contents.slice(contents.indexOf('\n## '))
-  return `${introduction}\n**[Quick start](./source/index.md#quick-start)**\n${sections}`
+  return [
+    introduction,
+    '**[Quick start](./source/index.md#quick-start)**\n',
+    `## Start${sectionOf(contents, 'Start')}`,
+    `[The table of contents](./${CONTENTS}) lists all pages.\n`,
+  ].join('\n')
 }
 
 /** Returns the table of contents in the format of https://llmstxt.org. Its links lead to Markdown files. */

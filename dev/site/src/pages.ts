@@ -9,6 +9,8 @@ export interface Pages {
   images: Map<string, Buffer>
 }
 
+export const CONTENTS = 'contents.md'
+
 const IMAGE = /\.(png|svg|jpe?g|gif|webp)$/
 const EXTERNAL = /^(\w+:|#)/
 const GENERATED = /^(\..*|node_modules|target|dist|__pycache__)$/
@@ -16,6 +18,9 @@ const HIGHLIGHTED = /\.(css|html|java|js|json|mjs|py|sh|toml|ts|tsx|xml|yaml|yml
 
 /** Returns the place in the site of a file or folder of the repository. */
 function placeOf(file: string): string {
+  if (file === 'docs/README.md') {
+    return CONTENTS
+  }
   const place = file.startsWith('docs/') ? file.slice('docs/'.length) : `source/${file}`
   if (IMAGE.test(place)) {
     return place

@@ -53,6 +53,13 @@ test('the home page starts with code, and search ranks a guide above its interna
     }
   }))
 
+test('the home page leads to the table of contents, and needs no clone', () =>
+  visit('', 1366, async (page) => {
+    assert.doesNotMatch(await page.locator('main').innerText(), /clone|Look up/)
+    await page.getByRole('link', { name: 'The table of contents' }).click()
+    await page.locator('h2#look-up').waitFor()
+  }))
+
 test('the address of a merged page leads to its section', () =>
   visit('dead-letters.html', 1280, async (page) => {
     assert.equal(page.url(), `${BASE}consumers.html#dead-letters`)

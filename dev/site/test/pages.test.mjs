@@ -54,9 +54,9 @@ test('a linked file outside the manual becomes a page', (context) => {
     }),
   )
   assert.deepEqual(Object.fromEntries(texts), {
-    'index.md':
+    'contents.md':
       '[a](./source/index.md#start) [b](./source/app/run.py.source.md) `[c](code)` [d](https://example.com)',
-    'source/index.md': '[manual](../index.md)',
+    'source/index.md': '[manual](../contents.md)',
     'source/app/run.py.source.md': '# `app/run.py`\n\n````py\nprint("```")\n````\n',
   })
 })
