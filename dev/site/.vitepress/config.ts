@@ -20,6 +20,9 @@ const version = /<version>(.+)<\/version>/.exec(readFileSync(join(root, 'pom.xml
 /** In a table's first column, names up to this length stay on one line. It covers every alarm. */
 const UNBROKEN_LENGTH = 30
 
+/** The header of the configuration's tables, whose last column needs the full width. */
+const KEY_COLUMNS = ['key', 'default', 'values', 'change', 'meaning'].join()
+
 function write(file: string, content: string | Buffer): void {
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, content)
@@ -52,6 +55,17 @@ function adapt(markdown: MarkdownRenderer): void {
     for (const token of tokens.flatMap(({ children }) => children ?? [])) {
       if (token.type === 'code_inline' && token.content.length <= UNBROKEN_LENGTH) {
         token.attrSet('class', 'unbroken')
+      }
+    }
+  })
+  markdown.core.ruler.push('key-tables', ({ tokens }) => {
+    for (const [start, token] of tokens.entries()) {
+      if (token.type === 'thead_open') {
+        const end = tokens.findIndex(({ type }, index) => index > start && type === 'thead_close')
+        const cells = tokens.slice(start, end).filter(({ type }) => type === 'inline')
+        if (cells.map(({ content }) => content).join() === KEY_COLUMNS) {
+          token.attrSet('class', 'keys')
+        }
       }
     }
   })

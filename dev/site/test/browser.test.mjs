@@ -70,6 +70,23 @@ test('an anchor of a split page leads to the page that has its section', () =>
     assert.equal(page.url(), `${BASE}backups.html#generations`)
   }))
 
+for (const width of [375, 1366]) {
+  test(`a key's meaning has the full width, and no table of keys is cut off at ${width} pixels`, () =>
+    visit('configuration.html', width, async (page) => {
+      const tables = await page.locator('table:has(th:nth-child(5))').evaluateAll((all) =>
+        all.map((table) => ({
+          cut: table.scrollWidth - table.clientWidth,
+          unused: table.clientWidth - table.querySelector('td:last-child').offsetWidth,
+        })),
+      )
+      assert.ok(tables.length > 20)
+      assert.deepEqual(
+        tables.filter(({ cut, unused }) => cut || unused),
+        [],
+      )
+    }))
+}
+
 test('a diagram keeps its size on a phone', () =>
   visit('concepts.html', 375, async (page) => {
     assert.equal((await page.getByAltText('Diagram').boundingBox()).width, 690)
