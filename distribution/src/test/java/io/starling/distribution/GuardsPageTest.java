@@ -80,10 +80,13 @@ class GuardsPageTest {
       String name = file.getFileName().toString().replace(".java", "");
       sources.merge(name, Sources.read(file), String::concat);
     }
-    try (DirectoryStream<Path> packaging =
-        Files.newDirectoryStream(Path.of("../dev/e2e/containers"), "test_*.py")) {
-      for (Path file : packaging) {
-        sources.put(file.getFileName().toString().replace(".py", ""), Sources.read(file));
+    for (String suite : List.of("containers", "postgres")) {
+      try (DirectoryStream<Path> files =
+          Files.newDirectoryStream(Path.of("../dev/e2e", suite), "test_*.py")) {
+        for (Path file : files) {
+          String name = file.getFileName().toString().replace(".py", "");
+          sources.merge(name, Sources.read(file), String::concat);
+        }
       }
     }
     return sources;
