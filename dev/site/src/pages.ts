@@ -25,8 +25,8 @@ function placeOf(file: string): string {
   if (IMAGE.test(place)) {
     return place
   }
-  // The node's file server does not serve names that start with a dot.
-  const visible = place.replace(/(^|\/)\./g, '$1dot-')
+  // The node's file server does not serve names that start with a dot, and VitePress skips folders named dist.
+  const visible = place.replace(/(^|\/)\./g, '$1dot-').replaceAll('/dist/', '/dist-files/')
   return visible.endsWith('.md') ? visible.replace(/(^|\/)README\.md$/, '$1index.md') : `${visible}.source.md`
 }
 

@@ -61,6 +61,11 @@ test('a linked file outside the manual becomes a page', (context) => {
   })
 })
 
+test('no page is in a folder that VitePress skips', (context) => {
+  const { texts } = readPages(folderWith(context, { 'docs/a.md': '[b](../dist/b.ts)', 'dist/b.ts': '' }))
+  assert.deepEqual([...texts.keys()], ['a.md', 'source/dist-files/b.ts.source.md'])
+})
+
 test('a link to a missing file fails the build', (context) => {
   const root = folderWith(context, { 'docs/README.md': '[a](gone.md)' })
   assert.throws(() => readPages(root), /docs\/README.md: gone.md/)
