@@ -60,6 +60,66 @@ test('the home page leads to the table of contents, and needs no clone', () =>
     await page.locator('h2#look-up').waitFor()
   }))
 
+test('an anchor of the table of contents also works on the home page', async () => {
+  await visit('#recipes', 1366, (page) => page.waitForURL(`${BASE}contents.html#recipes`))
+})
+
+const openSections = (page) =>
+  page.locator('.folded[open] > summary h2').evaluateAll((headings) => headings.map(({ id }) => id))
+
+/** Waits until a heading is in the window, and only the given section is open. */
+async function expectShown(page, heading, section) {
+  await page.waitForFunction((id) => {
+    const { top, height } = document.querySelector(`.folded[open] #${id}`)?.getBoundingClientRect() ?? {}
+    return height > 0 && top > 64 && top < innerHeight - height
+  }, heading)
+  assert.deepEqual(await openSections(page), [section])
+}
+
+test('a guide shows only headings after its marker, and a click opens one until the reader returns', () =>
+  visit('tasks.html', 1366, async (page) => {
+    const text = page.getByText('All anonymous clients count as one user, and cannot list')
+    await page.locator('.folded #details').waitFor()
+    assert.ok(await page.getByText('A start returns when the task is on disk').isVisible())
+    assert.deepEqual(await openSections(page), [])
+    assert.ok(!(await text.isVisible()))
+    await page.locator('h2#permissions').click()
+    await text.waitFor()
+    await page.locator('.folded[open]').getByRole('link', { name: 'logs out' }).click()
+    await page.getByRole('heading', { level: 1, name: /tickets/i }).waitFor()
+    await page.goBack()
+    await text.waitFor()
+  }))
+
+for (const [heading, section] of [
+  ['permissions', 'permissions'],
+  ['hold-the-execution', 'monitor-and-repair-tasks'],
+]) {
+  test(`the anchor ${heading} opens its section`, () =>
+    visit(`tasks.html#${heading}`, 1366, (page) => expectShown(page, heading, section)))
+}
+
+test('a link opens a section of the same page, even a second time', () =>
+  visit('tasks.html', 1366, async (page) => {
+    for (const _ of ['first', 'second']) {
+      await page.locator('.VPDocAsideOutline').getByRole('link', { name: 'Hold the execution' }).click()
+      await expectShown(page, 'hold-the-execution', 'monitor-and-repair-tasks')
+      await page.locator('h2#monitor-and-repair-tasks').click()
+    }
+  }))
+
+for (const from of ['concepts.html', 'consumers.html']) {
+  test(`a search result on ${from} has an excerpt, and opens its section`, () =>
+    visit(from, 1366, async (page) => {
+      await page.getByRole('button', { name: 'Search' }).click()
+      await page.getByRole('searchbox').fill('delayed delivery')
+      const result = page.locator('a.result.selected[href$="/consumers.html#delayed-delivery"]')
+      await result.getByText('holds every event for a fixed duration').waitFor()
+      await page.keyboard.press('Enter')
+      await expectShown(page, 'delayed-delivery', 'delayed-delivery')
+    }))
+}
+
 test('the address of a merged page leads to its section', () =>
   visit('dead-letters.html', 1280, async (page) => {
     assert.equal(page.url(), `${BASE}consumers.html#dead-letters`)
