@@ -182,3 +182,10 @@ test("the console's help links lead to pages", () => {
     [],
   )
 })
+
+test('the name of an alarm stays on one line', () =>
+  visit('alarms.html', 1280, async (page) => {
+    const names = page.locator('td:first-child code')
+    const lines = await names.evaluateAll((all) => all.map((name) => name.getClientRects().length))
+    assert.deepEqual(new Set(lines), new Set([1]))
+  }))

@@ -96,10 +96,3 @@ test('a redirect to a missing anchor is reported like a link', (context) => {
   assert.deepEqual(brokenLinks(site, '/m/', ['old/a.html', 'c.html']), ['c.html: /m/b.html#there'])
   assert.throws(() => redirectsOf('a.md', '/m/'), /needs an old and a new path: a.md/)
 })
-
-test('the name of an alarm stays on one line', () =>
-  visit('alarms.html', 1280, async (page) => {
-    const names = page.locator('td:first-child code')
-    const lines = await names.evaluateAll((all) => all.map((name) => name.getClientRects().length))
-    assert.deepEqual(new Set(lines), new Set([1]))
-  }))
