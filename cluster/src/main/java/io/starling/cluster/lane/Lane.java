@@ -57,11 +57,12 @@ public final class Lane extends ChannelInboundHandlerAdapter implements Flushabl
   /** Operators configure this logger by its released name. */
   private static final Logger LOG = LoggerFactory.getLogger("io.starling.cluster.link.Lane");
 
-  /** Bytes after the realms' queues cannot be overtaken, so the channel and the kernel take few. */
+  /** Bytes after the realms' queues cannot be overtaken, so the kernel takes few. */
   private static final int UNSENT_BYTES = 64 << 10;
 
+  /** The channel takes a few full buffers, so that short bursts avoid the cost of queueing. */
   private static final WriteBufferWaterMark WATER_MARK =
-      new WriteBufferWaterMark(UNSENT_BYTES / 2, UNSENT_BYTES);
+      new WriteBufferWaterMark(128 << 10, 256 << 10);
 
   /** One poll empties the socket, so that no realm's messages wait there for several turns. */
   private static final int READS_PER_POLL = 128;
