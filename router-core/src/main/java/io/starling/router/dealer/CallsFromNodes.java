@@ -36,8 +36,8 @@ public final class CallsFromNodes {
 
   private static final Payload RESPONSE_DROPPED =
       Payload.of(
-          "the callee has responded, but this realm's queue for the caller's node is full; see"
-              + " cluster.link.queue");
+          "the callee has responded, but this realm's queue for the caller's node is full; its size"
+              + " depends on cluster.link.queue and on the heap size");
 
   private final Loop loop;
   private final Map<RemoteNode, LongMap<RemoteCall>> open = new HashMap<>();

@@ -34,7 +34,8 @@ public enum Rejection {
   /** The realm's queue for its node is full. Decided on the caller's node too. */
   LINK_FULL(
       WampUris.UNAVAILABLE,
-      "this realm's queue for the callee's node is full; see cluster.link.queue");
+      "this realm's queue for the callee's node is full; its size depends on cluster.link.queue and"
+          + " on the heap size");
 
   private final Uri error;
   private final String text;
