@@ -45,6 +45,21 @@ class ReplacementTest {
   }
 
   @Test
+  void nodesThatStopAtOnceHandTheirDataToTheOneThatStays() {
+    Sweeps.run(SimultaneousStops.class, folder, "ALL_BUT_ONE_STOP");
+  }
+
+  @Test
+  void aWholeClusterThatStopsAtOnceExitsPromptlyAndKeepsItsData() {
+    Sweeps.run(SimultaneousStops.class, folder, "ALL_STOP");
+  }
+
+  @Test
+  void nodesThatLeaveAtOnceLoseNothing() {
+    Sweeps.run(SimultaneousStops.class, folder, "ALL_BUT_ONE_LEAVE");
+  }
+
+  @Test
   @LongTier
   void everyDiskCanBeEmptiedInTurn() {
     run("every disk");

@@ -322,6 +322,11 @@ public final class EventFeature implements Feature, StoredData {
   }
 
   @Override
+  public void suspendHandOver() {
+    storage.cancelHandOver();
+  }
+
+  @Override
   public void cancelHandOver() {
     storage.cancelHandOver();
   }

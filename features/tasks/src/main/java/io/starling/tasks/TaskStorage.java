@@ -360,6 +360,11 @@ final class TaskStorage implements StoredData {
   }
 
   @Override
+  public void suspendHandOver() {
+    host.cancelHandOver();
+  }
+
+  @Override
   public void cancelHandOver() {
     host.cancelHandOver();
     all().forEach(RealmTasks::stay);

@@ -9,6 +9,7 @@ import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.config.LimitSettings;
 import io.starling.node.host.CloseStack;
 import io.starling.node.listeners.OpenListeners;
+import io.starling.node.storage.LocalData;
 import io.starling.router.session.DrainScope;
 import io.starling.transport.NettyTransport;
 import java.time.Duration;
@@ -153,17 +154,26 @@ final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
     }
   }
 
-  /** Retries, because nodes that stop at the same time refuse each other's data. */
+  /**
+   * Retries, because nodes that stop at the same time refuse each other's data. A node that has
+   * failed accepts their data in all folders, or two nodes could each block one folder of the other.
+   * It refuses nothing until a trial round has succeeded, so it cannot disturb the node that is
+   * ahead. The first attempt has no trial round, so that a broken folder holds back no other.
+   */
   private List<String> handOverUntil(long deadline, ClusterNode cluster) {
-    while (true) {
-      List<String> problems = node.storage().data().handOver(_ -> {});
-      if (problems.isEmpty()
-          || deadline - System.nanoTime() < RETRY_NANOS
-          || cluster.members().stream().noneMatch(it -> it.up() && !it.self())) {
-        return problems;
-      }
+    LocalData data = node.storage().data();
+    List<String> problems = data.handOver(_ -> {});
+    while (!problems.isEmpty()
+        && deadline - System.nanoTime() >= RETRY_NANOS
+        && cluster.members().stream().anyMatch(it -> it.up() && !it.self())) {
+      data.suspendHandOver();
       LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(RETRY_NANOS));
+      problems = data.prepareHandOver(_ -> {});
+      if (problems.isEmpty()) {
+        problems = data.handOver(_ -> {});
+      }
     }
+    return problems;
   }
 
   @Override

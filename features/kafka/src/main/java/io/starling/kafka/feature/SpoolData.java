@@ -236,6 +236,10 @@ final class SpoolData implements StoredData {
     }
   }
 
+  /** No node hands its spool to another node. */
+  @Override
+  public void suspendHandOver() {}
+
   @Override
   public void cancelHandOver() {
     bridge.unsent().ifPresent(unsent -> unsent.refuseEvents(false));

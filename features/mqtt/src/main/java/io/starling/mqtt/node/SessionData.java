@@ -98,6 +98,10 @@ record SessionData(StoreThread sessions, Uri masterRealm, String node) implement
     }
   }
 
+  /** A leaving node still confirms other nodes' hand-overs, and must not become their holder. */
+  @Override
+  public void suspendHandOver() {}
+
   @Override
   public void cancelHandOver() {
     if (sessions.isRunning()) {

@@ -40,7 +40,8 @@ public interface StoredData {
 
   /**
    * Does the part of a {@link #handOver} during which the node still accepts everything, and waits
-   * for that. It needs no cancellation. The node calls it before it sends its clients away.
+   * for that. It needs no cancellation. The node calls it before it sends its clients away, and
+   * before it repeats a hand-over.
    *
    * @throws IOException if the hand-over would fail
    */
@@ -52,6 +53,12 @@ public interface StoredData {
    * @throws IOException if some data would be lost
    */
   void handOver() throws IOException;
+
+  /**
+   * Stops refusing other nodes' hand-overs after a {@link #handOver}, which the node will repeat.
+   * The node is still stopping, so it must not resume any work. It must not block.
+   */
+  void suspendHandOver();
 
   /** Accepts data again after any {@link #handOver}, because the node stays. It must not block. */
   void cancelHandOver();

@@ -96,6 +96,10 @@ public final class LocalData {
     return problems;
   }
 
+  public void suspendHandOver() {
+    all.values().forEach(StoredData::suspendHandOver);
+  }
+
   public void cancelHandOver() {
     all.values().forEach(StoredData::cancelHandOver);
   }

@@ -59,6 +59,9 @@ public record StoreData(Store store, Uri masterRealm) implements StoredData {
   public void handOver() {}
 
   @Override
+  public void suspendHandOver() {}
+
+  @Override
   public void cancelHandOver() {}
 
   /** The store is the body of every backup. */
