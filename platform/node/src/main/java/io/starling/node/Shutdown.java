@@ -162,7 +162,7 @@ final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
    */
   private List<String> handOverUntil(long deadline, ClusterNode cluster) {
     LocalData data = node.storage().data();
-    List<String> problems = data.handOver(_ -> {});
+    List<String> problems = data.handOverConcurrently();
     while (!problems.isEmpty()
         && deadline - System.nanoTime() >= RETRY_NANOS
         && cluster.members().stream().anyMatch(it -> it.up() && !it.self())) {
@@ -170,7 +170,7 @@ final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
       LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(RETRY_NANOS));
       problems = data.prepareHandOver(_ -> {});
       if (problems.isEmpty()) {
-        problems = data.handOver(_ -> {});
+        problems = data.handOverConcurrently();
       }
     }
     return problems;

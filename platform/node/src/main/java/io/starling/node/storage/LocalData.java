@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -73,6 +74,21 @@ public final class LocalData {
     return attemptForAll(StoredData::handOver, progress);
   }
 
+  /**
+   * Like {@link #handOver}, but starts all folders at once. Otherwise, nodes that have waited for
+   * the same peer in one folder would start the next together, and refuse each other every time.
+   */
+  public List<String> handOverConcurrently() {
+    List<CompletableFuture<List<String>>> attempts =
+        all.values().stream()
+            .map(
+                data ->
+                    CompletableFuture.supplyAsync(
+                        () -> attempt(StoredData::handOver, data), Thread::startVirtualThread))
+            .toList();
+    return attempts.stream().flatMap(it -> it.join().stream()).toList();
+  }
+
   /** Like {@link #handOver}, for {@link StoredData#prepareHandOver}. */
   public List<String> prepareHandOver(Consumer<String> progress) {
     return attemptForAll(StoredData::prepareHandOver, progress);
@@ -87,13 +103,18 @@ public final class LocalData {
     all.forEach(
         (folder, data) -> {
           progress.accept(folder);
-          try {
-            step.applyTo(data);
-          } catch (IOException | RuntimeException failure) {
-            problems.add(Objects.requireNonNullElse(failure.getMessage(), FailureText.of(failure)));
-          }
+          problems.addAll(attempt(step, data));
         });
     return problems;
+  }
+
+  private static List<String> attempt(Step step, StoredData data) {
+    try {
+      step.applyTo(data);
+      return List.of();
+    } catch (IOException | RuntimeException failure) {
+      return List.of(Objects.requireNonNullElse(failure.getMessage(), FailureText.of(failure)));
+    }
   }
 
   public void suspendHandOver() {
