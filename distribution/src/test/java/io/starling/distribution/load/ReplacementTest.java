@@ -54,6 +54,12 @@ class ReplacementTest {
     Sweeps.run(SimultaneousStops.class, folder, "ALL_STOP");
   }
 
+  /** With this seed, three of five nodes get the confirmation of their MQTT messages together. */
+  @Test
+  void nodesThatStopAtOnceDoNotRetryInStep() throws Exception {
+    Sweeps.runOnce(SimultaneousStops.class, folder, "ALL_STOP", 2L);
+  }
+
   @Test
   void nodesThatLeaveAtOnceLoseNothing() {
     Sweeps.run(SimultaneousStops.class, folder, "ALL_BUT_ONE_LEAVE");

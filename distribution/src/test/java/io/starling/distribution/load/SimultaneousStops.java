@@ -52,7 +52,10 @@ public final class SimultaneousStops implements Callable<Void> {
     }
 
     switch (way) {
-      case ALL_BUT_ONE_STOP -> stop(all.subList(1, nodes));
+      case ALL_BUT_ONE_STOP -> {
+        stop(all.subList(1, nodes));
+        forget(all.subList(1, nodes));
+      }
       case ALL_STOP -> {
         stop(all);
         all.forEach(fleet::start);
@@ -78,6 +81,18 @@ public final class SimultaneousStops implements Callable<Void> {
       Thread.sleep(100);
     }
     assertThat(hosts).as("the stopping nodes").noneMatch(Host::isUp);
+  }
+
+  /** Until then, the lone node refuses persistent MQTT sessions. No removal may need force. */
+  private void forget(List<Host> stopped) throws InterruptedException {
+    Host survivor = fleet.hosts.getFirst();
+    fleet.await(
+        "the stopped nodes are down",
+        () ->
+            ((List<?>) fleet.call(survivor, "cluster.members"))
+                    .stream().filter(it -> ((Map<?, ?>) it).get("state").equals("down")).count()
+                == stopped.size());
+    stopped.forEach(host -> fleet.call(survivor, "cluster.forget", host.toString()));
   }
 
   /** The nodes can refuse each other's data. A refused command succeeds when it is repeated. */
