@@ -156,9 +156,9 @@ final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
 
   /**
    * Retries, because nodes that stop at the same time refuse each other's data. A node that has
-   * failed accepts their data in all folders, or two nodes could each block one folder of the other.
-   * It refuses nothing until a trial round has succeeded, so it cannot disturb the node that is
-   * ahead. The first attempt has no trial round, so that a broken folder holds back no other.
+   * failed accepts their data in all folders, or two nodes could each block one folder of the
+   * other. It refuses nothing until a trial round has succeeded, so it cannot disturb the node that
+   * is ahead. The first attempt has no trial round, so that a broken folder holds back no other.
    */
   private List<String> handOverUntil(long deadline, ClusterNode cluster) {
     LocalData data = node.storage().data();
