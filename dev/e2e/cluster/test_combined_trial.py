@@ -87,6 +87,10 @@ def outbound_size(mebibytes):
     return lambda ledger: setattr(ledger, 'outbound_size', mebibytes << 20)
 
 
+def slow_link(ledger):
+    ledger.link_seconds = 1
+
+
 def second_subscriber(ledger):
     ledger.noisy.visits.append(dataclasses.replace(ledger.noisy.visits[1], ended=NEVER))
 
@@ -152,6 +156,12 @@ BREACHES = {
         'on a draining node': [failed(ended=LOST_AT + 4), absence(Cause.STOP, seconds=30)],
         'long after a kill': [failed(), absence(Cause.KILL, start=LOST_AT - 9)],
         'a long wait': [request(answered=LOST_AT + 11)],
+        'a slow task on a fast link': [request(action=Action.TASK, answered=LOST_AT + 9)],
+        'a call that is slower than its link': [request(answered=LOST_AT + 11), slow_link],
+        'a slow call that fails': [request(answered=LOST_AT + 9, error='wamp.error.unavailable'), slow_link],
+        'a task that is slower than its link': [request(action=Action.TASK, answered=LOST_AT + 13), slow_link],
+        'a task that a slow link refuses at once': [failed(action=Action.TASK), slow_link],
+        'a slow task with another error': [request(action=Action.TASK, answered=LOST_AT + 10, error='wamp.error.canceled'), slow_link],
         'no response until the end of the session': [request(ended=LOST_AT + 4)],
         'MQTT with two nodes left': [failed(action=Action.MQTT_MESSAGE), absence(Cause.STOP)],
         'the shipped client with a node left': [failed(node=None), entry('serving', (LOST_AT, 1))],
@@ -187,8 +197,12 @@ EXCUSED = {
     "an error in the callee's last seconds": [failed(callee=Visit(Realm.QUIET, 'b', ended=LOST_AT + 2))],
     'an error of the noisy realm': [failed(realm=Realm.NOISY)],
     'a load that reached its callee before it failed': [burst(error='wamp.error.canceled', invoked=LOST_AT)],
+    'a load whose replicas are late': [burst(error='starling.error.deferred')],
     'MQTT with one node left': [failed(action=Action.MQTT_MESSAGE), absence(Cause.STOP), entry('serving', (LOST_AT - 1, 1))],
     'the shipped client without a node': [failed(node=None), entry('serving', (LOST_AT, 0))],
+    'a call behind large messages': [request(answered=LOST_AT + 10), slow_link],
+    'a task behind large messages': [request(action=Action.TASK, answered=LOST_AT + 12), slow_link],
+    'a task that times out behind large messages': [request(action=Action.TASK, answered=LOST_AT + 10, error='wamp.error.unavailable'), slow_link],
     'a long stop in a cluster': [absence(Cause.STOP, seconds=60)],
 }
 

@@ -12,6 +12,7 @@ MB = 1_000_000
 DELIVERIES_MAX = 600_000
 SENT_BYTES_MAX = 100 * MB
 DELIVERED_BYTES_MAX = 500 * MB
+REPLICA_BATCH_BYTES = 4 * 2**20
 BACKLOG_SECONDS_MAX = 12
 """How long a burst may occupy a throttled link. With more stored data, /ready would be late for a good reason."""
 
@@ -60,6 +61,7 @@ class Transport(enum.StrEnum):
 
 
 EVENT_LOADS = frozenset({Load.EVENTS, Load.DURABLE, Load.RETAINED})
+STORED_LOADS = frozenset({Load.DURABLE, Load.TASKS})
 NEED_ANOTHER_NODE = frozenset({Operation.REPLACE, Operation.LOSE_DISK, Operation.REMOVE, Operation.LEAVE, Operation.OVERLAP})
 START_AN_EMPTY_NODE = frozenset({Operation.ADD, Operation.REPLACE, Operation.LOSE_DISK, Operation.OVERLAP})
 _GROWTH = {Operation.ADD: 1, Operation.REMOVE: -1, Operation.LEAVE: -1}
@@ -108,6 +110,12 @@ class Combination:
 
     def burst_bytes(self, load: Load) -> int:
         return sum(map(self.size, range(self.messages(load))))
+
+    def link_seconds(self) -> float:
+        """Returns how long a node's throttled link needs for one message on each data connection, and one batch of replicas to each node."""
+        stored = sum(map(self.burst_bytes, STORED_LOADS.intersection(self.loads))) * max(1, len(self.operations))
+        peers = self.nodes - 1 + self.operations.count(Operation.ADD)
+        return peers * (self.loops * max(self.sizes) + min(stored, REPLICA_BATCH_BYTES)) / (self.link * MB) if self.link else 0
 
     def steps(self) -> Iterator[tuple[Operation, int]]:
         """Yields each operation with the number of nodes before it."""

@@ -43,7 +43,7 @@ def run(combination: Combination, version: Version, logs: pathlib.Path) -> Ledge
 
 class _Episode:
     def __init__(self, combination: Combination, version: Version, opened: contextlib.ExitStack) -> None:
-        self.ledger = Ledger()
+        self.ledger = Ledger(link_seconds=combination.link_seconds())
         self._combination = combination
         hosts = addresses.hosts(combination.nodes + 2 * len(combination.operations))
         self._site = opened.enter_context(Site(combination, version, hosts, [quiet.REALM, loads.REALM], self.ledger))

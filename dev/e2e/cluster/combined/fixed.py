@@ -24,6 +24,10 @@ CASES = {
     'replaced-under-same-name': Combination(operations=(Operation.REPLACE, Operation.REPLACE), same_name=True),
     'disk-lost-behind-backlog': Combination(link=1, sizes=(MB,), burst=12, operations=(Operation.LOSE_DISK,), delay=6),
     'large-results-on-slow-link': Combination(heap=512, link=12, crowd=150, loads=(Load.RESULTS,), sizes=(MB,), burst=150),
+    'tasks-behind-large-messages': Combination(
+        nodes=3, loops=2, settings=Settings.CHART, link=1, transport=Transport.BROWSER, placement=Placement.SPREAD, deaf=20,
+        loads=(Load.ARGUMENTS, Load.DURABLE), sizes=(MB, 16), burst=11, operations=(Operation.PAUSE, Operation.REMOVE), target=2, delay=5),
+    'calls-behind-a-repair': Combination(nodes=3, link=1, loads=(Load.DURABLE,), sizes=(60_000,), burst=180, operations=(Operation.REMOVE,)),
 }
 """Add each combination that finds a fault, under a name that describes the combination."""
 

@@ -74,7 +74,8 @@ class Request:
 
     @property
     def has_taken_effect(self) -> bool:
-        return self.is_acknowledged or self.invoked < NEVER
+        """A deferred event has been delivered, and waits for its replicas."""
+        return self.is_acknowledged or self.invoked < NEVER or (self.error or '').startswith('starling.error.deferred')
 
 
 @dataclasses.dataclass
@@ -129,6 +130,8 @@ class Ledger:
     grace_seconds: float | None = None
     outbound_size: float = math.inf
     """Each node's `limits.outbound-size`, in bytes."""
+    link_seconds: float = 0
+    """How long a message can wait for other realms' messages, each time that it crosses a throttled link."""
     missing: list[Request] = dataclasses.field(default_factory=list)
     """Acknowledged requests whose items the cluster did not have at the end."""
     unfollowed: list[tuple[str, Request]] = dataclasses.field(default_factory=list)

@@ -16,6 +16,8 @@ EDGE_SECONDS = 3
 """A session is owed nothing in its last seconds, and no events from other nodes in its first ones."""
 WAIT_SECONDS_MAX = 8
 """Many of the node's timeouts are 10 s, and a request must not succeed only because one of them has expired."""
+HOPS, TASK_HOPS = 2, 4
+"""How often a request and its response cross a link. A task's start goes to the runner, and on to a replica."""
 LONE_STOP_SECONDS_MAX = 15
 CROWD_SHARE_MIN = 0.9
 OUTBOUND_SOFT_BYTES = 8 * 2**20
@@ -166,7 +168,15 @@ def _is_excused(ledger: Ledger, request: Request, end: float) -> bool:
     nodes_needed = 1 if request.visit.node is None else 2 if request.action is Action.MQTT_MESSAGE and ledger.absences else 0
     return (any(request.sent > session.ended - EDGE_SECONDS for session in sessions)
             or _is_disturbed(ledger, request.sent, end)
-            or _fewest_nodes(ledger, request.sent - RECOVERY_SECONDS, end) < nodes_needed)
+            or _fewest_nodes(ledger, request.sent - RECOVERY_SECONDS, end) < nodes_needed
+            or _waited_for_large_messages(ledger, request))
+
+
+def _waited_for_large_messages(ledger: Ledger, request: Request) -> bool:
+    """Nodes never split a message. A task that waits too long for its runner gets a temporary error."""
+    is_task = request.action is Action.TASK
+    return (0 < request.answered - request.sent - WAIT_SECONDS_MAX <= (TASK_HOPS if is_task else HOPS) * ledger.link_seconds
+            and (request.error is None or (is_task and request.error.startswith('wamp.error.unavailable'))))
 
 
 @rule
