@@ -251,8 +251,18 @@ def test_the_parts_of_the_list_contain_each_episode_once():
 def test_a_stopped_node_is_replaced_under_its_own_name_or_a_new_one(keeps_names, name):
     site = unittest.mock.Mock(serving=[Endpoint('a', '127.0.0.1')])
     Operator(site, has_accidents=False, keeps_names=keeps_names).perform(Operation.REPLACE, 0)
-    assert [call[0] for call in site.method_calls] == ['terminate', 'await_exit', 'create', 'start', 'forget_exited']
+    assert [call[0] for call in site.method_calls] == ['terminate', 'await_exit', 'has_draining_node', 'create', 'start', 'forget_exited']
     site.create.assert_called_once_with(name)
+
+
+@pytest.mark.parametrize('is_draining,started', [(True, 'b'), (False, 'c')])
+def test_an_accident_loses_no_second_disk(is_draining, started):
+    site = unittest.mock.Mock(serving=[Endpoint('a', '127.0.0.1')])
+    site.has_draining_node.return_value = is_draining
+    site.known_members.return_value = [{'name': 'b'}]
+    site.create.side_effect = [Endpoint('b', '127.0.0.2'), Endpoint('c', '127.0.0.3')]
+    Operator(site, has_accidents=True, keeps_names=False).perform(Operation.ADD, 0)
+    assert [step.call_args.args[0].name for step in (site.kill, site.start)] == ['b', started]
 
 
 def test_seeds_vary_every_dimension():

@@ -20,6 +20,8 @@ CASES = {
     'only-member-restarts': Combination(nodes=1, settings=Settings.CHART, operations=(Operation.RESTART,)),
     'lone-restart-with-open-calls': Combination(nodes=1, settings=Settings.SYSTEMD, loads=(Load.SLOW_CALLS,), operations=(Operation.RESTART,)),
     'first-replacement-dies': Combination(operations=(Operation.LOSE_DISK,), accident=True, alarms=True),
+    'successor-dies-during-drain': Combination(
+        nodes=3, settings=Settings.COMPOSE_PERSISTENT, crowd=1_500, operations=(Operation.OVERLAP,), target=2, accident=True),
     'every-node-replaced': Combination(nodes=3, operations=(Operation.REPLACE, Operation.LOSE_DISK, Operation.REPLACE, Operation.ADD, Operation.REMOVE)),
     'replaced-under-same-name': Combination(operations=(Operation.REPLACE, Operation.REPLACE), same_name=True),
     'disk-lost-behind-backlog': Combination(link=1, sizes=(MB,), burst=12, operations=(Operation.LOSE_DISK,), delay=6),

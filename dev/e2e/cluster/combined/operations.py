@@ -92,9 +92,14 @@ class Operator:
             self._site.await_safe_to_stop(member)
 
     def _start_empty(self, position: int, name: str | None = None) -> None:
-        if self._has_accidents:
-            victim = self._site.create()
-            self._site.launch(victim)
-            until(lambda: any(known['name'] == victim.name for known in self._site.known_members()), f'{victim.name} joins', DEADLINE)
-            self._site.kill(victim)
-        self._site.start(self._site.create(name), position)
+        """While another node drains, the victim of an accident returns with its disk. Two replicas do not survive the loss of both nodes."""
+        keeps_disk = self._site.has_draining_node()
+        victim = self._kill_first_start() if self._has_accidents else None
+        self._site.start(victim if victim and keeps_disk else self._site.create(name), position)
+
+    def _kill_first_start(self) -> Member:
+        victim = self._site.create()
+        self._site.launch(victim)
+        until(lambda: any(known['name'] == victim.name for known in self._site.known_members()), f'{victim.name} joins', DEADLINE)
+        self._site.kill(victim)
+        return victim

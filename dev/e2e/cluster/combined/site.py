@@ -133,6 +133,9 @@ class Site(contextlib.ExitStack):
         until(member.is_safe_to_stop, f'{member.name} is safe to stop', DEADLINE, pause=0.5)
         self.note(f'{member.name} is safe to stop')
 
+    def has_draining_node(self) -> bool:
+        return any(member.absence and member.is_running() for member in self.members)
+
     def known_members(self) -> list[dict[str, Any]]:
         return list(self.serving[0].call('cluster.members'))
 
