@@ -251,14 +251,14 @@ def test_the_parts_of_the_list_contain_each_episode_once():
 def test_a_stopped_node_is_replaced_under_its_own_name_or_a_new_one(keeps_names, name):
     site = unittest.mock.Mock(serving=[Endpoint('a', '127.0.0.1')])
     Operator(site, has_accidents=False, keeps_names=keeps_names).perform(Operation.REPLACE, 0)
-    assert [call[0] for call in site.method_calls] == ['terminate', 'await_exit', 'has_draining_node', 'create', 'start', 'forget_exited']
+    assert [call[0] for call in site.method_calls] == ['terminate', 'await_exit', 'needs_new_disk', 'create', 'start', 'forget_exited']
     site.create.assert_called_once_with(name)
 
 
-@pytest.mark.parametrize('is_draining,started', [(True, 'b'), (False, 'c')])
-def test_an_accident_loses_no_second_disk(is_draining, started):
+@pytest.mark.parametrize('is_needed,started', [(True, 'b'), (False, 'c')])
+def test_an_accident_loses_no_disk_that_the_cluster_needs(is_needed, started):
     site = unittest.mock.Mock(serving=[Endpoint('a', '127.0.0.1')])
-    site.has_draining_node.return_value = is_draining
+    site.needs_new_disk.return_value = is_needed
     site.known_members.return_value = [{'name': 'b'}]
     site.create.side_effect = [Endpoint('b', '127.0.0.2'), Endpoint('c', '127.0.0.3')]
     Operator(site, has_accidents=True, keeps_names=False).perform(Operation.ADD, 0)

@@ -22,6 +22,7 @@ CASES = {
     'first-replacement-dies': Combination(operations=(Operation.LOSE_DISK,), accident=True, alarms=True),
     'successor-dies-during-drain': Combination(
         nodes=3, settings=Settings.COMPOSE_PERSISTENT, crowd=1_500, operations=(Operation.OVERLAP,), target=2, accident=True),
+    'second-node-dies': Combination(nodes=1, settings=Settings.CHART, operations=(Operation.ADD,), accident=True),
     'every-node-replaced': Combination(nodes=3, operations=(Operation.REPLACE, Operation.LOSE_DISK, Operation.REPLACE, Operation.ADD, Operation.REMOVE)),
     'replaced-under-same-name': Combination(operations=(Operation.REPLACE, Operation.REPLACE), same_name=True),
     'disk-lost-behind-backlog': Combination(link=1, sizes=(MB,), burst=12, operations=(Operation.LOSE_DISK,), delay=6),

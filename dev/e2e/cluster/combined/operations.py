@@ -92,8 +92,7 @@ class Operator:
             self._site.await_safe_to_stop(member)
 
     def _start_empty(self, position: int, name: str | None = None) -> None:
-        """While another node drains, the victim of an accident returns with its disk. Two replicas do not survive the loss of both nodes."""
-        keeps_disk = self._site.has_draining_node()
+        keeps_disk = self._site.needs_new_disk()
         victim = self._kill_first_start() if self._has_accidents else None
         self._site.start(victim if victim and keeps_disk else self._site.create(name), position)
 

@@ -133,8 +133,12 @@ class Site(contextlib.ExitStack):
         until(member.is_safe_to_stop, f'{member.name} is safe to stop', DEADLINE, pause=0.5)
         self.note(f'{member.name} is safe to stop')
 
-    def has_draining_node(self) -> bool:
-        return any(member.absence and member.is_running() for member in self.members)
+    def needs_new_disk(self) -> bool:
+        """Returns whether `cluster forget` would rightly refuse if a new node lost its disk while it joins.
+
+        The new node can hold the other replica of a draining node's data. And a first node cannot tell that its first peer is empty.
+        """
+        return len(self.members) == 1 or any(member.absence and member.is_running() for member in self.members)
 
     def known_members(self) -> list[dict[str, Any]]:
         return list(self.serving[0].call('cluster.members'))
