@@ -66,6 +66,14 @@ def failed(**values):
     return request(answered=LOST_AT + 1, error='wamp.error.unavailable', **values)
 
 
+def call_to_leaving_callee(*own_requests):
+    def change(ledger):
+        callee = Visit(Realm.QUIET, 'b', ended=LOST_AT + 9)
+        ledger.quiet.requests += [Request(Action.TASK, callee, LOST_AT + sent, answered=LOST_AT + answered) for sent, answered in own_requests]
+        request(answered=LOST_AT, error='wamp.error.no_available_callee', callee=callee)(ledger)
+    return change
+
+
 def overload(realm, mebibytes=8, at=LOST_AT - 5, until=LOST_AT + 1):
     """One event is large, and the subscriber reads nothing for a while."""
     def change(ledger):
@@ -155,6 +163,7 @@ BREACHES = {
         'an error': [failed()],
         'on a draining node': [failed(ended=LOST_AT + 4), absence(Cause.STOP, seconds=30)],
         'long after a kill': [failed(), absence(Cause.KILL, start=LOST_AT - 9)],
+        'a callee that is at rest on a draining node': [call_to_leaving_callee((-1, 3), (4, 8))],
         'a long wait': [request(answered=LOST_AT + 11)],
         'a slow task on a fast link': [request(action=Action.TASK, answered=LOST_AT + 9)],
         'a call that is slower than its link': [request(answered=LOST_AT + 11), slow_link],
@@ -195,6 +204,7 @@ EXCUSED = {
     'an error after a pause': [failed(), absence(Cause.PAUSE, start=LOST_AT - 12, seconds=6)],
     "an error in a session's last seconds": [failed(ended=LOST_AT + 2)],
     "an error in the callee's last seconds": [failed(callee=Visit(Realm.QUIET, 'b', ended=LOST_AT + 2))],
+    'a callee that only finishes its own requests': [call_to_leaving_callee((-1, 4), (3, 8))],
     'an error of the noisy realm': [failed(realm=Realm.NOISY)],
     'a load that reached its callee before it failed': [burst(error='wamp.error.canceled', invoked=LOST_AT)],
     'a load whose replicas are late': [burst(error='starling.error.deferred')],

@@ -30,6 +30,9 @@ CASES = {
     'tasks-behind-large-messages': Combination(
         nodes=3, loops=2, settings=Settings.CHART, link=1, transport=Transport.BROWSER, placement=Placement.SPREAD, deaf=20,
         loads=(Load.ARGUMENTS, Load.DURABLE), sizes=(MB, 16), burst=11, operations=(Operation.PAUSE, Operation.REMOVE), target=2, delay=5),
+    'drain-on-slow-link': Combination(
+        nodes=3, loops=2, heap=128, settings=Settings.SYSTEMD, link=1, loads=(Load.SLOW_CALLS, Load.ARGUMENTS), sizes=(16, 60_000), burst=199,
+        operations=(Operation.RESTART,)),
     'calls-behind-a-repair': Combination(nodes=3, link=1, loads=(Load.DURABLE,), sizes=(60_000,), burst=180, operations=(Operation.REMOVE,)),
 }
 """Add each combination that finds a fault, under a name that describes the combination."""

@@ -14,6 +14,8 @@ RECOVERY_SECONDS = 7
 """After a kill or a pause, requests can fail for this long."""
 EDGE_SECONDS = 3
 """A session is owed nothing in its last seconds, and no events from other nodes in its first ones."""
+SILENCE_SECONDS = 0.25
+"""A draining node ends a session that has been at rest for this long."""
 WAIT_SECONDS_MAX = 8
 """Many of the node's timeouts are 10 s, and a request must not succeed only because one of them has expired."""
 HOPS, TASK_HOPS = 2, 4
@@ -169,7 +171,19 @@ def _is_excused(ledger: Ledger, request: Request, end: float) -> bool:
     return (any(request.sent > session.ended - EDGE_SECONDS for session in sessions)
             or _is_disturbed(ledger, request.sent, end)
             or _fewest_nodes(ledger, request.sent - RECOVERY_SECONDS, end) < nodes_needed
-            or _waited_for_large_messages(ledger, request))
+            or _waited_for_large_messages(ledger, request)
+            or _found_callee_finishing(ledger, request))
+
+
+def _found_callee_finishing(ledger: Ledger, call: Request) -> bool:
+    """At the end of a drain, a session gets no more calls. It stays open until it has had a pause between its own requests."""
+    if not call.callee or not (call.error or '').startswith('wamp.error.no_available_callee'):
+        return False
+    busy_until = call.sent
+    for request in ledger.quiet.requests:
+        if request.visit is call.callee and request.sent <= busy_until + SILENCE_SECONDS:
+            busy_until = max(busy_until, request.answered)
+    return busy_until > call.callee.ended - EDGE_SECONDS
 
 
 def _waited_for_large_messages(ledger: Ledger, request: Request) -> bool:
