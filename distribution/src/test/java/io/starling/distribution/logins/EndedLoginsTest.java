@@ -217,6 +217,11 @@ class EndedLoginsTest {
     expected.put("refresh", refreshToken);
     expected.put("client's", clientsToken);
 
+    if (what.equals("methods taken away")) {
+      // A change of the realm makes these verify their tokens again, possibly while oauth2 is off.
+      open.keySet().removeIf(name -> name.endsWith("token agent"));
+    }
+
     // A node revokes only the tokens and keys that it knows.
     awaitSpread(there.node(), here.node());
     end(what, "com." + where, access, refresh.get());
