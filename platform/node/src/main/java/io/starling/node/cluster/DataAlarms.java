@@ -92,8 +92,7 @@ final class DataAlarms implements Feature {
                 Severity.WARNING,
                 () -> texts(underReplicated, DataAlarms::underReplicatedText))
             .causedBy(AlarmCause.UNAVAILABLE_NODE),
-        new Condition(
-            "data_unreachable", Severity.CRITICAL, () -> texts(unreachable, this::unreachableText)),
+        new Condition("data_unreachable", Severity.CRITICAL, this::unreachableData),
         new Condition("cluster_not_joined", Severity.WARNING, () -> notJoined),
         new Condition("cluster_settings_missing", Severity.CRITICAL, this::abandonedCluster));
   }
@@ -110,8 +109,13 @@ final class DataAlarms implements Feature {
         + " in total); do not stop another node until the cluster has rebuilt them";
   }
 
-  private String unreachableText(Risk risk) {
+  /** The report can be older than the return of the last missing member. */
+  private Map<String, String> unreachableData() {
     List<ClusterMember> down = members.all().stream().filter(member -> !member.up()).toList();
+    return down.isEmpty() ? Map.of() : texts(unreachable, risk -> unreachableText(risk, down));
+  }
+
+  private String unreachableText(Risk risk, List<ClusterMember> down) {
     List<ClusterMember> stopped = down.stream().filter(member -> !member.replaced()).toList();
     List<ClusterMember> unfinished =
         stopped.stream().filter(members::hasUnfinishedHandOver).toList();

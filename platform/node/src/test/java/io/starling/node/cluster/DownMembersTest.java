@@ -3,11 +3,14 @@ package io.starling.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.cluster.port.ClusterMember;
+import io.starling.kit.Condition;
 import io.starling.kit.data.DataReport;
+import io.starling.kit.report.Subject;
 import io.starling.node.NodeInternals;
 import io.starling.node.storage.Administration;
 import io.starling.node.testing.TestNode;
 import io.starling.testing.QuickTier;
+import io.starling.wamp.uri.Uri;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,6 +92,25 @@ class DownMembersTest {
     members.add(new ClusterMember("b", old, "", false, true, false, 2, List.of()));
 
     assertThat(down.missing()).containsExactly(members.getLast().asDown(true));
+  }
+
+  @Test
+  void noDataIsUnreachableOnceAllMembersHaveReturned() {
+    DataAlarms alarms = new DataAlarms(down, "0", List.of());
+    Condition unreachable =
+        alarms.conditions().stream()
+            .filter(it -> it.name().equals("data_unreachable"))
+            .findAny()
+            .orElseThrow();
+    Subject subject = new Subject(Uri.of("com.shop"), "history", "orders");
+    DataReport.Row row = new DataReport.Row(subject, 2, true, 1, 0, 0, true, 0, Map.of(), Map.of());
+    setUp(true, false, false);
+    alarms.show(new DataReport(List.of(row), Set.of("0"), Map.of(), Set.of(), List.of("1", "2")));
+    assertThat(unreachable.wrong().get().get(subject.toString())).endsWith("start 1, 2");
+
+    setUp(true, true, true);
+
+    assertThat(unreachable.wrong().get()).isEmpty();
   }
 
   private void setUp(boolean... up) {
