@@ -33,6 +33,8 @@ CASES = {
     'drain-on-slow-link': Combination(
         nodes=3, loops=2, heap=128, settings=Settings.SYSTEMD, link=1, loads=(Load.SLOW_CALLS, Load.ARGUMENTS), sizes=(16, 60_000), burst=199,
         operations=(Operation.RESTART,)),
+    'stop-behind-backlog': Combination(
+        nodes=3, loops=4, settings=Settings.SYSTEMD, link=1, loads=(Load.RETAINED,), sizes=(1_000, 16), burst=10_000, operations=(Operation.RESTART,)),
     'calls-behind-a-repair': Combination(nodes=3, link=1, loads=(Load.DURABLE,), sizes=(60_000,), burst=180, operations=(Operation.REMOVE,)),
 }
 """Add each combination that finds a fault, under a name that describes the combination."""

@@ -56,6 +56,11 @@ final class Drain {
      */
     END_SESSIONS,
     /**
+     * The node sends the events that still wait for a slow network, because it has acknowledged
+     * them. It accepts and reports nothing new, and may use the remaining drain time.
+     */
+    EMPTY_QUEUES,
+    /**
      * The node copies its data to its peers, and refuses their replicas for the last round. It
      * reports whether they still need its disk. It may use {@code node.hand-over-on-stop}.
      */
@@ -70,7 +75,11 @@ final class Drain {
   /** The stages after which a node can still stay in service. */
   private static final Set<Stage> CLIENT_STAGES =
       EnumSet.of(
-          Stage.PACE_CLIENTS, Stage.HAND_OVER_CLIENTS, Stage.FINISH_CALLS, Stage.END_SESSIONS);
+          Stage.PACE_CLIENTS,
+          Stage.HAND_OVER_CLIENTS,
+          Stage.FINISH_CALLS,
+          Stage.END_SESSIONS,
+          Stage.EMPTY_QUEUES);
 
   /** The most sessions that end at a time. */
   static final int BATCH = 1_000;
@@ -146,6 +155,9 @@ final class Drain {
     /** Ends all sessions, and answers the calls that are left. */
     void partFromAll();
 
+    /** Waits until nothing is queued for other nodes, at most for a time. */
+    void awaitEmptyQueues(Duration most) throws InterruptedException;
+
     /** Copies the data to other nodes, if the node is configured to. */
     void handOverData();
 
@@ -195,6 +207,7 @@ final class Drain {
       case FINISH_CALLS -> sessionsCutOff = awaitRest(pacedNanos, timeLeftAt(pacedNanos));
       case FINISH_WORK -> target.finishWork(timeLeftAt(clock.getAsLong()));
       case END_SESSIONS -> target.partFromAll();
+      case EMPTY_QUEUES -> target.awaitEmptyQueues(timeLeftAt(clock.getAsLong()));
       case HAND_OVER_DATA -> target.handOverData();
       case CLOSE -> target.close();
     }

@@ -232,10 +232,26 @@ final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
 
   @Override
   public void awaitNobody(Duration most) throws InterruptedException {
+    yieldToStop();
+    transport.awaitNoSessions(most);
+  }
+
+  @Override
+  public void awaitEmptyQueues(Duration most) throws InterruptedException {
+    ClusterNode cluster = node.cluster().node();
+    long deadline = System.nanoTime() + most.toNanos();
+    while (cluster != null
+        && cluster.counters().queuedBytes() > 0
+        && deadline - System.nanoTime() > 0) {
+      yieldToStop();
+      Thread.sleep(Drain.PAUSE);
+    }
+  }
+
+  private void yieldToStop() {
     if (isStopWaiting) {
       throw new CancellationException("the stop takes over the clients");
     }
-    transport.awaitNoSessions(most);
   }
 
   /** Gives clients time to answer the GOODBYE. By itself, the stack would cut them off at once. */

@@ -13,6 +13,7 @@ class DrainTest {
   private long workEndsBy;
   private long handoverEndsAt;
   private boolean usesItsPace;
+  private boolean hasQueuedEvents;
   private long visitNanosPerSession;
 
   @Test
@@ -162,6 +163,26 @@ class DrainTest {
     assertThat(steps).containsExactly("goodbye to 3", "end sessions");
   }
 
+  @Test
+  void eventsForOtherNodesGetTheRestOfTheTimeAfterTheLastSession() {
+    usesItsPace = true;
+    hasQueuedEvents = true;
+
+    drain(new Sessions(1, 0, 0), Duration.ofMinutes(1));
+
+    assertThat(steps).endsWith("end sessions", "send queued events", "hand over data", "close");
+    assertThat(now).isEqualTo(Duration.ofMinutes(1).toNanos());
+  }
+
+  @Test
+  void aLeaveSendsTheEventsOfTheClientsThatItHasMoved() {
+    hasQueuedEvents = true;
+
+    new Drain(new Sessions(3, 0, 0), Duration.ofSeconds(10), () -> now).moveClients();
+
+    assertThat(steps).endsWith("end sessions", "send queued events");
+  }
+
   private int drain(Sessions sessions, Duration patience) {
     return new Drain(sessions, patience, () -> now).stopNode();
   }
@@ -239,6 +260,14 @@ class DrainTest {
     @Override
     public void partFromAll() {
       steps.add("end sessions");
+    }
+
+    @Override
+    public void awaitEmptyQueues(Duration most) {
+      if (hasQueuedEvents) {
+        now += most.toNanos();
+        steps.add("send queued events");
+      }
     }
 
     @Override
