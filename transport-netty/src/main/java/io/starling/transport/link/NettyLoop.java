@@ -409,7 +409,7 @@ public final class NettyLoop {
   }
 
   /** Runs work once all output so far is flushed, and the sockets have been polled. */
-  void afterOutput(Runnable work) {
+  public void afterOutput(Runnable work) {
     markDirty(
         new Flushable() {
           @Override
