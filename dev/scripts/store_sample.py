@@ -9,7 +9,8 @@ A version with durable consumers also stores a history and a retained event, wit
 a part of the history. A version with MQTT also stores a session with queued messages, a dead letter, the documents of connectors,
 webhooks, GraphQL and RabbitMQ, and a backup of everything. A version with contracts also stores a contract, its validation, a call policy and
 a browser login, and the folder `five` gets the data of five nodes, of which only three hold each queued MQTT message.
-A version with tasks also gets the folder `tasks`, which StoredTasksTest reads.
+A version with tasks also gets the folder `tasks`, which StoredTasksTest reads, and a version with the MQTT bridge gets `mqtt-bridge`, which
+StoredMqttBridgeTest reads.
 """
 
 import base64
@@ -343,6 +344,37 @@ def keep_tasks(tree: pathlib.Path, folder: pathlib.Path) -> None:
         keep(node, folder, ids=ids, written=int(time.time()))
 
 
+def keep_mqtt_bridge(tree: pathlib.Path, folder: pathlib.Path) -> None:
+    """Stores a paused rule that has sent the parcels 1 to 3 of 5, and that has a subscription. A second node is the broker."""
+    def join(node: SampledNode) -> wire.Session:
+        return wire.Session(wire.RawSocket(node.address('raw-tcp')), DEPOT)
+
+    def open_depot(node: SampledNode) -> None:
+        node.run('user', 'add', MASTER, 'root', '--group', 'administrators', '--password-file', node.file('secret', SECRET), '--data-dir', node.data)
+        node.call('starling.realm.apply', {'uri': DEPOT, 'security_enabled': False, 'event_history': [{'uri': 'depot.parcels', 'durable': True, 'time': KEPT}]})
+
+    with SampledNode(tree) as broker, SampledNode(tree, f"mqtt-bridge.connections.default.urls=mqtt://{broker.ready['listeners']['mqtt']}") as node:
+        open_depot(broker)
+        open_depot(node)
+        with join(node) as publisher, join(broker) as remote:
+            remote.subscribe('remote.parcels')
+            node.call('starling.mqtt_bridge.load', {
+                'name': 'parcels', 'realm': DEPOT, 'out': [{'topic': 'depot.parcels', 'remote': 'remote/parcels', 'durable': True}],
+                'in': [{'remote': 'meters/', 'topic': 'depot.meters.', 'match': 'prefix'}]})
+            session, = polling.until(
+                lambda: [each for each in broker.call('starling.mqtt.session.list', DEPOT)['args'][0] if each['subscriptions']], 'the rule has subscribed')
+            for parcel in (1, 2, 3):
+                publisher.publish('depot.parcels', [parcel])
+                assert remote.expect(wire.EVENT)[4] == [parcel]
+            polling.until(lambda: node.call('starling.mqtt_bridge.status')['args'][0][0]['sent'] == 3, 'the broker has acknowledged the parcels')
+            node.call('starling.mqtt_bridge.pause', 'parcels')
+            polling.until(lambda: not broker.call('starling.mqtt.session.get', DEPOT, session['id'])['args'][0]['online'], 'the rule has disconnected')
+            for parcel in (4, 5):
+                publisher.publish('depot.parcels', [parcel])
+        node.ask('starling.mqtt_bridge.get', 'parcels')
+        keep(node, folder, client_id=session['client_id'])
+
+
 def main(tree, folder):
     with SampledNode(tree) as node:
         keep(node, folder / 'alone', **fill(node))
@@ -361,6 +393,8 @@ def main(tree, folder):
         keep_five(tree, folder / 'five', *common)
     if is_known(tree, 'task'):
         keep_tasks(tree, folder / 'tasks')
+    if is_known(tree, 'mqtt-bridge'):
+        keep_mqtt_bridge(tree, folder / 'mqtt-bridge')
 
 
 if __name__ == '__main__':

@@ -59,7 +59,8 @@ class StoredSamplesTest {
         "events1/clustered",
         "mqtt2/sealed",
         "mqtt3/clustered",
-        "tasks2/clustered"
+        "tasks2/clustered",
+        "bridge1/clustered"
       })
   @Execution(CONCURRENT)
   void allOfItIsThere(String name) throws IOException {
@@ -81,7 +82,9 @@ class StoredSamplesTest {
         "mqtt3/alone",
         "mqtt3/sealed",
         "tasks2/alone",
-        "tasks2/sealed"
+        "tasks2/sealed",
+        "bridge1/alone",
+        "bridge1/sealed"
       })
   @Execution(CONCURRENT)
   @LongTier
@@ -91,7 +94,7 @@ class StoredSamplesTest {
 
   /** Only three of the nodes hold each message. */
   @ParameterizedTest
-  @ValueSource(strings = {"mqtt3/five", "tasks2/five"})
+  @ValueSource(strings = {"mqtt3/five", "tasks2/five", "bridge1/five"})
   @Execution(CONCURRENT)
   void mqttQueuesOfFiveNodesAreDelivered(String cluster) throws IOException {
     List<TestNode> nodes = new ArrayList<>();
@@ -134,7 +137,7 @@ class StoredSamplesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mqtt2/alone", "mqtt3/alone", "tasks2/alone"})
+  @ValueSource(strings = {"mqtt2/alone", "mqtt3/alone", "tasks2/alone", "bridge1/alone"})
   @Execution(CONCURRENT)
   void aBackupRestoresAllOfIt(String name) throws IOException {
     Path sample = SAMPLES.resolve(name);
