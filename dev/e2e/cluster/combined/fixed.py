@@ -35,6 +35,7 @@ CASES = {
         operations=(Operation.RESTART,)),
     'stop-behind-backlog': Combination(
         nodes=3, loops=4, settings=Settings.SYSTEMD, link=1, loads=(Load.RETAINED,), sizes=(1_000, 16), burst=10_000, operations=(Operation.RESTART,)),
+    'backlog-outlasts-drain-time': Combination(nodes=3, link=1, loads=(Load.RETAINED,), sizes=(1_000,), burst=7_000, operations=(Operation.RESTART,)),
     'calls-behind-a-repair': Combination(nodes=3, link=1, loads=(Load.DURABLE,), sizes=(60_000,), burst=180, operations=(Operation.REMOVE,)),
 }
 """Add each combination that finds a fault, under a name that describes the combination."""

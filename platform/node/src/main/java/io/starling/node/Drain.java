@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stops a node in {@linkplain Stage stages}. Clients move before data does, because a node that has
@@ -57,7 +59,8 @@ final class Drain {
     END_SESSIONS,
     /**
      * The node sends the events that still wait for a slow network, because it has acknowledged
-     * them. It accepts and reports nothing new, and may use the remaining drain time.
+     * them. It accepts and reports nothing new. It may use the remaining drain time, and continues
+     * beyond it while the queues shrink.
      */
     EMPTY_QUEUES,
     /**
@@ -71,6 +74,8 @@ final class Drain {
      */
     CLOSE
   }
+
+  private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
 
   /** The stages after which a node can still stay in service. */
   private static final Set<Stage> CLIENT_STAGES =
@@ -92,6 +97,9 @@ final class Drain {
 
   /** The longest wait for a handover, which is how long a client tries to reach one node. */
   static final Duration HANDOVER_MAX = Duration.ofSeconds(10);
+
+  /** After the drain time, the queues must get shorter in each period of this length. */
+  static final Duration QUEUE_PERIOD = Duration.ofSeconds(10);
 
   /**
    * Bringing sessions to rest visits all of them. After each visit, this many times its duration is
@@ -155,8 +163,12 @@ final class Drain {
     /** Ends all sessions, and answers the calls that are left. */
     void partFromAll();
 
-    /** Waits until nothing is queued for other nodes, at most for a time. */
-    void awaitEmptyQueues(Duration most) throws InterruptedException;
+    /**
+     * Waits until nothing is queued for other nodes, at most for a time.
+     *
+     * @return the fewest bytes that were queued during that time
+     */
+    long awaitEmptyQueues(Duration most) throws InterruptedException;
 
     /** Copies the data to other nodes, if the node is configured to. */
     void handOverData();
@@ -207,7 +219,7 @@ final class Drain {
       case FINISH_CALLS -> sessionsCutOff = awaitRest(pacedNanos, timeLeftAt(pacedNanos));
       case FINISH_WORK -> target.finishWork(timeLeftAt(clock.getAsLong()));
       case END_SESSIONS -> target.partFromAll();
-      case EMPTY_QUEUES -> target.awaitEmptyQueues(timeLeftAt(clock.getAsLong()));
+      case EMPTY_QUEUES -> emptyQueues();
       case HAND_OVER_DATA -> target.handOverData();
       case CLOSE -> target.close();
     }
@@ -231,6 +243,22 @@ final class Drain {
     long limit = Math.min(timeLeftAt(pacedNanos).toNanos() / 2, HANDOVER_MAX.toNanos());
     while (clock.getAsLong() - pacedNanos < limit && target.handOver(BATCH) > 0) {
       target.awaitNobody(PAUSE);
+    }
+  }
+
+  private void emptyQueues() throws InterruptedException {
+    long fewest = Long.MAX_VALUE;
+    while (fewest > 0) {
+      long queued = target.awaitEmptyQueues(QUEUE_PERIOD);
+      if (queued >= fewest && timeLeftAt(clock.getAsLong()).isZero()) {
+        LOG.atWarn()
+            .addKeyValue("bytes", queued)
+            .log(
+                "the queues for other nodes do not shrink, so events can be lost; keep this node's"
+                    + " disk");
+        return;
+      }
+      fewest = Math.min(fewest, queued);
     }
   }
 

@@ -51,13 +51,14 @@ public final class Node {
   final AdminStage admin;
   private final Shutdown shutdown;
 
-  private Node(EffectiveConfiguration effective, String version, CloseStack stack) {
+  private Node(
+      EffectiveConfiguration effective, String version, CloseStack stack, Runnable needsTime) {
     storage = StorageStage.open(effective, stack);
     cluster = ClusterStage.open(storage, version, stack);
     features = FeatureStage.open(effective, storage, cluster, version, stack);
     listeners = ListenerStage.open(effective, storage, cluster, features, version, stack);
     NodeParts parts = new NodeParts(storage, cluster, features, listeners, version);
-    shutdown = new Shutdown(effective, parts, stack);
+    shutdown = new Shutdown(effective, parts, stack, needsTime);
     admin = AdminStage.open(effective, parts, shutdown, stack);
   }
 
@@ -74,14 +75,15 @@ public final class Node {
   }
 
   /**
-   * Starts a node under a supervisor, which would end a start that takes too long.
+   * Starts a node under a supervisor, which would end a start or a stop that takes too long.
    *
-   * @param needsTime is run every few seconds while the node waits for other nodes' data
+   * @param needsTime is run every few seconds while the node exchanges data with other nodes, at
+   *     its start or its stop
    */
   public static Node start(EffectiveConfiguration effective, String version, Runnable needsTime) {
     CloseStack stack = new CloseStack();
     try {
-      Node node = new Node(effective, version, stack);
+      Node node = new Node(effective, version, stack, needsTime);
       node.serve(effective, needsTime);
       return node;
     } catch (RuntimeException e) {

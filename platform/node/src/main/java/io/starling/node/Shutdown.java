@@ -39,11 +39,13 @@ final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
   private final OpenListeners listeners;
   private final LimitSettings limits;
   private final Duration loneDrainTimeout;
+  private final Runnable needsTime;
   private final Lock draining = new ReentrantLock();
   private volatile boolean isStopWaiting;
   private boolean handsOverData;
 
-  Shutdown(EffectiveConfiguration effective, NodeParts node, CloseStack stack) {
+  Shutdown(EffectiveConfiguration effective, NodeParts node, CloseStack stack, Runnable needsTime) {
+    this.needsTime = needsTime;
     this.node = node;
     this.stack = stack;
     this.transport = node.listeners().transport();
@@ -156,9 +158,10 @@ final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
 
   /**
    * Retries, because nodes that stop at the same time refuse each other's data. A node that has
-   * failed accepts their data in all folders, or two nodes could each block one folder of the
-   * other. It refuses nothing until a trial round has succeeded, so it cannot disturb the node that
-   * is ahead. The first attempt has no trial round, so that a broken folder holds back no other.
+   * failed accepts their replicas again, or each of two nodes could block one of the other's
+   * folders. It refuses nothing until a trial round has succeeded, so it cannot disturb the node
+   * that is ahead. The first attempt has no trial round, so that a broken folder holds back no
+   * other.
    */
   private List<String> handOverUntil(long deadline, ClusterNode cluster) {
     LocalData data = node.storage().data();
@@ -237,15 +240,23 @@ final class Shutdown implements Drain.Target, DrainPace.Clients, ClientMover {
   }
 
   @Override
-  public void awaitEmptyQueues(Duration most) throws InterruptedException {
-    ClusterNode cluster = node.cluster().node();
+  public long awaitEmptyQueues(Duration most) throws InterruptedException {
     long deadline = System.nanoTime() + most.toNanos();
-    while (cluster != null
-        && cluster.counters().queuedBytes() > 0
-        && deadline - System.nanoTime() > 0) {
+    long fewest = queuedBytes();
+    if (fewest > 0) {
+      needsTime.run();
+    }
+    while (fewest > 0 && deadline - System.nanoTime() > 0) {
       yieldToStop();
       Thread.sleep(Drain.PAUSE);
+      fewest = Math.min(fewest, queuedBytes());
     }
+    return fewest;
+  }
+
+  private long queuedBytes() {
+    ClusterNode cluster = node.cluster().node();
+    return cluster == null ? 0 : cluster.counters().queuedBytes();
   }
 
   private void yieldToStop() {

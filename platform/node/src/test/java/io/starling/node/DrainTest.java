@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class DrainTest {
@@ -13,7 +14,7 @@ class DrainTest {
   private long workEndsBy;
   private long handoverEndsAt;
   private boolean usesItsPace;
-  private boolean hasQueuedEvents;
+  private LongUnaryOperator queuedBytesAtSecond = _ -> 0;
   private long visitNanosPerSession;
 
   @Test
@@ -164,9 +165,9 @@ class DrainTest {
   }
 
   @Test
-  void eventsForOtherNodesGetTheRestOfTheTimeAfterTheLastSession() {
+  void aNodeThatReadsNothingGetsTheRestOfTheTimeAfterTheLastSession() {
     usesItsPace = true;
-    hasQueuedEvents = true;
+    queuedBytesAtSecond = _ -> 100;
 
     drain(new Sessions(1, 0, 0), Duration.ofMinutes(1));
 
@@ -175,8 +176,27 @@ class DrainTest {
   }
 
   @Test
+  void queuesThatShrinkAreEmptiedAfterTheDrainTime() {
+    queuedBytesAtSecond = second -> 95 - second;
+
+    drain(new Sessions(1, 0, 0), Duration.ofSeconds(4));
+
+    assertThat(now).isEqualTo(Duration.ofSeconds(95).toNanos());
+  }
+
+  @Test
+  void queuesThatOnlyFluctuateDoNotHoldUpTheStop() {
+    queuedBytesAtSecond = second -> second / 10 % 2 == 0 ? 100 : 200;
+
+    drain(new Sessions(1, 0, 0), Duration.ofSeconds(4));
+
+    assertThat(steps).endsWith("hand over data", "close");
+    assertThat(now).isEqualTo(Drain.QUEUE_PERIOD.multipliedBy(2).toNanos());
+  }
+
+  @Test
   void aLeaveSendsTheEventsOfTheClientsThatItHasMoved() {
-    hasQueuedEvents = true;
+    queuedBytesAtSecond = second -> 5 - second;
 
     new Drain(new Sessions(3, 0, 0), Duration.ofSeconds(10), () -> now).moveClients();
 
@@ -263,11 +283,20 @@ class DrainTest {
     }
 
     @Override
-    public void awaitEmptyQueues(Duration most) {
-      if (hasQueuedEvents) {
-        now += most.toNanos();
+    public long awaitEmptyQueues(Duration most) {
+      long fewest = queuedBytes();
+      if (fewest > 0 && !steps.contains("send queued events")) {
         steps.add("send queued events");
       }
+      for (int second = 0; second < most.toSeconds() && fewest > 0; second++) {
+        now += Duration.ofSeconds(1).toNanos();
+        fewest = Math.min(fewest, queuedBytes());
+      }
+      return fewest;
+    }
+
+    private long queuedBytes() {
+      return queuedBytesAtSecond.applyAsLong(Duration.ofNanos(now).toSeconds());
     }
 
     @Override
