@@ -177,9 +177,9 @@ def _is_excused(ledger: Ledger, request: Request, end: float) -> bool:
 
 def _found_callee_finishing(ledger: Ledger, call: Request) -> bool:
     """At the end of a drain, a session gets no more calls. It stays open until it has had a pause between its own requests."""
-    if not call.callee or not (call.error or '').startswith('wamp.error.no_available_callee'):
+    if not call.callee or not (call.error or '').startswith('wamp.error.no_available_callee') or call.answered - call.sent > WAIT_SECONDS_MAX:
         return False
-    busy_until = call.sent
+    busy_until = call.answered  # A busy node can read a call seconds after it was sent.
     for request in ledger.quiet.requests:
         if request.visit is call.callee and request.sent <= busy_until + SILENCE_SECONDS:
             busy_until = max(busy_until, request.answered)
