@@ -120,6 +120,9 @@ class SampledNode(Node):
         assert ended.returncode == 0, f'{arguments}: {ended.stdout}{ended.stderr}'
         return ended.stdout
 
+    def add_administrator(self) -> None:
+        self.run('user', 'add', MASTER, 'root', '--group', 'administrators', '--password-file', self.file('secret', SECRET), '--data-dir', self.data)
+
     @functools.cached_property
     def root(self) -> wire.Session:
         """The administrator's session."""
@@ -148,7 +151,7 @@ class SampledNode(Node):
 def fill(node):
     """Has a node store something of all that it can; returns who can log in, and with what."""
     secret = node.file('secret', SECRET)
-    node.run('user', 'add', MASTER, 'root', '--group', 'administrators', '--password-file', secret, '--data-dir', node.data)
+    node.add_administrator()
     for realm in REALMS:
         node.call('starling.realm.apply', realm)
     node.call('starling.user.update', SHOP, 'ann', {'password': LATER})
@@ -297,7 +300,7 @@ def keep_five(tree: pathlib.Path, folder: pathlib.Path, *common: str) -> None:
         nodes = {name: stack.enter_context(SampledNode(tree, *common, f'node.name={name}', f'listeners.cluster.bind=127.0.0.1:{port}', 'cluster.join=127.0.0.1:17991'))
                  for port, name in enumerate('abcde', 17991)}
         first = nodes['a']
-        first.run('user', 'add', MASTER, 'root', '--group', 'administrators', '--password-file', first.file('secret', SECRET), '--data-dir', first.data)
+        first.add_administrator()
         first.call('starling.realm.apply', {'uri': DEPOT, 'security_enabled': False})
         await_converged(lambda: first.call('starling.cluster.status')['args'][0], nodes)
         queue_stops(first)
@@ -308,7 +311,7 @@ def keep_five(tree: pathlib.Path, folder: pathlib.Path, *common: str) -> None:
 def keep_tasks(tree: pathlib.Path, folder: pathlib.Path) -> None:
     """Stores a task in each state. A task's key and argument are the name of its state."""
     with SampledNode(tree) as node:
-        node.run('user', 'add', MASTER, 'root', '--group', 'administrators', '--password-file', node.file('secret', SECRET), '--data-dir', node.data)
+        node.add_administrator()
         node.call('starling.realm.apply', {
             'uri': SHOP, 'authmethods': ['wampcra'], 'users': [{'username': 'ann', 'password': SECRET}],
             'sources': [{'usernames': 'all', 'authmethod': 'wampcra'}],
@@ -350,7 +353,7 @@ def keep_mqtt_bridge(tree: pathlib.Path, folder: pathlib.Path) -> None:
         return wire.Session(wire.RawSocket(node.address('raw-tcp')), DEPOT)
 
     def open_depot(node: SampledNode) -> None:
-        node.run('user', 'add', MASTER, 'root', '--group', 'administrators', '--password-file', node.file('secret', SECRET), '--data-dir', node.data)
+        node.add_administrator()
         node.call('starling.realm.apply', {'uri': DEPOT, 'security_enabled': False, 'event_history': [{'uri': 'depot.parcels', 'durable': True, 'time': KEPT}]})
 
     with SampledNode(tree) as broker, SampledNode(tree, f"mqtt-bridge.connections.default.urls=mqtt://{broker.ready['listeners']['mqtt']}") as node:
