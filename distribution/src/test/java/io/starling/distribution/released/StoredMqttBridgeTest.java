@@ -47,6 +47,7 @@ class StoredMqttBridgeTest {
           .subscribe("remote.parcels", event -> parcels.addAll(event.args()))
           .join();
       WampClient root = node.join("starling.master", Authentication.wampCra("root", "open sesame"));
+      StoredSamplesTest.assertAnswersAreAsBefore(root, told);
       assertThat(onlyRow(root, "starling.mqtt_bridge.status").get("state")).isEqualTo("paused");
 
       root.call("starling.mqtt_bridge.resume", "parcels").join();

@@ -159,9 +159,7 @@ class StoredSamplesTest {
       try (TestNode node = TestNode.start(directory, realms, settings)) {
         WampClient root =
             node.join("starling.master", Authentication.wampCra("root", "open sesame"));
-        for (Object question : list(told, "told")) {
-          assertIsAnsweredAsBefore(root, (Map<?, ?>) question);
-        }
+        assertAnswersAreAsBefore(root, told);
         assertUsersLogInAsBefore(node, told);
         assertTokensAreAsBefore(node, told);
         if (told.get("events") instanceof Map<?, ?> events) {
@@ -245,6 +243,13 @@ class StoredSamplesTest {
               "listeners.cluster.bind=127.0.0.1:0"));
     }
     return settings;
+  }
+
+  /** Repeats the calls that a sample has recorded, and compares their results. */
+  static void assertAnswersAreAsBefore(WampClient root, Map<?, ?> told) {
+    for (Object question : list(told, "told")) {
+      assertIsAnsweredAsBefore(root, (Map<?, ?>) question);
+    }
   }
 
   private static void assertIsAnsweredAsBefore(WampClient root, Map<?, ?> question) {
