@@ -8,6 +8,8 @@ import socket
 import tempfile
 
 import pytest
+from harness import wire
+from harness.cluster import Cluster
 from harness.node import Node, run_command
 from harness.polling import until
 
@@ -104,6 +106,38 @@ def test_a_supervisor_gives_more_time_to_a_node_that_waits_for_others(supervisor
         with daemon:
             assert supervisor.next() == 'EXTEND_TIMEOUT_USEC=60000000'
             assert supervisor.next() == 'READY=1'
+
+
+@pytest.mark.long
+def test_a_supervisor_gives_more_time_to_a_node_that_empties_its_queues(supervisor):
+    def join(node):
+        return wire.Session(wire.RawSocket(node.address('raw-tcp')), 'com.example.first')
+
+    def has_backlog():
+        publisher.publish('com.example.news', ['x' * 100_000])
+        return stopping.metric('starling_cluster_queued_bytes') > 1_000_000
+
+    config = CONFIG.replace('raw-tcp: {{enabled: false}}', 'raw-tcp: {{bind: "127.0.0.1:0"}}')
+    with Cluster() as cluster:
+        stopping, paused = (cluster.add(name, Node(config, cluster__link__silence='10m')) for name in 'ab')
+        stopping.environment = {**os.environ, 'NOTIFY_SOCKET': supervisor.address}
+        cluster.start()
+        with join(paused) as subscriber:
+            subscriber.subscribe('com.example.news')
+            with join(stopping) as publisher:
+                until(lambda: publisher.publish('com.example.news', ['first']) and stopping.metric('starling_cluster_events_sent_total'), 'a route exists')
+                paused.send_signal(signal.SIGSTOP)
+                until(has_backlog, 'events wait for the paused node')
+                publisher.publish('com.example.news', ['last'])
+
+            stopping.terminate()
+
+            until(lambda: supervisor.next() == 'STOPPING=1', 'the stop begins')
+            assert supervisor.next() == 'EXTEND_TIMEOUT_USEC=19000000'
+            assert supervisor.next() == 'EXTEND_TIMEOUT_USEC=60000000'
+            paused.send_signal(signal.SIGCONT)
+            until(lambda: subscriber.expect(wire.EVENT)[4] == ['last'], 'the last event arrives')
+            assert stopping.wait() == 0
 
 
 def test_a_reload_takes_up_realms_and_levels_and_names_what_waits(node):
