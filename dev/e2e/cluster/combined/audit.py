@@ -23,8 +23,8 @@ async def missing(node: Endpoint, stored: Sequence[Request]) -> list[Request]:
     client.on_event = found.add
     assert await client.join(), f'the audit cannot log in to {node.name}'
     client.ask(wire.SUBSCRIBE, {'x_after': 'earliest'}, DURABLE)
-    client.ask(wire.SUBSCRIBE, {'match': 'prefix', 'get_retained': True}, RETAINED)
-    readers = [asyncio.create_task(_read_tasks(client, {request.item for request in stored if request.item and request.action is Action.TASK}, found))]
+    tasks = {request.item for request in stored if request.item and request.action is Action.TASK}
+    readers = [asyncio.create_task(_read_retained_events(client)), asyncio.create_task(_read_tasks(client, tasks, found))]
     if any(request.action is Action.MQTT_MESSAGE for request in stored):
         readers.append(asyncio.create_task(devices.read_session(node, found)))
     try:
@@ -42,6 +42,12 @@ async def await_items(requests: Sequence[Request], found: Collection[str]) -> li
         if len(remaining := [request for request in waiting if request.item not in found]) < len(waiting):
             waiting, idle_since = remaining, time.monotonic()
     return waiting
+
+
+async def _read_retained_events(client: PlainClient) -> None:
+    """A node that was cut off fetches the retained events that it has missed, and sends them only to later subscriptions."""
+    while await client.ask(wire.SUBSCRIBE, {'match': 'prefix', 'get_retained': True}, RETAINED):
+        await asyncio.sleep(1)
 
 
 async def _read_tasks(client: PlainClient, tasks: set[str], found: set[str]) -> None:
