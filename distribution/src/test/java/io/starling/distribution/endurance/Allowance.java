@@ -47,7 +47,7 @@ record Allowance(Kind kind, Pattern subjects, long perRound, long capacity, Stri
               "caffeine.*PSMW|Caller\\$Grantee|Principal\\$Rights",
               2_048,
               "RealmApplication.RIGHTS_BYTES_MAX"),
-          table("Repetitions\\$Said", 1_000, "Repetitions.KNOWN_MAX"),
+          table("loop\\.LogLimiter", 1_000 + 64, "Repetitions.KNOWN_MAX, and the fixed limiters"),
           table("kit\\.data\\.Holding", NODES * 12, "one answer from each node in DataSurvey"),
           table("netty\\.buffer\\.PoolSubpage", 512, "the size classes of Netty's arenas"),
           table("message\\.Revocation", 64, "the client's DictCache"),
