@@ -13,6 +13,8 @@ DELIVERIES_MAX = 600_000
 SENT_BYTES_MAX = 100 * MB
 DELIVERED_BYTES_MAX = 500 * MB
 REPLICA_BATCH_BYTES = 4 * 2**20
+BUFFERED_BYTES = (256 + 64 + 128) * 1024
+"""No message can overtake the bytes that a data connection has in its channel, in the kernel and in the throttle's proxy."""
 BACKLOG_SECONDS_MAX = 12
 """How long a burst may occupy a throttled link. With more stored data, /ready would be late for a good reason."""
 
@@ -112,10 +114,11 @@ class Combination:
         return sum(map(self.size, range(self.messages(load))))
 
     def link_seconds(self) -> float:
-        """Returns how long a node's throttled link needs for one message on each data connection, and one batch of replicas to each node."""
+        """Returns how long a node's throttled link needs for the buffers and one message of each data connection, and one batch of replicas to each node."""
         stored = sum(map(self.burst_bytes, STORED_LOADS.intersection(self.loads))) * max(1, len(self.operations))
         peers = self.nodes - 1 + self.operations.count(Operation.ADD)
-        return peers * (self.loops * max(self.sizes) + min(stored, REPLICA_BATCH_BYTES)) / (self.link * MB) if self.link else 0
+        buffered = min(sum(map(self.burst_bytes, self.loads)), self.loops * BUFFERED_BYTES)
+        return peers * (buffered + self.loops * max(self.sizes) + min(stored, REPLICA_BATCH_BYTES)) / (self.link * MB) if self.link else 0
 
     def steps(self) -> Iterator[tuple[Operation, int]]:
         """Yields each operation with the number of nodes before it."""
