@@ -170,6 +170,8 @@ BREACHES = {
         'a slow task on a fast link': [request(action=Action.TASK, answered=LOST_AT + 9)],
         'a call that is slower than its link': [request(answered=LOST_AT + 11), slow_link],
         'a slow call that fails': [request(answered=LOST_AT + 9, error='wamp.error.unavailable'), slow_link],
+        'an event that a slow link defers at once': [request(action=Action.DURABLE_EVENT, answered=LOST_AT + 1, error='starling.error.deferred'), slow_link],
+        'an event that a fast link defers': [request(action=Action.DURABLE_EVENT, answered=LOST_AT + 10, error='starling.error.deferred')],
         'a task that is slower than its link': [request(action=Action.TASK, answered=LOST_AT + 13), slow_link],
         'a task that a slow link refuses at once': [failed(action=Action.TASK), slow_link],
         'a slow task with another error': [request(action=Action.TASK, answered=LOST_AT + 10, error='wamp.error.canceled'), slow_link],
@@ -216,6 +218,7 @@ EXCUSED = {
     'a call behind large messages': [request(answered=LOST_AT + 10), slow_link],
     'a task behind large messages': [request(action=Action.TASK, answered=LOST_AT + 12), slow_link],
     'a task that times out behind large messages': [request(action=Action.TASK, answered=LOST_AT + 10, error='wamp.error.unavailable'), slow_link],
+    'an event deferred behind large messages': [request(action=Action.DURABLE_EVENT, answered=LOST_AT + 10, error='starling.error.deferred'), slow_link],
     'a long stop in a cluster': [absence(Cause.STOP, seconds=60)],
 }
 

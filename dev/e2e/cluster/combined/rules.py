@@ -20,6 +20,7 @@ WAIT_SECONDS_MAX = 8
 """Many of the node's timeouts are 10 s, and a request must not succeed only because one of them has expired."""
 HOPS, TASK_HOPS = 2, 4
 """How often a request and its response cross a link. A task's start goes to the runner, and on to a replica."""
+TIMEOUT_ERRORS = {Action.TASK: 'wamp.error.unavailable', Action.DURABLE_EVENT: 'starling.error.deferred'}
 LONE_STOP_SECONDS_MAX = 15
 CROWD_SHARE_MIN = 0.9
 OUTBOUND_SOFT_BYTES = 8 * 2**20
@@ -187,10 +188,10 @@ def _found_callee_finishing(ledger: Ledger, call: Request) -> bool:
 
 
 def _waited_for_large_messages(ledger: Ledger, request: Request) -> bool:
-    """Nodes never split a message. A task that waits too long for its runner gets a temporary error."""
-    is_task = request.action is Action.TASK
-    return (0 < request.answered - request.sent - WAIT_SECONDS_MAX <= (TASK_HOPS if is_task else HOPS) * ledger.link_seconds
-            and (request.error is None or (is_task and request.error.startswith('wamp.error.unavailable'))))
+    """Nodes never split a message. A task that waits too long for its runner, or a durable event for its replica, gets a temporary error."""
+    hops = TASK_HOPS if request.action is Action.TASK else HOPS
+    return (0 < request.answered - request.sent - WAIT_SECONDS_MAX <= hops * ledger.link_seconds
+            and (request.error is None or request.error.startswith(TIMEOUT_ERRORS.get(request.action, ()))))
 
 
 @rule
