@@ -117,9 +117,9 @@ def test_a_supervisor_gives_more_time_to_a_node_that_empties_its_queues(supervis
         publisher.publish('com.example.news', ['x' * 100_000])
         return stopping.metric('starling_cluster_queued_bytes') > 1_000_000
 
-    config = CONFIG.replace('raw-tcp: {{enabled: false}}', 'raw-tcp: {{bind: "127.0.0.1:0"}}')
+    realms = '[{uri: com.example.first, security_enabled: false}]'
     with Cluster() as cluster:
-        stopping, paused = (cluster.add(name, Node(config, cluster__link__silence='10m')) for name in 'ab')
+        stopping, paused = (cluster.add(name, Node(realms=realms, cluster__link__silence='10m')) for name in 'ab')
         stopping.environment = {**os.environ, 'NOTIFY_SOCKET': supervisor.address}
         cluster.start()
         with join(paused) as subscriber:
