@@ -48,6 +48,9 @@ final class ReplicaTracker {
   /** The number of the origin's last entry, including those that are not synced yet. */
   private long last;
 
+  /** The number of the origin's last synced entry. */
+  private long lastSynced;
+
   /** The number of the first entry that too few nodes have. */
   private long needed;
 
@@ -145,6 +148,7 @@ final class ReplicaTracker {
       nodes.clear();
       notice = new FirstEntryNotice();
     }
+    lastSynced = synced;
     last = Math.max(synced, sent);
   }
 
@@ -205,9 +209,15 @@ final class ReplicaTracker {
     return !unconfirmed.isEmpty();
   }
 
-  /** Returns whether a node that confirmations wait for lacks the origin's last entry. */
+  /** Returns whether a node that confirmations wait for lacks the last entry, and can store it. */
   boolean awaitsLastEntry(Quorum quorum) {
-    return chosen(quorum).stream().anyMatch(node -> node.isAwaited && node.last < last);
+    return chosen(quorum).stream()
+        .anyMatch(node -> node.isAwaited && node.last < last && canStore(node, needed));
+  }
+
+  /** A replica cannot start with an {@linkplain ReplicationBatch#isEarly early} batch. */
+  private boolean canStore(ReplicaProgress node, long first) {
+    return node.last != 0 || first <= lastSynced;
   }
 
   Verdict verdict() {
@@ -254,9 +264,10 @@ final class ReplicaTracker {
     }
     List<ReplicaProgress> due = new ArrayList<>();
     for (ReplicaProgress node : nodes) {
-      boolean lacksEntries = firstFor(node, oldest, quorum) <= last;
+      long first = firstFor(node, oldest, quorum);
+      boolean lacksEntries = first <= last;
       node.isAwaited |= !lacksEntries;
-      boolean getsEntries = lacksEntries && chosen.contains(node);
+      boolean getsEntries = lacksEntries && chosen.contains(node) && canStore(node, first);
       node.isToBeAsked |= notice.isDue(node) && !getsEntries;
       boolean isAsked = node.isToBeAsked || node.claimed > 0;
       if (node.batchesInFlight == 0 && (isAsked || getsEntries)) {

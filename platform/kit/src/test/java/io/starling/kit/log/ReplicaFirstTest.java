@@ -56,6 +56,20 @@ class ReplicaFirstTest {
   }
 
   @Test
+  void aNodeThatReplacesTheReplicaDoesNotDelayTheWrite() {
+    SimulatedNode third = addThirdNode();
+    origin.connect(third);
+    write(2, 5_000);
+    assertThat(third.hasOpen(2)).isFalse();
+    replica.cutPower();
+
+    write(AHEAD, 900);
+
+    assertThat(origin.hasOpen(AHEAD)).isTrue();
+    assertThat(third.hasOpen(AHEAD)).isTrue();
+  }
+
+  @Test
   void aFailedWriteIsRetriedWithTheSameNumbers() throws IOException {
     failWrite();
 
