@@ -182,9 +182,9 @@ final class Replicator {
   }
 
   /**
-   * Looks for more nodes if too few store the entries. Otherwise it resumes a confirmation, which
-   * may wait for a node that has replaced a lost one and was not sent anything yet, or an
-   * asynchronous replica. Never waits.
+   * Looks for more nodes if too few store the entries. Otherwise it resumes a confirmation or a
+   * write, which may wait for a node that has replaced a lost one and was not sent anything yet, or
+   * an asynchronous replica. Never waits.
    */
   synchronized void tick() {
     if (current != null && current.isInDoubt() && context.network().isWhole()) {
@@ -197,9 +197,14 @@ final class Replicator {
           .nodes()
           .forEach(node -> node.isToBeAsked |= node.isInOtherZone() && node.isRefusing());
       resume();
-    } else if (tracker.hasUnconfirmed() || !canConfirm() || mayHaveLostRequiredNode()) {
+    } else if (awaitsReplicas() || !canConfirm() || mayHaveLostRequiredNode()) {
       resume();
     }
+  }
+
+  /** Returns whether a confirmation or a write waits for replicas. */
+  private boolean awaitsReplicas() {
+    return tracker.hasUnconfirmed() || ahead != null;
   }
 
   /** Does not wait for the first write, because a member may be missing by then. */

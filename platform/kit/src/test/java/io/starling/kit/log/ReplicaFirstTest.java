@@ -70,6 +70,29 @@ class ReplicaFirstTest {
   }
 
   @Test
+  void aReplicaThatFailsAfterItsAnswerIsReplacedAtTheNextTick() {
+    origin.setPolicy(new LogPolicy(0, 1 << 20, Duration.ZERO, 3, false));
+    SimulatedNode lagging = addThirdNode();
+    origin.connect(lagging);
+    write(2, 5_000);
+    origin.disconnect(lagging);
+    SimulatedNode slow = new SimulatedNode(3, "", nodes, time, POLICY, random);
+    origin.connect(slow);
+    write(3, 5_000);
+    origin.connect(lagging);
+    write(4, 5_000);
+
+    slow.freeze(900);
+    write(AHEAD, 500);
+    assertThat(replica.hasOpen(AHEAD)).isTrue();
+    replica.cutPower();
+    time.advance(2_000);
+
+    assertThat(lagging.hasOpen(AHEAD)).isTrue();
+    assertThat(origin.hasOpen(AHEAD)).isTrue();
+  }
+
+  @Test
   void aFailedWriteIsRetriedWithTheSameNumbers() throws IOException {
     failWrite();
 
