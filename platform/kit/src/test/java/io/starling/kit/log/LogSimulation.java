@@ -177,6 +177,8 @@ final class LogSimulation {
       node.log().tidy(); // Opens the replicas that a fault has kept closed.
     }
     time.advance(zonesOf(nodes) > 1 ? 30_000 : 10_000); // Each step of a repair is a round trip.
+    // The network answers or refuses each message much earlier, so such a wait was a stall.
+    assertThat(time.expiredTimeouts()).as("expired timeouts").isZero();
     Map<Long, Set<SimulatedNode>> holders = new HashMap<>();
     for (SimulatedNode node : nodes) {
       for (LocalLog log : node.log().local().all()) {

@@ -20,6 +20,7 @@ public final class VirtualTime {
   private final RandomGenerator random;
   private long millis = 1_000_000;
   private long submitted;
+  private int expiredTimeouts;
 
   public VirtualTime(RandomGenerator random) {
     this.random = random;
@@ -48,6 +49,17 @@ public final class VirtualTime {
     millis = end;
   }
 
+  /** Returns how many waits have ended with their timeout instead of an answer. */
+  int expiredTimeouts() {
+    return expiredTimeouts;
+  }
+
+  private void expire(CompletableFuture<?> answer) {
+    if (answer.completeExceptionally(new TimeoutException())) {
+      expiredTimeouts++;
+    }
+  }
+
   /** Returns a scheduler whose tasks pass through a process, which drops them when it is dead. */
   public LogScheduler schedulerOf(Executor process) {
     return new LogScheduler() {
@@ -73,7 +85,7 @@ public final class VirtualTime {
 
       @Override
       public <T> CompletableFuture<T> withTimeout(CompletableFuture<T> answer, Duration timeout) {
-        writeLater(() -> answer.completeExceptionally(new TimeoutException()), timeout);
+        writeLater(() -> expire(answer), timeout);
         return answer;
       }
 
