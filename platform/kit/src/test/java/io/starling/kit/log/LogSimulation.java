@@ -246,6 +246,19 @@ final class LogSimulation {
     SimulatedNode leaving = any(nodes);
     addNode(leaving.zone());
     nodes.forEach(nodes.getLast()::connect);
+    List<LocalLog> replicas = List.copyOf(leaving.log().local().replicas());
+    CompletableFuture<?> done = handOver(leaving);
+    if (done.isCompletedExceptionally() && replicas.stream().anyMatch(LocalLog::isClosed)) {
+      done = handOver(leaving); // The deletion of a replica fails a hand-over that has listed it.
+    }
+    assertThat(done).isCompleted();
+    assertThat(leaving.log().hasRoom()).isFalse();
+    remove(leaving);
+    wipeDisk();
+  }
+
+  /** Appends messages until the hand-over ends, for 20 seconds at most. */
+  private CompletableFuture<?> handOver(SimulatedNode leaving) {
     CompletableFuture<?> done = leaving.host().handOver(() -> List.of(leaving.log()));
     for (int left = 10_000; left > 0 && !done.isDone(); left--) {
       if (left % 20 == 0) {
@@ -253,10 +266,7 @@ final class LogSimulation {
       }
       time.advance(2);
     }
-    assertThat(done).isCompleted();
-    assertThat(leaving.log().hasRoom()).isFalse();
-    remove(leaving);
-    wipeDisk();
+    return done;
   }
 
   private void restoreFromBackup() throws IOException {
