@@ -66,11 +66,11 @@ def failed(**values):
     return request(answered=LOST_AT + 1, error='wamp.error.unavailable', **values)
 
 
-def call_to_leaving_callee(*own_requests, waits=0):
+def call_to_leaving_callee(*own_requests, waits=0, error='wamp.error.no_available_callee'):
     def change(ledger):
         callee = Visit(Realm.QUIET, 'b', ended=LOST_AT + 9)
         ledger.quiet.requests += [Request(Action.TASK, callee, LOST_AT + sent, answered=LOST_AT + answered) for sent, answered in own_requests]
-        request(answered=LOST_AT + waits, error='wamp.error.no_available_callee', callee=callee)(ledger)
+        request(answered=LOST_AT + waits, error=error, callee=callee)(ledger)
     return change
 
 
@@ -165,6 +165,7 @@ BREACHES = {
         'long after a kill': [failed(), absence(Cause.KILL, start=LOST_AT - 9)],
         'a callee that is at rest on a draining node': [call_to_leaving_callee((-1, 3), (4, 8))],
         'a slow call to a callee that stays': [call_to_leaving_callee(waits=5)],
+        'an unknown procedure of a callee that stays': [call_to_leaving_callee(waits=5, error='wamp.error.no_such_procedure')],
         'a callee that leaves during a long wait': [call_to_leaving_callee(waits=9)],
         'a long wait': [request(answered=LOST_AT + 11)],
         'a slow task on a fast link': [request(action=Action.TASK, answered=LOST_AT + 9)],
@@ -210,6 +211,7 @@ EXCUSED = {
     "an error in the callee's last seconds": [failed(callee=Visit(Realm.QUIET, 'b', ended=LOST_AT + 2))],
     'a callee that only finishes its own requests': [call_to_leaving_callee((-1, 4), (3, 8))],
     'a callee that leaves while its call is on the way': [call_to_leaving_callee(waits=7)],
+    'a callee that has left before its call is read': [call_to_leaving_callee(waits=7, error='wamp.error.no_such_procedure')],
     'an error of the noisy realm': [failed(realm=Realm.NOISY)],
     'a load that reached its callee before it failed': [burst(error='wamp.error.canceled', invoked=LOST_AT)],
     'a load whose replicas are late': [burst(error='starling.error.deferred')],

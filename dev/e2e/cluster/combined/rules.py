@@ -21,6 +21,8 @@ WAIT_SECONDS_MAX = 8
 HOPS, TASK_HOPS = 2, 4
 """How often a request and its response cross a link. A task's start goes to the runner, and on to a replica."""
 TIMEOUT_ERRORS = {Action.TASK: 'wamp.error.unavailable', Action.DURABLE_EVENT: 'starling.error.deferred'}
+NO_CALLEE_ERRORS = ('wamp.error.no_available_callee', 'wamp.error.no_such_procedure')
+"""A call gets the first while its callee is leaving, and the second once the callee has left."""
 LONE_STOP_SECONDS_MAX = 15
 CROWD_SHARE_MIN = 0.9
 OUTBOUND_SOFT_BYTES = 8 * 2**20
@@ -178,7 +180,7 @@ def _is_excused(ledger: Ledger, request: Request, end: float) -> bool:
 
 def _found_callee_finishing(ledger: Ledger, call: Request) -> bool:
     """At the end of a drain, a session gets no more calls. It stays open until it has had a pause between its own requests."""
-    if not call.callee or not (call.error or '').startswith('wamp.error.no_available_callee') or call.answered - call.sent > WAIT_SECONDS_MAX:
+    if not call.callee or not (call.error or '').startswith(NO_CALLEE_ERRORS) or call.answered - call.sent > WAIT_SECONDS_MAX:
         return False
     busy_until = call.answered  # A busy node can read a call seconds after it was sent.
     for request in ledger.quiet.requests:
