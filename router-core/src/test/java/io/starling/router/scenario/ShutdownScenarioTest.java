@@ -3,6 +3,7 @@ package io.starling.router.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.DisconnectMode;
+import io.starling.router.port.Outlet.Taken;
 import io.starling.router.simulation.SimulatedLoop;
 import org.junit.jupiter.api.Test;
 
@@ -219,6 +220,21 @@ class ShutdownScenarioTest extends ScenarioTest {
         after 300 ms
         A <- closed HANG_UP
         """);
+  }
+
+  @Test
+  void unansweredPublicationDoesNotHoldUpTheStop() {
+    scenario().outlet().answers(Taken.LATER);
+    play(
+        """
+        A joins lenient
+        A -> [16, 1, {'acknowledge': true}, 'com.out.a']
+        after 240 ms
+        """);
+    assertThat(partFromIdle(9, DisconnectMode.HANG_UP)).isEqualTo(1);
+    play("after 20 ms");
+    assertThat(partFromIdle(9, DisconnectMode.HANG_UP)).isZero();
+    play("A <- closed HANG_UP");
   }
 
   @Test
