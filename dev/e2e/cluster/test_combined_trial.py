@@ -66,6 +66,10 @@ def failed(**values):
     return request(answered=LOST_AT + 1, error='wamp.error.unavailable', **values)
 
 
+def lost_publication(waits, error='wamp.error.network_failure'):
+    return request(action=Action.DURABLE_EVENT, node=None, answered=LOST_AT + waits, error=error)
+
+
 def call_to_leaving_callee(*own_requests, waits=0, error='wamp.error.no_available_callee'):
     def change(ledger):
         callee = Visit(Realm.QUIET, 'b', ended=LOST_AT + 9)
@@ -167,6 +171,10 @@ BREACHES = {
         'a slow call to a callee that stays': [call_to_leaving_callee(waits=5)],
         'an unknown procedure of a callee that stays': [call_to_leaving_callee(waits=5, error='wamp.error.no_such_procedure')],
         'a callee that leaves during a long wait': [call_to_leaving_callee(waits=9)],
+        'an event that a stop cuts off early': [lost_publication(0.1), absence(Cause.STOP, seconds=9)],
+        'an event that a stop cuts off after a long wait': [lost_publication(9), absence(Cause.STOP, seconds=12)],
+        'an event that a stop refuses late': [lost_publication(3, error='wamp.error.unavailable'), absence(Cause.STOP, seconds=9)],
+        'an event that loses its session without a stop': [lost_publication(3)],
         'a long wait': [request(answered=LOST_AT + 11)],
         'a slow task on a fast link': [request(action=Action.TASK, answered=LOST_AT + 9)],
         'a call that is slower than its link': [request(answered=LOST_AT + 11), slow_link],
@@ -212,6 +220,7 @@ EXCUSED = {
     'a callee that only finishes its own requests': [call_to_leaving_callee((-1, 4), (3, 8))],
     'a callee that leaves while its call is on the way': [call_to_leaving_callee(waits=7)],
     'a callee that has left before its call is read': [call_to_leaving_callee(waits=7, error='wamp.error.no_such_procedure')],
+    'an event that waits while its node stops': [lost_publication(3), absence(Cause.STOP, seconds=9)],
     'an error of the noisy realm': [failed(realm=Realm.NOISY)],
     'a load that reached its callee before it failed': [burst(error='wamp.error.canceled', invoked=LOST_AT)],
     'a load whose replicas are late': [burst(error='starling.error.deferred')],

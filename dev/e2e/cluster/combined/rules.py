@@ -23,6 +23,7 @@ HOPS, TASK_HOPS = 2, 4
 TIMEOUT_ERRORS = {Action.TASK: 'wamp.error.unavailable', Action.DURABLE_EVENT: 'starling.error.deferred'}
 NO_CALLEE_ERRORS = ('wamp.error.no_available_callee', 'wamp.error.no_such_procedure')
 """A call gets the first while its callee is leaving, and the second once the callee has left."""
+LOST_SESSION_ERRORS = ('wamp.error.network_failure', 'wamp.close.system_shutdown')
 LONE_STOP_SECONDS_MAX = 15
 CROWD_SHARE_MIN = 0.9
 OUTBOUND_SOFT_BYTES = 8 * 2**20
@@ -175,7 +176,17 @@ def _is_excused(ledger: Ledger, request: Request, end: float) -> bool:
             or _is_disturbed(ledger, request.sent, end)
             or _fewest_nodes(ledger, request.sent - RECOVERY_SECONDS, end) < nodes_needed
             or _waited_for_large_messages(ledger, request)
+            or _was_cut_off_by_stop(ledger, request, end)
             or _found_callee_finishing(ledger, request))
+
+
+def _was_cut_off_by_stop(ledger: Ledger, request: Request, end: float) -> bool:
+    """A draining node takes a client that waits for PUBLISHED to be at rest."""
+    stops = (absence for absence in ledger.absences if absence.cause is Cause.STOP and request.visit.node in (None, absence.node))
+    return (request.action is Action.DURABLE_EVENT
+            and SILENCE_SECONDS <= end - request.sent <= WAIT_SECONDS_MAX + HOPS * ledger.link_seconds
+            and (request.answered == NEVER or (request.error or '').startswith(LOST_SESSION_ERRORS))
+            and any(stop.start <= end <= stop.end + EDGE_SECONDS for stop in stops))
 
 
 def _found_callee_finishing(ledger: Ledger, call: Request) -> bool:
