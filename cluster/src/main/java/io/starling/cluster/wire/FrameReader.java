@@ -31,7 +31,6 @@ final class FrameReader {
   private static final int COPY_KEPT_MAX = 1 << 16;
 
   private final @Nullable Uri[] names = new Uri[Frames.SLOTS];
-  private @Nullable Values values;
 
   private ByteBuf buffer = Unpooled.EMPTY_BUFFER;
   private byte[] copy = NOTHING;
@@ -157,11 +156,8 @@ final class FrameReader {
 
   /** Reads a dict of application values. */
   Map<String, Object> dict() {
-    if (values == null) {
-      values = new Values();
-    }
     int length = count(1);
-    Map<String, Object> dict = values.dict(buffer, at - shift, length);
+    Map<String, Object> dict = Values.dict(buffer, at - shift, length);
     at += length;
     return dict;
   }

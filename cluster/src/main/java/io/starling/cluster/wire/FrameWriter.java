@@ -33,7 +33,6 @@ final class FrameWriter {
   /** What the reader knows; null when it reads each frame alone. */
   private @Nullable SentNames names;
 
-  private @Nullable Values values;
   private byte[] bytes = new byte[INITIAL];
   private int length;
 
@@ -68,7 +67,7 @@ final class FrameWriter {
     } else {
       switch (payload) {
         case EncodedPayload encoded -> end(encoded, out);
-        case ValuePayload own -> end(values().encode(own), out);
+        case ValuePayload own -> end(Values.encode(own), out);
       }
     }
   }
@@ -134,14 +133,7 @@ final class FrameWriter {
 
   /** Writes a dict of application values that is not empty. */
   void dict(Map<String, Object> dict) {
-    bytes(values().encode(dict));
-  }
-
-  private Values values() {
-    if (values == null) {
-      values = new Values();
-    }
-    return values;
+    bytes(Values.encode(dict));
   }
 
   private void bytes(byte[] source) {

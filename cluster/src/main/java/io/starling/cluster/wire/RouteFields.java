@@ -104,7 +104,7 @@ final class RouteFields {
         out.integer(9, r.session());
         out.integer(10, FEATURES.bits(r.features()));
         if (!options.attributes().isEmpty()) {
-          out.bytes(11, new Values().encode(options.attributes()));
+          out.bytes(11, Values.encode(options.attributes()));
         }
       }
     }
@@ -158,7 +158,7 @@ final class RouteFields {
   }
 
   private static Map<String, Object> dict(byte[] encoded) {
-    return new Values().dict(Unpooled.wrappedBuffer(encoded), 0, encoded.length);
+    return Values.dict(Unpooled.wrappedBuffer(encoded), 0, encoded.length);
   }
 
   private RegisterOptions options(

@@ -17,24 +17,29 @@ import java.util.Map;
  * What routers say themselves and custom attributes, as CBOR. Both are rare: most payloads are
  * copied as they were received.
  *
- * <p>Threads: belongs to one thread.
+ * <p>Threads: safe. Each thread has one serializer for all its connections and histories, because a
+ * serializer keeps megabytes of buffers after a large value.
  */
 final class Values {
 
   private static final int NESTING_MAX = 1024;
 
-  private final Serializer cbor = new Serializers(NESTING_MAX).of(SerializerFormat.CBOR);
+  private static final ThreadLocal<Serializer> CBOR =
+      ThreadLocal.withInitial(() -> new Serializers(NESTING_MAX).of(SerializerFormat.CBOR));
+
+  private Values() {}
 
   /** Encodes a payload that is not empty, on the heap. */
-  EncodedPayload encode(Payload payload) {
+  static EncodedPayload encode(Payload payload) {
     // Serializers know payloads as parts of messages only.
     ByteBuf message = Unpooled.buffer();
+    Serializer cbor = CBOR.get();
     cbor.write(new Yield(1, YieldOptions.DEFAULT, payload), message);
     return (EncodedPayload) cbor.read(message).payload();
   }
 
   /** Encodes a dict that is not empty. */
-  byte[] encode(Map<String, Object> dict) {
+  static byte[] encode(Map<String, Object> dict) {
     EncodedPayload payload = encode(Payload.of(List.of(), dict));
     byte[] encoded = new byte[payload.kwargsLength()];
     payload.buffer().getBytes(payload.kwargsIndex(), encoded);
@@ -42,9 +47,9 @@ final class Values {
   }
 
   /** Reads a dict that another node sent. */
-  Map<String, Object> dict(ByteBuf buffer, int index, int length) {
+  static Map<String, Object> dict(ByteBuf buffer, int index, int length) {
     try {
-      return cbor.dict(buffer.slice(index, length));
+      return CBOR.get().dict(buffer.slice(index, length));
     } catch (ProtocolViolation violation) {
       throw new WireViolation("expected a dict in CBOR, found " + violation.text());
     }

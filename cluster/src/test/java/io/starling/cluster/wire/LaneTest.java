@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.util.IllegalReferenceCountException;
+import io.starling.router.heap.HeapSize;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Accepted;
 import io.starling.router.port.NodeMessage.Asked;
@@ -186,6 +187,18 @@ class LaneTest {
   private NodeMessage read(String frame) {
     ByteBuf in = Unpooled.wrappedBuffer(ByteBufUtil.decodeHexDump(frame.replace(" ", "")));
     return reader.read(in, 0, in.readableBytes());
+  }
+
+  /** Each connection, history and realm has its own writer, and no memory account covers it. */
+  @Test
+  void aLargeValueLeavesNoLargeBufferInTheWriter() {
+    String large = "x".repeat(200_000);
+    ByteBuf out = Unpooled.buffer();
+
+    writer.write(new Replied(7, null, Payload.of(large)), out);
+
+    assertThat(out.readableBytes()).isGreaterThan(large.length());
+    assertThat(HeapSize.ofGraph(writer, Long.MAX_VALUE)).isLessThan(large.length());
   }
 
   private static Published published(String topic) {
