@@ -56,6 +56,16 @@ final class Clients implements AutoCloseable {
         .join();
   }
 
+  /**
+   * Moves the following connections to each node's other event loop. A node assigns its loops in
+   * turn, so identical rounds can leave one loop without large messages until a retry shifts them.
+   */
+  void shiftLoops() throws InterruptedException {
+    for (int node = 0; node < nodes.size(); node++) {
+      join(node, "starling.master", "root").close();
+    }
+  }
+
   /** Calls an administrative procedure, and forces the change if the node asks for that. */
   void administer(int node, String procedure, List<?> args) {
     WampClient administrator = administrators.get(node % nodes.size());

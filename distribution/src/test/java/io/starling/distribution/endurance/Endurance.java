@@ -61,6 +61,9 @@ final class Endurance {
       long start = System.nanoTime();
       for (int round = 1; round <= rounds; round++) {
         definition.run(round);
+        if (round == WARM_UP_ROUNDS / 2) {
+          clients.shiftLoops(); // So that all loops' buffers reach their size in the warm-up.
+        }
         Readings.append(readings, measure(round));
         Thread.sleep(ROUND.multipliedBy(round).minusNanos(System.nanoTime() - start));
         Reading afterPause = measure(round);
