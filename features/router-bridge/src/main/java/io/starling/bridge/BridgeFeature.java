@@ -62,7 +62,7 @@ public final class BridgeFeature implements Feature {
                 ofMaster("bridge.status", this::status)
                     .returns(BridgeStatus.SHAPE + "[]")
                     .at("GET /services/bridge_status")
-                    .formerly("router.bridge.status"),
+                    .alsoInBondy("router.bridge.status"),
                 ofMaster("bridge.skip", this::skip, text("name"))
                     .returns("{skipped: string[]}")
                     .tells("bridge.skipped")

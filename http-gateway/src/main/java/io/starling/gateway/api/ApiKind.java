@@ -197,7 +197,7 @@ final class ApiKind implements DocumentKind<Specification> {
   }
 
   @Override
-  public Map<String, String> aliases() {
+  public Map<String, String> bondyNames() {
     return Map.of(
         "load", "http_gateway.api.load",
         "list", "http_gateway.api.list",

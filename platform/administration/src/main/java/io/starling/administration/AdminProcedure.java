@@ -71,7 +71,7 @@ public final class AdminProcedure {
   private final List<Argument> keywords = new ArrayList<>();
   private final List<Argument> selectors = new ArrayList<>();
   private final List<HttpPath> paths = new ArrayList<>();
-  private final List<String> oldNames = new ArrayList<>();
+  private final List<String> bondyNames = new ArrayList<>();
   private final List<String> ignoredFromBondy = new ArrayList<>();
   private String resultShape = UNDECLARED;
   private String objectShape = UNDECLARED;
@@ -318,9 +318,9 @@ public final class AdminProcedure {
     return showsPayloads;
   }
 
-  /** Adds names that Bondy had before, under its prefixes only. */
-  public AdminProcedure formerly(String... names) {
-    oldNames.addAll(Arrays.asList(names));
+  /** Adds the names that it has in Bondy, under Bondy's prefixes only. */
+  public AdminProcedure alsoInBondy(String... names) {
+    bondyNames.addAll(Arrays.asList(names));
     return this;
   }
 
@@ -382,8 +382,8 @@ public final class AdminProcedure {
     return paths.stream().map(path -> path.withQueryOf(this)).toList();
   }
 
-  List<String> oldNames() {
-    return oldNames;
+  List<String> bondyNames() {
+    return bondyNames;
   }
 
   Work work() {

@@ -285,7 +285,7 @@ public final class AdminProcedures implements Services {
       put(OURS + procedure.name(), new Named(procedure, false));
       for (String prefix : ALIASES) {
         put(prefix + procedure.name(), alias);
-        procedure.oldNames().forEach(old -> put(prefix + old, alias));
+        procedure.bondyNames().forEach(name -> put(prefix + name, alias));
       }
     }
     return this;

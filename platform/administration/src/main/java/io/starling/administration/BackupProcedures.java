@@ -69,7 +69,7 @@ final class BackupProcedures {
             .audited("backup.finished")
             .at("POST /backups", "filename")
             .at("POST /services/create_backup")
-            .formerly("export.create"),
+            .alsoInBondy("export.create"),
         ofMaster("backup.list", this::list)
             .returns("Backup {filename: string, timestamp: instant, bytes: integer}[]")
             .inPagesBy("filename")
@@ -78,7 +78,7 @@ final class BackupProcedures {
             .returns(STATUS_SHAPE)
             .at("GET /backups/{name}")
             .at("GET /services/backup_status")
-            .formerly("export.status"),
+            .alsoInBondy("export.status"),
         ofMaster("backup.restore", this::restore, object("backup"))
             .accepts("{filename: string, realms?: string[] | null, user?: string}")
             .returns("Difference[]")

@@ -90,28 +90,28 @@ abstract class MemberProcedures<T> {
             .harmless()
             .tells(kind + ".added")
             .at("POST " + members, key)
-            .formerly("security.add_" + kind),
+            .alsoInBondy("security.add_" + kind),
         of("get", call -> view(named(call)), text("name"))
             .returns(shape)
             .at("GET " + member)
-            .formerly("security.find_" + kind),
+            .alsoInBondy("security.find_" + kind),
         of("list", this::list)
             .returns(type + "[]")
             .inPages()
             .keywords(text("group"))
             .at("GET " + members)
-            .formerly("security.list_" + kind + "s"),
+            .alsoInBondy("security.list_" + kind + "s"),
         of("update", call -> update(call, call.dict(1)), text("name"), object("changes"))
             .accepts(type + "Changes {..." + type + "Document?}")
             .returns(type)
             .tells(changed)
             .at("PUT " + member)
-            .formerly("security.update_" + kind),
+            .alsoInBondy("security.update_" + kind),
         of("delete", this::delete, text("name"))
             .returnsNothing()
             .tells(kind + ".deleted")
             .at("DELETE " + member)
-            .formerly("security.delete_" + kind),
+            .alsoInBondy("security.delete_" + kind),
         of("add_group", this::join, text("name"), text("group"))
             .returnsNothing()
             .harmless()

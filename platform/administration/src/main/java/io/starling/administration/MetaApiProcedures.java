@@ -135,7 +135,7 @@ final class MetaApiProcedures {
         ofMembers("registration.callee.list", "wamp.registration.list_callees")
             .returns("integer[]")
             .at("GET /realms/{realm}/registrations/{id}/callees")
-            .formerly("registration.list_callees"),
+            .alsoInBondy("registration.list_callees"),
         ofRealm("subscription.list", call -> objects(call, "wamp.subscription.", "subscribers"))
             .returns("ListedSubscription {...Subscription, subscribers: integer | null}[]")
             .inPages(number("after"))
@@ -146,7 +146,7 @@ final class MetaApiProcedures {
         ofMembers("subscription.subscriber.list", "wamp.subscription.list_subscribers")
             .returns("integer[]")
             .at("GET /realms/{realm}/subscriptions/{id}/subscribers")
-            .formerly("subscription.list_subscribers"));
+            .alsoInBondy("subscription.list_subscribers"));
   }
 
   /** Returns who had the most traffic lately: in the realm, or for the master realm in all. */

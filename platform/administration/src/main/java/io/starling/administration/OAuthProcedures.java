@@ -73,9 +73,9 @@ final class OAuthProcedures {
             .returns("User[]")
             .inPages()
             .at("GET " + members)
-            .formerly("api_gateway.list_" + kind.name + "s");
+            .alsoInBondy("api_gateway.list_" + kind.name + "s");
     if (kind.equals(RESOURCE_OWNER)) {
-      list.formerly("oauth2.resource_owners.list");
+      list.alsoInBondy("oauth2.resource_owners.list");
     }
     return List.of(
         ofRealm(name + ".add", call -> add(kind, call), object(kind.name))
@@ -84,23 +84,23 @@ final class OAuthProcedures {
             .harmless()
             .tells(name + ".added")
             .at("POST " + members, "username")
-            .formerly("api_gateway.add_" + kind.name),
+            .alsoInBondy("api_gateway.add_" + kind.name),
         ofRealm(name + ".get", call -> Views.user(named(kind, call)), text("name"))
             .returns("User")
             .at("GET " + member)
-            .formerly("api_gateway.fetch_" + kind.name),
+            .alsoInBondy("api_gateway.fetch_" + kind.name),
         list,
         ofRealm(name + ".update", call -> update(kind, call), text("name"), object("changes"))
             .accepts(document)
             .returns("User")
             .tells(name + ".updated")
             .at("PUT " + member)
-            .formerly("api_gateway.update_" + kind.name),
+            .alsoInBondy("api_gateway.update_" + kind.name),
         ofRealm(name + ".delete", call -> delete(kind, call), text("name"))
             .returnsNothing()
             .tells(name + ".deleted")
             .at("DELETE " + member)
-            .formerly("api_gateway.delete_" + kind.name));
+            .alsoInBondy("api_gateway.delete_" + kind.name));
   }
 
   private @Nullable Object delete(Kind kind, AdminCall call) {

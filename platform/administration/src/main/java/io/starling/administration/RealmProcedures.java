@@ -70,12 +70,12 @@ final class RealmProcedures {
             .harmless()
             .tells("realm.created")
             .at("POST /realms", "uri")
-            .formerly("security.create_realm"),
+            .alsoInBondy("security.create_realm"),
         ofMaster("realm.list", this::list)
             .returns("Realm[]")
             .inPages()
             .at("GET /realms")
-            .formerly("security.list_realms"),
+            .alsoInBondy("security.list_realms"),
         ofMaster("realm.get", call -> Views.realm(named(call)), text("uri"))
             .returns(Views.REALM_SHAPE)
             .at("GET /realms/{realm}"),
@@ -87,30 +87,30 @@ final class RealmProcedures {
             .returns("Realm")
             .tells("realm.updated")
             .at("PUT /realms/{realm}")
-            .formerly("security.update_realm"),
+            .alsoInBondy("security.update_realm"),
         ofMaster("realm.delete", this::delete, text("uri"))
             .returnsNothing()
             .keywords(flag("force"))
             .tells("realm.deleted")
             .at("DELETE /realms/{realm}")
-            .formerly("security.delete_realm"),
+            .alsoInBondy("security.delete_realm"),
         ofMaster("realm.security.enable", call -> secure(call, true), text("uri"))
             .returnsNothing()
             .tells("realm.updated")
             .at("PUT /realms/{realm}/security_enabled")
-            .formerly("security.enable"),
+            .alsoInBondy("security.enable"),
         ofMaster("realm.security.disable", call -> secure(call, false), text("uri"))
             .returnsNothing()
             .tells("realm.updated")
             .at("DELETE /realms/{realm}/security_enabled")
-            .formerly("security.disable"),
+            .alsoInBondy("security.disable"),
         ofMaster("realm.security.status", call -> Views.status(named(call)), text("uri"))
             .returns("string")
-            .formerly("security.status"),
+            .alsoInBondy("security.status"),
         ofMaster("realm.security.is_enabled", call -> named(call).isSecurityEnabled(), text("uri"))
             .returns("boolean")
             .at("GET /realms/{realm}/security_enabled")
-            .formerly("security.is_enabled"),
+            .alsoInBondy("security.is_enabled"),
         ofMaster(
                 "realm.grants",
                 call -> named(call).effectiveRules().grants().stream().map(Views::grant).toList(),

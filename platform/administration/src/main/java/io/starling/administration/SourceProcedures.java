@@ -37,7 +37,7 @@ final class SourceProcedures {
             .returns(Views.SOURCE_SHAPE)
             .tells("source.added")
             .at("POST /realms/{realm}/sources")
-            .formerly("security.add_source"),
+            .alsoInBondy("security.add_source"),
         ofRealm(
                 "source.delete",
                 this::delete,
@@ -48,12 +48,12 @@ final class SourceProcedures {
             .keywords(text("listener"), text("path"))
             .tells("source.deleted")
             .at("DELETE /realms/{realm}/users/{name}/sources")
-            .formerly("security.delete_source"),
+            .alsoInBondy("security.delete_source"),
         ofRealm("source.list", call -> page(call, Views::source))
             .returns("Source[]")
             .inPages()
             .at("GET /realms/{realm}/sources")
-            .formerly("security.list_sources"),
+            .alsoInBondy("security.list_sources"),
         ofRealm("source.match", this::match, text("name"), text("ip").optional())
             .returns("Source[]")
             .at("GET /realms/{realm}/users/{name}/sources"));

@@ -58,7 +58,7 @@ final class UserProcedures extends MemberProcedures<User> {
             .tells("user.credentials_changed")
             .at("POST " + user + "/change_password")
             .at("POST /realms/{realm}/services/change_password")
-            .formerly("security.change_password"));
+            .alsoInBondy("security.change_password"));
     all.add(
         ofRealm(
                 "user.add_alias",

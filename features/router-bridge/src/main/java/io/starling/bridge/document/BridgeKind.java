@@ -63,7 +63,7 @@ public final class BridgeKind implements DocumentKind<StoredBridge> {
   }
 
   @Override
-  public Map<String, String> aliases() {
+  public Map<String, String> bondyNames() {
     return Map.of(
         "load", "router.bridge.add",
         "check", "router.bridge.check_spec",

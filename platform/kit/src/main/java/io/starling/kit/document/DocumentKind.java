@@ -101,7 +101,7 @@ public interface DocumentKind<T> {
   }
 
   /** Returns Bondy's names for the procedures, by verb such as {@code load}. */
-  default Map<String, String> aliases() {
+  default Map<String, String> bondyNames() {
     return Map.of();
   }
 

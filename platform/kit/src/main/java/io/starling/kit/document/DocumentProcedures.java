@@ -88,8 +88,8 @@ final class DocumentProcedures<T> {
         kind.scope() == Scope.CLUSTER
             ? AdminProcedure.ofMaster(name, work, arguments)
             : AdminProcedure.ofRealm(name, work, arguments);
-    String alias = kind.aliases().get(verb);
-    byName.put(name, alias == null ? procedure : procedure.formerly(alias));
+    String bondyName = kind.bondyNames().get(verb);
+    byName.put(name, bondyName == null ? procedure : procedure.alsoInBondy(bondyName));
     return procedure;
   }
 
