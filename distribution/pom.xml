@@ -217,12 +217,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- ReleasedTest reads the client's method signatures, which name ObjectMapper. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -240,12 +234,6 @@
     <dependency>
       <groupId>io.starling</groupId>
       <artifactId>starling-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- ReleasedTest loads all classes of the testkit. -->
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

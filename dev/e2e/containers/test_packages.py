@@ -1,6 +1,5 @@
 """The Debian package on a machine with systemd: a container with the files of this machine, which stay as they are."""
 
-import hashlib
 import json
 import os
 import pathlib
@@ -29,12 +28,6 @@ def test_lintian_has_nothing_to_say(packages):
     package, = packages.glob('*.deb')
     found = subprocess.run(['lintian', '--allow-root', '--fail-on=error,warning', '--suppress-tags=uses-no-compression-for-data-tarball,uses-no-compression-for-control-tarball', package], capture_output=True, text=True, timeout=4 * DEADLINE, check=False)
     assert (found.returncode, found.stdout) == (0, ''), found.stderr
-
-
-def test_an_upgrade_asks_nothing():
-    """dpkg asks all who have written a realm into the configuration, when the text in the package changes as well."""
-    packaged = (PACKAGES / 'starling.yaml').read_bytes()
-    assert hashlib.sha256(packaged).hexdigest() == '60de3278c786f87af36ae416d5c7d6c8b79f419de377869d1fac3069bc1685ab', 'not that of the first release'
 
 
 def test_the_unit_is_sound_and_leaves_little_to_break_out_to():

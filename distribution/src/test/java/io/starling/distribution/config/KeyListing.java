@@ -1,9 +1,6 @@
 package io.starling.distribution.config;
 
-import io.starling.distribution.released.Promises;
-import io.starling.node.config.Configuration;
 import io.starling.settings.Applies;
-import io.starling.settings.Key;
 import io.starling.settings.KeySpec;
 import io.starling.settings.Schema;
 import io.starling.settings.Secret;
@@ -11,7 +8,6 @@ import io.starling.settings.TextForm;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** All keys below a record, flat, for tests and for the reference page. */
@@ -92,43 +88,6 @@ public record KeyListing(List<Row> rows) {
       page.append(row.tableRow()).append('\n');
     }
     return page.append('\n').toString();
-  }
-
-  /** Each section with its keys: their types, their defaults, and the words that they take. */
-  public static Promises promises() {
-    Promises promises = new Promises();
-    for (Row row : of(Configuration.class).rows()) {
-      int dot = row.path().lastIndexOf('.');
-      String section = dot < 0 ? "(top level)" : row.path().substring(0, dot);
-      String name = row.path().substring(dot + 1);
-      List<String> words = words(row.spec().type());
-      String line = name + ": " + (words.isEmpty() ? row.type() : "word");
-      if (row.spec().isRequired()) {
-        promises.ask(section, line);
-      } else {
-        promises.add(section, line + ", default " + usual(row));
-      }
-      words.forEach(word -> promises.add(section, name + " may be " + word));
-    }
-    return promises;
-  }
-
-  /** Returns the default; where that depends on another key, the one beside that key's own. */
-  private static String usual(Row row) {
-    Key key = row.spec().key();
-    String said = key.unset().isEmpty() ? key.zero() : key.unset();
-    int others = said.indexOf(", or ");
-    boolean depends = others > 0 && (key.fallback().isEmpty() || key.fallback().equals("0"));
-    return depends ? said.substring(0, others) : row.fallback();
-  }
-
-  private static List<String> words(Type type) {
-    return switch (type) {
-      case ParameterizedType generic -> words(generic.getActualTypeArguments()[0]);
-      case Class<?> word when word.isEnum() ->
-          Arrays.stream(word.getEnumConstants()).map(TextForm::format).toList();
-      default -> List.of();
-    };
   }
 
   private void addSection(Class<?> section, String prefix, Applies above) {

@@ -3,6 +3,8 @@ package io.starling.distribution.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.administration.AdminProcedure;
+import io.starling.node.NodeInternals;
+import io.starling.node.testing.TestNode;
 import io.starling.testing.QuickTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,10 +46,9 @@ class ProceduresPageTest {
   private static final Map<String, String> paths = new TreeMap<>();
 
   @BeforeAll
-  static void askNode(@TempDir Path data) {
-    try (NodeListing node = new NodeListing(data)) {
-      for (AdminProcedure procedure : node.administration()) {
-
+  static void askNode(@TempDir Path data) throws IOException {
+    try (TestNode node = TestNode.start(data, "realms: [{uri: shop}]\n")) {
+      for (AdminProcedure procedure : NodeInternals.procedures(node.node()).all()) {
         paths.put(
             "starling." + procedure.name(),
             procedure.paths().stream()

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import io.starling.administration.AdminProcedures;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.kit.Condition;
-import io.starling.node.admin.AdminRoutes;
 import io.starling.node.admin.MonitoringInternals;
 import io.starling.node.features.NodeContext;
 import io.starling.node.storage.Administration;
@@ -27,9 +26,6 @@ import java.util.function.Consumer;
 
 /** Gives the tests of other modules access to parts that a {@link Node} does not publish. */
 public final class NodeInternals {
-
-  /** The class whose constants are the admin listener's own paths. */
-  public static final Class<?> ADMIN_ROUTES = AdminRoutes.class;
 
   private NodeInternals() {}
 
