@@ -1,4 +1,4 @@
-package io.starling.distribution.released;
+package io.starling.distribution.stored;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.starling.distribution.released;
+package io.starling.distribution.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
