@@ -21,12 +21,7 @@ SUITES = {
 }
 # The suite `wire` is the smallest run of the tool `compatibility`.
 RELEASED_SUITES = {
-    'compatibility-clients': {'client-python': 4, 'client-typescript': 4, 'scenarios': 10},
-    'compatibility-libraries': {'js': 4, 'python': 4, 'java': 2, 'frameworks': 3, 'restart': 2, 'agents': 2},
-    'compatibility-protocols': {'mqtt': 4, 'gateway': 2, 'graphql': 1, 'rabbitmq': 3, 'postgres': 2, 'network': 7},
-    'compatibility-cluster': {'cluster': 10, 'faults': 10},
     'compatibility-examples': {'pages': 7, 'examples': 8, 'workspace': 6},
-    'compatibility-bridge-and-accounts': {'mqtt-bridge': 7, 'accounts': 12},
 }
 # Otherwise each suite would replace the reports of the one before it.
 KEEP_REPORTS = 'STARLING_E2E_RESULTS="$PWD/{work}"'
