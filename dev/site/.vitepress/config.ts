@@ -8,7 +8,6 @@ import { withDiagrams } from '../src/diagrams.ts'
 import { brokenLinks } from '../src/links.ts'
 import { anchorOf, withoutComments, withTabs } from '../src/markdown.ts'
 import { CONTENTS, readPages } from '../src/pages.ts'
-import { redirectsOf } from '../src/redirects.ts'
 
 const here = fileURLToPath(new URL('..', import.meta.url))
 const root = join(here, '../..')
@@ -129,13 +128,6 @@ export default defineConfig({
     }
     write(join(outDir, 'llms.txt'), llmsTextOf(withoutComments(contents), base))
     const pages = [...texts.keys()].map((page) => page.replace(/\.md$/, '.html'))
-    for (const [page, html] of redirectsOf(readFileSync(join(here, 'redirects.txt'), 'utf8'), base)) {
-      if (pages.includes(page)) {
-        throw new Error(`A redirect would replace the page ${page}`)
-      }
-      write(join(outDir, page), html)
-      pages.push(page)
-    }
     const broken = brokenLinks(outDir, base, pages)
     if (broken.length) {
       throw new Error(`These links are broken, or load something from another host:\n${broken.join('\n')}`)

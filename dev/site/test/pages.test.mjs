@@ -7,7 +7,6 @@ import { sidebarOf } from '../src/contents.ts'
 import { brokenLinks } from '../src/links.ts'
 import { withoutComments, withTabs } from '../src/markdown.ts'
 import { readPages } from '../src/pages.ts'
-import { redirectsOf } from '../src/redirects.ts'
 
 function folderWith(context, files) {
   const folder = mkdtempSync(join(tmpdir(), 'starling-site-'))
@@ -88,11 +87,4 @@ test('the sidebar follows the table of contents', () => {
     { text: 'Tour', link: '/tour/', items: [{ text: '1. One', link: '/tour/1' }] },
     { text: 'More', items: [{ text: 'B', link: '/b' }] },
   ])
-})
-
-test('a redirect to a missing anchor is reported like a link', (context) => {
-  const redirects = redirectsOf('# Moved\n\nold/a.md b.md#here\nc.md b.md#there\n', '/m/')
-  const site = folderWith(context, { ...Object.fromEntries(redirects), 'b.html': '<h2 id="here">' })
-  assert.deepEqual(brokenLinks(site, '/m/', ['old/a.html', 'c.html']), ['c.html: /m/b.html#there'])
-  assert.throws(() => redirectsOf('a.md', '/m/'), /needs an old and a new path: a.md/)
 })
