@@ -463,12 +463,6 @@ groups:
         annotations:
           summary: "{{ $labels.subject }} does not validate messages against contracts: upgrade that node"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#cluster
-      - alert: StarlingMqttOlderNode
-        expr: starling_alarm{name="mqtt_older_node"} == 1
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.subject }} acknowledges events before MQTT queues have them: upgrade that node"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#mqtt-sessions
       - alert: StarlingMqttReplicaMissing
         expr: >-
           starling_alarm{name="mqtt_replica_missing"} == 1

@@ -7,7 +7,6 @@ import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.Metric;
 import io.starling.kit.Metrics;
-import io.starling.kit.assignment.LiveNodes;
 import io.starling.mqtt.node.QueueExplainer;
 import io.starling.mqtt.node.SessionAlarms;
 import io.starling.mqtt.node.SessionProcedures;
@@ -17,7 +16,6 @@ import io.starling.mqtt.session.MqttRealm;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.Statistics;
 import io.starling.router.Router;
-import io.starling.router.loop.GuardedWork;
 import io.starling.router.port.Outlet;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.token.SecretStore;
@@ -25,7 +23,6 @@ import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the protocol for listeners of the type {@code mqtt}, and reports its metrics. */
@@ -58,15 +55,11 @@ final class MqttFeature implements Feature {
           "realm",
           "reason");
 
-  private static final long UPDATE_MILLIS = 100;
-
   private final MqttService service;
 
   private final StoreThread sessions;
 
   private final FeatureContext node;
-  private final GuardedWork routeUpdates = new GuardedWork("mqtt-routes");
-  private boolean isUpdateScheduled;
 
   MqttFeature(FeatureContext node, StoreThread sessions, MqttService service) {
     this.node = node;
@@ -83,28 +76,7 @@ final class MqttFeature implements Feature {
   public void start(Router router) {
     sessions.start(router);
     if (sessions.canHaveSessions()) {
-      node.cluster().followNodes(live -> nodesChanged(router, live));
       node.realms().secrets().follow(SecurityDirectory.DELETED_USER, this::usersDeleted);
-    }
-  }
-
-  private synchronized void nodesChanged(Router router, LiveNodes live) {
-    service.olderNodes().setNodes(live);
-    if (live.hasLegacyNodes() && !isUpdateScheduled) {
-      isUpdateScheduled = true;
-      node.messaging().loop().execute(() -> updateRoutes(router));
-    }
-  }
-
-  /** Runs only while the cluster has older nodes. */
-  private synchronized void updateRoutes(Router router) {
-    routeUpdates.attempt(
-        () -> isUpdateScheduled = service.olderNodes().update(router, System.nanoTime()));
-    if (isUpdateScheduled) {
-      var _ =
-          node.messaging()
-              .loop()
-              .schedule(() -> updateRoutes(router), UPDATE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -124,11 +96,7 @@ final class MqttFeature implements Feature {
 
   @Override
   public List<Condition> conditions() {
-    List<Condition> all = new ArrayList<>(new SessionAlarms(sessions).all());
-    all.add(
-        new Condition(
-            "mqtt_older_node", Condition.Severity.WARNING, service.olderNodes()::warnings));
-    return all;
+    return new SessionAlarms(sessions).all();
   }
 
   @Override

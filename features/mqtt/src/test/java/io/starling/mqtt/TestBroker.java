@@ -10,7 +10,6 @@ import io.starling.mqtt.persistent.SimulatedHost;
 import io.starling.mqtt.persistent.replica.SessionRestore;
 import io.starling.mqtt.session.MqttService;
 import io.starling.mqtt.session.MqttSettings;
-import io.starling.mqtt.session.OlderNodes;
 import io.starling.mqtt.session.Statistics;
 import io.starling.router.GoodbyeNotice;
 import io.starling.router.Router;
@@ -370,10 +369,6 @@ final class TestBroker implements AutoCloseable {
   /** Returns the fields of the events for operators so far, each with its {@code topic}. */
   List<Map<String, Object>> operatorEvents() {
     return operatorEvents;
-  }
-
-  OlderNodes olderNodes() {
-    return service.olderNodes();
   }
 
   TestStore store() {

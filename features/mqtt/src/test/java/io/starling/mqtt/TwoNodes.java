@@ -3,7 +3,6 @@ package io.starling.mqtt;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.starling.mqtt.session.MqttSettings;
-import io.starling.router.port.Capability;
 import io.starling.router.port.Limits;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
@@ -35,17 +34,6 @@ final class TwoNodes implements AutoCloseable {
 
   TwoNodes() {
     link();
-  }
-
-  /** Returns nodes of which the second has no session store, as far as the first knows. */
-  static TwoNodes withOlderSecondNode() {
-    TwoNodes nodes = new TwoNodes();
-    nodes.b.isOlder = true;
-    return nodes;
-  }
-
-  List<Route> routesOfA() {
-    return a.routes;
   }
 
   TestBroker a() {
@@ -125,7 +113,6 @@ final class TwoNodes implements AutoCloseable {
     final TestBroker broker;
     Uri clusterName = TestBroker.REALM;
     @Nullable Peer peer;
-    boolean isOlder;
 
     Node(int tag) {
       this.tag = tag;
@@ -220,11 +207,6 @@ final class TwoNodes implements AutoCloseable {
     @Override
     public boolean takesCalls() {
       return isReachable();
-    }
-
-    @Override
-    public boolean has(Capability capability) {
-      return !to.isOlder || capability != Capability.CLIENT_SESSIONS;
     }
 
     @Override

@@ -69,8 +69,7 @@ public final class QueueExplainer implements Explainer {
     }
     var sample = new MqttMessage(topic, 1, false, MessageProperties.NONE, new byte[SAMPLE_BYTES]);
     int incarnation = queries.sessions().host().incarnation(realm.text());
-    var publication =
-        new Publication(realm.text(), incarnation, 0, sample, receivers, 0, false, null);
+    var publication = new Publication(realm.text(), incarnation, 0, sample, receivers, 0, null);
     return queries.ask(
         store -> {
           Forecast forecast =

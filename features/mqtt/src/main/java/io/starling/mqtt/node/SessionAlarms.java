@@ -68,13 +68,7 @@ public final class SessionAlarms {
           + REMEDY
           + ". If the other nodes are up, check their disks and the network";
     }
-    if (sessions.store().hasUnreachableMessages()) {
-      return UNREACHABLE;
-    }
-    return sessions.hasOnlyLegacyPeers() && hasSessions()
-        ? "the other nodes are too old to store MQTT sessions, so messages are stored"
-            + " on only one disk; upgrade a second node"
-        : null;
+    return sessions.store().hasUnreachableMessages() ? UNREACHABLE : null;
   }
 
   private @Nullable String missingCopies() {

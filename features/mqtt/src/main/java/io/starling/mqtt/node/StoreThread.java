@@ -54,7 +54,6 @@ public final class StoreThread implements StoreExecutor {
   private final BlockingQueue<Consumer<SessionStore>> commands = new LinkedBlockingQueue<>();
   private volatile @Nullable Thread thread;
   private volatile Set<String> otherNodes = Set.of();
-  private volatile boolean hasOnlyLegacyPeers;
   private volatile boolean isStopping;
   private final GuardedWork turns = new GuardedWork("mqtt-sessions");
   private boolean hasMoreWork;
@@ -133,10 +132,9 @@ public final class StoreThread implements StoreExecutor {
   }
 
   private synchronized void nodesChanged(LiveNodes live) {
-    Set<String> others = new HashSet<>(live.withoutLegacyNodes().all());
+    Set<String> others = new HashSet<>(live.all());
     others.remove(cluster.nodeName());
     otherNodes = others;
-    hasOnlyLegacyPeers = others.isEmpty() && live.hasLegacyNodes();
     if (thread != null) {
       commands.add(running -> running.setNodes(others));
     }
@@ -158,10 +156,6 @@ public final class StoreThread implements StoreExecutor {
 
   SessionSettings settings() {
     return settings;
-  }
-
-  boolean hasOnlyLegacyPeers() {
-    return hasOnlyLegacyPeers;
   }
 
   /** Returns whether MQTT is in use on this node or on another. */

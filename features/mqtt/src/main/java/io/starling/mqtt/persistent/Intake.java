@@ -227,7 +227,6 @@ public final class Intake {
   private boolean isForGroup(Publication publication, long id) {
     Group group = Objects.requireNonNull(replica.table().group(id));
     return group.owner().incarnation() == publication.incarnation()
-        && !publication.isLocalOnly()
         && publication.receivers().equals(Receivers.ALL)
         && (publication.message().qos() > 0 || quotas.isRead(replica.table().mailbox(id)))
         && group.members().anyMatch(member -> mayRead(member, publication));
@@ -241,7 +240,6 @@ public final class Intake {
     return owner.incarnation() == publication.incarnation()
         && publication.message().qos() > 0
         && !(subscription.options().noLocal() && isOwn(publication, id, session))
-        && (!publication.isLocalOnly() || connections.find(id) != null)
         && publication
             .receivers()
             .include(session, Objects.requireNonNullElse(owner.user(), ""), owner.role())

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation of the realm in which it was published, which may have been deleted since
  * @param id of the publication in the router, or 0
  * @param publisher the publisher's session id in the router, or 0
- * @param isLocalOnly whether it is only for clients of this node. That is the case for an older
- *     node's message while no node is ready to queue it for all sessions
  * @param sender not null for a QoS 2 message from a persistent session
  */
 public record Publication(
@@ -22,7 +20,6 @@ public record Publication(
     MqttMessage message,
     Receivers receivers,
     long publisher,
-    boolean isLocalOnly,
     @Nullable Sender sender) {
 
   /** Returns what is stored with the message. */

@@ -20,7 +20,6 @@ public final class MqttService {
   private final String version;
   private final StoreExecutor sessions;
   private final OperatorEvents operatorEvents;
-  private final OlderNodes olderNodes;
   private final SessionOutlet outlet;
   private final long startedNanos = System.nanoTime();
   private final Map<Uri, MqttRealm> realms = new ConcurrentHashMap<>();
@@ -38,15 +37,9 @@ public final class MqttService {
       OperatorEvents operatorEvents) {
     this.operatorEvents = operatorEvents;
     this.sessions = sessions;
-    this.olderNodes = new OlderNodes(sessions);
-    this.outlet = new SessionOutlet(sessions, realms::containsKey, olderNodes);
+    this.outlet = new SessionOutlet(sessions, realms::containsKey);
     this.settings = settings;
     this.version = version;
-  }
-
-  /** Returns what handles the events of nodes without a session store. */
-  public OlderNodes olderNodes() {
-    return olderNodes;
   }
 
   /** Returns the protocol for all listeners of a realm. The realm need not exist yet. */

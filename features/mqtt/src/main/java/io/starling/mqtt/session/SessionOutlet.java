@@ -9,7 +9,6 @@ import io.starling.mqtt.persistent.Publication;
 import io.starling.mqtt.persistent.StoreExecutor;
 import io.starling.mqtt.persistent.state.Routes;
 import io.starling.mqtt.persistent.state.SessionTable;
-import io.starling.mqtt.session.OlderNodes.Duty;
 import io.starling.mqtt.topic.Topic;
 import io.starling.router.port.Outlet;
 import io.starling.wamp.message.WampUris;
@@ -51,15 +50,13 @@ public final class SessionOutlet implements Outlet {
 
   private final StoreExecutor sessions;
   private final Predicate<Uri> isServed;
-  private final OlderNodes olderNodes;
   private final long pendingMax;
   private final AtomicLong pendingBytes = new AtomicLong();
 
   /** The persistent sessions that publish at QoS 2, by their session id in the router. */
   private final Map<Long, PersistentSession> publishers = new ConcurrentHashMap<>();
 
-  SessionOutlet(StoreExecutor sessions, Predicate<Uri> isServed, OlderNodes olderNodes) {
-    this.olderNodes = olderNodes;
+  SessionOutlet(StoreExecutor sessions, Predicate<Uri> isServed) {
     this.sessions = sessions;
     this.isServed = isServed;
     this.pendingMax = Math.min(PENDING_BYTES_MAX, sessions.host().sessionPool().size() / 2);
@@ -99,10 +96,6 @@ public final class SessionOutlet implements Outlet {
 
   @Override
   public Taken take(Outgoing event, Consumer<@Nullable Failure> then) {
-    Duty duty = event.source() == Source.OLDER_NODE ? olderNodes.dutyFor(event.realm()) : Duty.ALL;
-    if (duty == Duty.NONE) {
-      return Taken.AT_ONCE;
-    }
     Routes routes = routesOf(event.realm());
     if (Attributes.qos(event.told().attributes()) == 0 && (routes == null || !routes.hasGroups())) {
       return Taken.AT_ONCE;
@@ -134,7 +127,6 @@ public final class SessionOutlet implements Outlet {
             message,
             event.receivers(),
             event.session(),
-            duty == Duty.CONNECTED_CLIENTS,
             publisher == null ? null : publisher.senderOf(message));
     int size = publication.size();
     pendingBytes.addAndGet(size);
