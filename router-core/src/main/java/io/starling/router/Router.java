@@ -549,10 +549,6 @@ public final class Router {
     return keepsUp() && nodesKeepUp(realm);
   }
 
-  boolean takesEventsOfAllRealms() {
-    return keepsUp() && realms.keySet().stream().allMatch(this::nodesKeepUp);
-  }
-
   /** Returns whether all other nodes take what a realm sends them; from any thread. */
   boolean nodesKeepUp(Uri realm) {
     List<RemoteNode> others = routes.nodes();

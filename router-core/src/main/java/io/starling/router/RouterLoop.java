@@ -248,12 +248,6 @@ public final class RouterLoop {
     return router.takesEvents(realm);
   }
 
-  /** The released testkit exposes this method. It asks about all realms at once. */
-  @Deprecated
-  public boolean takesEvents() {
-    return router.takesEventsOfAllRealms();
-  }
-
   /**
    * Waits until the subscriptions and registrations of this node are active on all linked nodes. A
    * node that does not respond delays this until its link is closed.

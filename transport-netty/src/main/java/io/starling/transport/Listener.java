@@ -76,21 +76,6 @@ public record Listener(
     }
   }
 
-  /** Creates a listener for WAMP or HTTP. */
-  public Listener(
-      String name,
-      Kind kind,
-      List<SocketAddress> addresses,
-      Set<String> realms,
-      Set<SerializerFormat> formats,
-      @Nullable TlsSettings tls,
-      ProxySettings proxies,
-      HttpSettings http,
-      HttpRoutes routes,
-      Set<PosixFilePermission> socketMode) {
-    this(name, kind, addresses, realms, formats, tls, proxies, http, routes, socketMode, null);
-  }
-
   /** Returns a listener for another protocol over TCP. */
   public static Listener stream(
       String name, StreamProtocol protocol, InetSocketAddress... addresses) {

@@ -27,17 +27,6 @@ public record Event(
     Map<String, Object> kwargs,
     int size) {
 
-  /** Makes an event that has not come over a connection, and so has no size. */
-  public Event(
-      Subscription subscription,
-      String topic,
-      long publication,
-      EventDetails details,
-      List<Object> args,
-      Map<String, Object> kwargs) {
-    this(subscription, topic, publication, details, args, kwargs, 0);
-  }
-
   /**
    * Returns the position after this event, if its topic is durable. To continue from there later,
    * save it and pass it to {@link SubscribeRequest#withAfter}.

@@ -453,12 +453,10 @@ public final class Loop {
     this.wakeup = wakeup;
   }
 
-  /** Handles waiting mails, each followed by its outputs; true when more may be waiting. */
-  public boolean drainMailbox() {
-    return drainMailbox(() -> false);
-  }
-
-  /** Like {@link #drainMailbox()}, but also stops as soon as a condition holds. */
+  /**
+   * Handles waiting mails, each followed by its outputs, and stops early when a condition holds.
+   * Returns true if more may be waiting.
+   */
   public boolean drainMailbox(BooleanSupplier isEnough) {
     return mailbox.drain(MAILS_PER_DRAIN, isEnough, this::handle) == MAILS_PER_DRAIN
         || isEnough.getAsBoolean();

@@ -15,7 +15,6 @@ import io.starling.router.port.Tracer;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.Discloser;
 import io.starling.wamp.message.Error;
-import io.starling.wamp.message.Event;
 import io.starling.wamp.message.Feature;
 import io.starling.wamp.message.Message;
 import io.starling.wamp.message.MessageType;
@@ -284,13 +283,6 @@ public abstract class Peer implements Account {
       awaitsTurn = true;
       loop.pacedEvents().add(this);
     }
-  }
-
-  /** The released testkit exposes this method. The event shares its frame with no other peer. */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // No caller of ours is left to rewrite.
-  public final void sendPaced(Event event) {
-    sendPaced(new Broadcast(event));
   }
 
   /** Returns whether a WAMP client library is at the other end, instead of an adapter. */

@@ -35,30 +35,6 @@ public record Origin(
   /** The entry of {@code headers} that has the {@link #path()}, named as in HTTP/2. */
   public static final String PATH = ":path";
 
-  /** The origin of a client without login cookies. */
-  public Origin(
-      String listener,
-      String transport,
-      @Nullable String address,
-      Set<String> realms,
-      boolean secure,
-      @Nullable String certificate,
-      Map<String, String> headers,
-      ChannelBindings bindings,
-      @Nullable String stranger) {
-    this(
-        listener,
-        transport,
-        address,
-        realms,
-        secure,
-        certificate,
-        headers,
-        bindings,
-        stranger,
-        LoginCookies.NONE);
-  }
-
   /** Where a client came from that is no web page of a stranger. */
   public Origin(
       String listener,

@@ -179,16 +179,6 @@ public record Principal(
         bindingGroups);
   }
 
-  /** The released name of {@link #bindingGroups}, which the testkit's users can reach. */
-  public Set<String> declinedGroups() {
-    return bindingGroups;
-  }
-
-  /** The released name of {@link #withBindingGroups}. */
-  public Principal withDeclinedGroups(Set<String> groups) {
-    return withBindingGroups(groups);
-  }
-
   /** Returns this identity with other binding groups. */
   public Principal withBindingGroups(Set<String> groups) {
     return new Principal(

@@ -86,12 +86,8 @@ public interface RealmRights {
    * Who is asked about what is neither allowed nor denied, or null when that is refused. When it
    * changes, {@link io.starling.router.Router#rightsChanged} is called.
    */
-  @SuppressWarnings("deprecation") // For those who still implement it.
   default @Nullable DynamicAuthorizer dynamic() {
-    OutsideAuthorizer outside = outside();
-    return outside == null
-        ? null
-        : new DynamicAuthorizer(outside.procedure(), outside.realm(), outside.timeout());
+    return null;
   }
 
   /**
@@ -115,17 +111,6 @@ public interface RealmRights {
   /** Returns whether any grant has a privilege that discloses callers or publishers. */
   default boolean grantsDisclosure() {
     return false;
-  }
-
-  /**
-   * The first name of {@link #dynamic}.
-   *
-   * @deprecated implement {@link #dynamic}
-   */
-  @Deprecated
-  @SuppressWarnings("deprecation") // Both go together.
-  default @Nullable OutsideAuthorizer outside() {
-    return null;
   }
 
   /**

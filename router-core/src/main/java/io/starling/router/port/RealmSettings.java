@@ -1,7 +1,6 @@
 package io.starling.router.port;
 
 import io.starling.router.port.RoutingSettings.UriStrictness;
-import io.starling.wamp.message.Copies;
 import io.starling.wamp.serializer.Conformance;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -127,11 +126,6 @@ public record RealmSettings(Uri uri, RoutingSettings routing, Quotas quotas) {
   /** Returns when callers and publishers are disclosed. */
   public Disclosure disclosure() {
     return routing.disclosure();
-  }
-
-  /** Returns the custom attributes that are relayed. */
-  public Set<String> relayedAttributes() {
-    return Copies.ofSet(routing.relayCustomAttributes());
   }
 
   /** Returns the longest time limit of a call. */

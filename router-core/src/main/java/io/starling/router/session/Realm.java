@@ -6,7 +6,6 @@ import io.starling.router.broker.Outages;
 import io.starling.router.broker.Topics;
 import io.starling.router.dealer.Dealer;
 import io.starling.router.dealer.Procedures;
-import io.starling.router.heap.NodeMemory;
 import io.starling.router.heap.RemoteRouteMemory;
 import io.starling.router.history.Histories;
 import io.starling.router.history.api.EventHistory;
@@ -66,30 +65,6 @@ public final class Realm {
   private final Broker[] brokers;
   private final Dealer[] dealers;
   private final AtomicReferenceArray<@Nullable LocalRealm> locals;
-
-  /**
-   * Creates an empty realm without a limit for other nodes' routes. The testkit's API includes it.
-   */
-  public Realm(
-      RealmSettings settings,
-      Limits limits,
-      RemoteRoutes nodes,
-      HistoryStorage storage,
-      MemoryBudget budget,
-      Supplier<byte[]> key,
-      int loops,
-      long now) {
-    this(
-        settings,
-        limits,
-        nodes,
-        storage,
-        budget,
-        new RemoteRouteMemory(NodeMemory.separatePool(Long.MAX_VALUE)),
-        key,
-        loops,
-        now);
-  }
 
   /**
    * Makes an empty realm.

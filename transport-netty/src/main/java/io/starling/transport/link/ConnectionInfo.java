@@ -38,32 +38,6 @@ public record ConnectionInfo(
     boolean isByHttps,
     LoginCookies cookies) {
 
-  /** A client without login cookies. */
-  public ConnectionInfo(
-      String listener,
-      Set<String> realms,
-      Set<SerializerFormat> formats,
-      @Nullable String address,
-      boolean secure,
-      @Nullable String certificate,
-      ChannelBindings bindings,
-      boolean tooMany,
-      @Nullable String stranger,
-      boolean isByHttps) {
-    this(
-        listener,
-        realms,
-        formats,
-        address,
-        secure,
-        certificate,
-        bindings,
-        tooMany,
-        stranger,
-        isByHttps,
-        LoginCookies.NONE);
-  }
-
   /** A client that is no web page of a stranger. */
   public ConnectionInfo(
       String listener,

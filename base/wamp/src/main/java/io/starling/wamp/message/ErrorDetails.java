@@ -17,11 +17,6 @@ public record ErrorDetails(@Nullable Passthru passthru, boolean isUndelivered) {
   /** The details of a call that no callee got. */
   public static final ErrorDetails UNDELIVERED = new ErrorDetails(null, true);
 
-  /** Makes the details of an ERROR of a callee. */
-  public ErrorDetails(@Nullable Passthru passthru) {
-    this(passthru, false);
-  }
-
   /** Returns {@link #DEFAULT} where there are no passthru attributes. */
   public static ErrorDetails of(@Nullable Passthru passthru) {
     return passthru == null ? DEFAULT : new ErrorDetails(passthru, false);

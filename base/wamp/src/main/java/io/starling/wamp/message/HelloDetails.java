@@ -62,17 +62,6 @@ public record HelloDetails(
     this(roles, agent, authMethods, authid, authrole, authExtra, resume, false);
   }
 
-  /** The details of a client that wants nothing of session resumption. */
-  public HelloDetails(
-      PeerRoles roles,
-      @Nullable String agent,
-      List<String> authMethods,
-      @Nullable String authid,
-      @Nullable String authrole,
-      Map<String, Object> authExtra) {
-    this(roles, agent, authMethods, authid, authrole, authExtra, null);
-  }
-
   /** Returns the details of an anonymous client. */
   public static HelloDetails anonymous(PeerRoles roles) {
     return new HelloDetails(roles, null, List.of(), null, null, Map.of(), null);

@@ -30,18 +30,6 @@ public record InvocationDetails(
   public static final InvocationDetails DEFAULT =
       new InvocationDetails(null, null, -1, false, false, 0, null, Map.of());
 
-  /** Makes details without a trust level. */
-  public InvocationDetails(
-      @Nullable Uri procedure,
-      @Nullable Discloser caller,
-      boolean receiveProgress,
-      boolean progress,
-      long timeoutMillis,
-      @Nullable Passthru passthru,
-      Map<String, Object> attributes) {
-    this(procedure, caller, -1, receiveProgress, progress, timeoutMillis, passthru, attributes);
-  }
-
   /** Returns {@link #DEFAULT} where there is nothing to tell. */
   public static InvocationDetails of(
       @Nullable Uri procedure,

@@ -36,32 +36,6 @@ public record ConnectorSettings(
     boolean compression,
     OptionalInt relayBytesMax) {
 
-  /** Creates the settings of an ordinary client, which is not a relay. */
-  public ConnectorSettings(
-      Endpoint endpoint,
-      @Nullable SslContext tls,
-      @Nullable Proxy proxy,
-      List<SerializerFormat> serializers,
-      int messageBytesMax,
-      int outboundBytesMax,
-      Duration connectTimeout,
-      Duration pingInterval,
-      Duration pingTimeout,
-      boolean compression) {
-    this(
-        endpoint,
-        tls,
-        proxy,
-        serializers,
-        messageBytesMax,
-        outboundBytesMax,
-        connectTimeout,
-        pingInterval,
-        pingTimeout,
-        compression,
-        OptionalInt.empty());
-  }
-
   /**
    * An HTTP proxy.
    *

@@ -45,11 +45,6 @@ public final class NettyConnector implements Connector {
 
   private record Accepted(SocketAddress address, Channel channel) {}
 
-  /** Makes a connector whose connections live on this loop. */
-  public NettyConnector(ConnectorSettings settings, EventLoop loop) {
-    this(settings, loop, settings::tls);
-  }
-
   /**
    * Creates a connector whose TLS context can change.
    *

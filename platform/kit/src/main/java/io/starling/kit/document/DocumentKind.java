@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The declaration of a kind of document: its names, its parser and its stored form. It needs no
  * running node, so commands use it to check files. A new kind implements the abstract methods; most
- * defaults exist to be overridden by kinds whose names or stored form were released earlier.
+ * defaults exist to be overridden by kinds whose names or stored form differ from the usual.
  *
  * <p>To let realms in the node's configuration list these documents, annotate the class with a
  * {@link io.starling.settings.Key} whose name is the {@link #section}.
