@@ -7,7 +7,6 @@ import io.starling.router.loop.Stamps;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedEvents.Change;
-import io.starling.router.memory.RetainedInMemory;
 import io.starling.router.port.EventLimits;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.RemoteRoutes;
@@ -49,7 +48,7 @@ class RetainedOnDiskTest {
   private Instant time = Instant.parse("2030-01-01T00:00:00Z");
   private int incarnation;
   private RetainedOnDisk storage;
-  private RetainedInMemory events;
+  private RetainedEvents events;
 
   @BeforeEach
   void start() {
@@ -68,9 +67,8 @@ class RetainedOnDiskTest {
     events = realm(limits);
   }
 
-  private RetainedInMemory realm(EventLimits limits) {
-    RetainedInMemory made =
-        new RetainedInMemory(limits, new Stamps(RemoteRoutes.NONE), incarnation);
+  private RetainedEvents realm(EventLimits limits) {
+    RetainedEvents made = new RetainedEvents(limits, new Stamps(RemoteRoutes.NONE), incarnation);
     made.tell(storage.open(REALM, made, System.nanoTime()));
     return made;
   }

@@ -13,7 +13,7 @@ import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.memory.NamedPublications;
-import io.starling.router.memory.RetainedInMemory;
+import io.starling.router.memory.RetainedEvents;
 import io.starling.router.meta.MetaEvents;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.port.Compatibility;
@@ -52,7 +52,7 @@ public final class Broker implements MetaEvents {
   private final Loop loop;
   private final Rules rules;
   private final Topics topics;
-  private final RetainedInMemory retained;
+  private final RetainedEvents retained;
   private final Histories histories;
   private final Broker[] siblings;
   private final Subscriptions subscriptions;
@@ -73,7 +73,7 @@ public final class Broker implements MetaEvents {
       Loop loop,
       Rules rules,
       Topics topics,
-      RetainedInMemory retained,
+      RetainedEvents retained,
       Histories histories,
       NamedPublications named,
       Outlet outlet,

@@ -8,8 +8,8 @@ import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.NamedPublications.Name;
 import io.starling.router.memory.NamedPublications.Named;
+import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedEvents.Change;
-import io.starling.router.memory.RetainedInMemory;
 import io.starling.router.meta.MetaEvents;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.port.Authorizer.Action;
@@ -57,7 +57,7 @@ final class Publications implements MetaEvents {
   private final Loop loop;
   private final Rules rules;
   private final Topics topics;
-  private final RetainedInMemory retained;
+  private final RetainedEvents retained;
   private final Histories histories;
   private final Repetitions repetitions;
   private final Recorder recorder;
@@ -74,7 +74,7 @@ final class Publications implements MetaEvents {
       Loop loop,
       Rules rules,
       Topics topics,
-      RetainedInMemory retained,
+      RetainedEvents retained,
       Histories histories,
       NamedPublications named,
       OutletFeed outlet,

@@ -3,8 +3,8 @@ package io.starling.router.broker;
 import io.starling.router.history.Histories;
 import io.starling.router.loop.Loop;
 import io.starling.router.memory.KeptEvent;
+import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedEvents.Change;
-import io.starling.router.memory.RetainedInMemory;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
@@ -54,11 +54,11 @@ public final class RetainedWrites {
 
   private final Loop loop;
   private final Uri clusterName;
-  private final RetainedInMemory retained;
+  private final RetainedEvents retained;
   private final Histories histories;
   private @Nullable MetaProcedures procedures;
 
-  RetainedWrites(Loop loop, Uri clusterName, RetainedInMemory retained, Histories histories) {
+  RetainedWrites(Loop loop, Uri clusterName, RetainedEvents retained, Histories histories) {
     this.loop = loop;
     this.clusterName = clusterName;
     this.retained = retained;

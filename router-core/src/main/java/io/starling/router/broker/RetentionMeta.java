@@ -2,7 +2,6 @@ package io.starling.router.broker;
 
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.RetainedEvents;
-import io.starling.router.memory.RetainedInMemory;
 import io.starling.router.meta.Argument;
 import io.starling.router.meta.IdsByMatch;
 import io.starling.router.meta.MetaCall;
@@ -31,9 +30,9 @@ import java.util.function.Consumer;
 final class RetentionMeta {
 
   private final Rules rules;
-  private final RetainedInMemory retained;
+  private final RetainedEvents retained;
 
-  RetentionMeta(Rules rules, RetainedInMemory retained) {
+  RetentionMeta(Rules rules, RetainedEvents retained) {
     this.rules = rules;
     this.retained = retained;
   }

@@ -5,7 +5,7 @@ import io.starling.router.broker.Members.Replayed;
 import io.starling.router.loop.LongMap;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
-import io.starling.router.memory.RetainedInMemory;
+import io.starling.router.memory.RetainedEvents;
 import io.starling.router.meta.Ending;
 import io.starling.router.meta.MemberNotices;
 import io.starling.router.meta.MetaEvents;
@@ -59,7 +59,7 @@ final class Subscriptions {
   private final Loop loop;
   private final Rules rules;
   private final Topics topics;
-  private final RetainedInMemory retained;
+  private final RetainedEvents retained;
   private final MemberNotices notices;
   private final Watchers watchers;
   private final LongMap<Members> members;
@@ -75,7 +75,7 @@ final class Subscriptions {
       Loop loop,
       Rules rules,
       Topics topics,
-      RetainedInMemory retained,
+      RetainedEvents retained,
       LongMap<Members> members,
       Crowds crowds,
       MetaEvents events) {

@@ -6,7 +6,7 @@ import io.starling.router.loop.Broadcast;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.memory.KeptEvent;
-import io.starling.router.memory.RetainedInMemory;
+import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedView;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.routing.Matches;
@@ -32,7 +32,7 @@ final class Watchers extends Timer implements RetainedView.Listener {
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final Loop loop;
-  private final RetainedInMemory retained;
+  private final RetainedEvents retained;
   private final Matches<Members> matches = new Matches<>();
 
   /**
@@ -46,7 +46,7 @@ final class Watchers extends Timer implements RetainedView.Listener {
   private boolean isTurnPosted;
   private boolean isComplete;
 
-  Watchers(Loop loop, RetainedInMemory retained) {
+  Watchers(Loop loop, RetainedEvents retained) {
     this.loop = loop;
     this.retained = retained;
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * when a link ended, or when this node started. Later topics are left out, so their number does not
  * matter.
  *
- * <p>Threads: guarded by the lock of its {@link RetainedInMemory}.
+ * <p>Threads: guarded by the lock of its {@link RetainedEvents}.
  */
 final class MemberAbsence {
 

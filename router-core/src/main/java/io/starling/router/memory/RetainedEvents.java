@@ -1,10 +1,21 @@
 package io.starling.router.memory;
 
+import io.starling.router.loop.Stamps;
+import io.starling.router.port.EventLimits;
+import io.starling.router.port.MemoryAccount;
+import io.starling.router.port.MemoryHolder;
+import io.starling.router.port.RemoteRoutes;
+import io.starling.router.port.Reservation;
 import io.starling.wamp.message.RetainedState;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +32,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Here events have positions 1, 2, 3, ... in the order of {@link #put}: who has read up to a
  * position knows which live events it has had. Times are nanoseconds of an arbitrary origin.
  *
- * <p>Threads: safe for all; must not block for long.
+ * <p>The events are in memory, bounded by number and bytes. What has outlived its time makes room
+ * for others; nothing else is forgotten for them, or one publisher could clear what the others have
+ * retained.
+ *
+ * <p>In a cluster, what is cleared leaves a mark for a week. Otherwise a node that was away would
+ * bring the event back. When there are too many marks, the oldest go. A mark that a {@linkplain
+ * MemberAbsence missing member} may need is held until that member is back.
+ *
+ * <p>Events and marks are charged to the memory budget. If it refuses, the oldest marks give way to
+ * events; without such marks, a new event is not retained.
+ *
+ * <p>Threads: safe for all; searches take no lock, except once to build the index.
  */
-public interface RetainedEvents {
+public final class RetainedEvents {
 
   /**
    * What became of a topic.
@@ -33,7 +55,8 @@ public interface RetainedEvents {
    * @param nanos how long this is to be remembered; 0 for ever
    * @param revision the writer's, which takes precedence over the stamp; 0 for none
    */
-  record Change(Uri topic, long stamp, @Nullable KeptEvent event, long nanos, long revision) {
+  public record Change(
+      Uri topic, long stamp, @Nullable KeptEvent event, long nanos, long revision) {
 
     /** The revision of a tombstone that hides everything up to its stamp, whatever the revision. */
     public static final long RESET = -1;
@@ -66,13 +89,99 @@ public interface RetainedEvents {
    *
    * @param next the topic behind which the next part begins, or null after the last part
    */
-  record Part(List<Change> changes, @Nullable Uri next) {}
+  public record Part(List<Change> changes, @Nullable Uri next) {}
+
+  /** Bounds the time for which writers wait when held marks are released. */
+  private static final int RELEASED_AT_ONCE = 5_000;
+
+  /** Nodes admit stored writes concurrently, so together these can exceed the realm's limits. */
+  private static final int OVERDRAFT = 2;
+
+  /** How long a node without room for an event waits before it fetches the event again. */
+  private static final long RETRY_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final EventLimits limits;
+  private final Stamps stamps;
+  private final int incarnation;
+  private final Object writing = new Object();
+
+  private final RetainedTopics topics = new RetainedTopics(writing);
+  private final TreeSet<RetainedEntry> expiring = new TreeSet<>(RetainedEntry.BY_EXPIRY);
+  private final Tombstones marks;
+  private final MemberAbsence absence = new MemberAbsence();
+  private final Digest digest = new Digest();
+  private volatile Consumer<Uri> listener = topic -> {};
+  private volatile long position;
+  private volatile int size;
+  private volatile long bytes;
+  private long nominalBytes;
+  private @Nullable Long refusedAt;
+  private Reservation memory = MemoryAccount.unlimited(MemoryHolder.RETAINED_EVENTS).open();
+
+  /**
+   * Begins without events.
+   *
+   * @param stamps those of the realm
+   * @param incarnation of the realm
+   */
+  public RetainedEvents(EventLimits limits, Stamps stamps, int incarnation) {
+    this.limits = limits;
+    this.marks = new Tombstones(limits.retained(), stamps);
+    this.stamps = stamps;
+    this.incarnation = incarnation;
+  }
 
   /** Returns the {@linkplain RetainedStorage#incarnation incarnation} of the events' realm. */
-  int incarnation();
+  public int incarnation() {
+    return incarnation;
+  }
+
+  /** Says who is told each topic that changes from now on, at once and by any thread. */
+  public void tell(Consumer<Uri> other) {
+    listener = other;
+  }
+
+  /**
+   * Charges the events to an account from now on. Those that were restored from disk are all kept,
+   * even if they overdraw it.
+   */
+  public void chargeTo(MemoryAccount account) {
+    synchronized (writing) {
+      memory.close();
+      memory = account.open();
+      memory.resize(bytes + marks.bytes());
+    }
+  }
+
+  /**
+   * Holds the tombstones of the current values and of recent removals, until the cluster is
+   * complete.
+   */
+  public void holdTombstones(RemoteRoutes cluster, long now) {
+    synchronized (writing) {
+      absence.begin(cluster, position, now);
+      if (!absence.isOver(now)) {
+        marks.recent(now).forEach(this::holdAsPrecaution);
+        if (marks.lacksRecent(now)) {
+          recordOverflow(now);
+        }
+      }
+    }
+  }
+
+  /** Returns the memory to the budget, because the realm was deleted. */
+  public void release() {
+    synchronized (writing) {
+      memory.close();
+    }
+  }
 
   /** Returns the stamp of an event or removal that comes now. */
-  long stamp(long unixMillis);
+  public long stamp(long unixMillis) {
+    return stamps.nextIsolated(unixMillis);
+  }
+
+  // -------------------------------------------------------------------------------- changes
 
   /**
    * Takes up a change, unless something newer is known of its topic. An event for which there is no
@@ -81,10 +190,264 @@ public interface RetainedEvents {
    * @return the position of the event, or of the newer one that is kept in its place; 0 when there
    *     is no room
    */
-  long put(Change change, long now);
+  public long put(Change change, long now) {
+    stamps.seen(change.stamp());
+    synchronized (writing) {
+      forgetOver(now);
+      List<RetainedEntry> present = topics.get(change.topic());
+      RetainedEntry entry = RetainedEntry.of(change, present, position + 1, now);
+      List<RetainedEntry> next = RetainedEntry.with(entry, present, stamps.areShared());
+      if (!next.contains(entry)) {
+        if (entry.isHeld()) { // Its sender may know of a member that this node has never met.
+          present.stream()
+              .filter(it -> it.isTombstone() && !it.isHeld())
+              .forEach(this::holdAsPrecaution);
+        }
+        settleMemory(now);
+        return next.reversed().stream()
+            .filter(it -> !it.isReset())
+            .findFirst()
+            .orElse(next.getLast())
+            .position();
+      }
+      boolean fits = hasRoom(present, next, wasAdmitted(change) ? OVERDRAFT : 1);
+      if (fits) {
+        change(entry.topic(), present, next);
+        if (entry.isHeld() && absence.hasBegun() && !absence.affects(present)) {
+          marks.markAsPrecaution(entry);
+        }
+      } else {
+        refusedAt = now;
+        if (next.getFirst().equals(entry)) {
+          boolean leavesMark = stamps.areShared() || entry.revision() > 0;
+          List<RetainedEntry> rest = new ArrayList<>(next);
+          rest.removeIf(it -> !it.isReset());
+          if (leavesMark) {
+            rest.addFirst(entry.placeholder(now + RETRY_NANOS));
+          }
+          change(entry.topic(), present, List.copyOf(rest));
+        }
+      }
+      // Last: who reads the position finds the event.
+      position = entry.position();
+      settleMemory(now);
+      listener.accept(change.topic());
+      return fits ? entry.position() : 0;
+    }
+  }
+
+  private static boolean wasAdmitted(Change change) {
+    KeptEvent event = change.event();
+    return event != null && event.attributes().containsKey(RetainedState.STORED);
+  }
+
+  /** Returns whether the realm's limits and the memory budget have room for a change. */
+  public boolean admits(Change change, long now) {
+    synchronized (writing) {
+      forgetOver(now);
+      List<RetainedEntry> present = topics.get(change.topic());
+      RetainedEntry entry = RetainedEntry.of(change, present, 0, now);
+      return hasRoom(present, RetainedEntry.with(entry, present, false), 1);
+    }
+  }
+
+  private boolean hasRoom(List<RetainedEntry> present, List<RetainedEntry> next, long factor) {
+    long needed = bytes - bytes(present) + bytes(next);
+    long growth = nominalBytes(next) - nominalBytes(present);
+    return size - events(present) + events(next) <= Math.max(size, factor * limits.retained())
+        && (growth <= 0 || Math.ceilDiv(nominalBytes + growth, factor) <= limits.retainedBytes())
+        && (needed <= memory.bytes() || memory.tryResize(needed));
+  }
+
+  private static int events(List<RetainedEntry> entries) {
+    return (int) entries.stream().filter(entry -> !entry.isMark()).count();
+  }
+
+  private static long nominalBytes(List<RetainedEntry> entries) {
+    return entries.stream().mapToLong(RetainedEntry::nominalBytes).sum();
+  }
+
+  private static long bytes(List<RetainedEntry> entries) {
+    return entries.stream().mapToLong(RetainedEntry::bytes).sum();
+  }
+
+  /** Returns whether an event has recently found no room, so that other nodes may have more. */
+  public boolean lacksEvents(long now) {
+    synchronized (writing) {
+      return refusedAt != null && now - refusedAt < 2 * RETRY_NANOS;
+    }
+  }
+
+  /** Reserves what is in use now, and forgets the oldest marks if there is no room for them. */
+  private void settleMemory(long now) {
+    boolean hasEvictedHeld = evictMarks(Long.MAX_VALUE, now);
+    long used = bytes + marks.bytes();
+    if (used != memory.bytes() && !memory.tryResize(used)) {
+      hasEvictedHeld |= evictMarks(memory.bytes() - bytes, now);
+    }
+    if (hasEvictedHeld) {
+      recordOverflow(now);
+    }
+  }
+
+  private void recordOverflow(long now) {
+    if (!absence.isOver(now) && !hasOverflowed()) {
+      put(Tombstones.OVERFLOW, now);
+    }
+  }
+
+  /**
+   * Returns whether a node has evicted a tombstone that a missing member may need. This ends when
+   * all members have been back for some minutes.
+   */
+  public boolean lacksTombstones(long now) {
+    if (hasOverflowed()) {
+      expire(now);
+    }
+    return hasOverflowed();
+  }
+
+  private boolean hasOverflowed() {
+    return topics.get(Tombstones.OVERFLOW.topic()).stream().anyMatch(RetainedEntry::isHeld);
+  }
+
+  /** Returns whether a held tombstone had to give way. */
+  private boolean evictMarks(long bytesMax, long now) {
+    boolean hasEvictedHeld = false;
+    for (var mark = marks.excess(bytesMax, now); mark != null; mark = marks.excess(bytesMax, now)) {
+      if (mark.isHeld()) {
+        setHeld(mark, false);
+        hasEvictedHeld = true;
+      } else {
+        marks.noteEviction(mark, now);
+        forget(mark);
+      }
+    }
+    return hasEvictedHeld;
+  }
+
+  private void holdAsPrecaution(RetainedEntry mark) {
+    setHeld(mark, true);
+    marks.markAsPrecaution(mark.withMissed(true));
+  }
+
+  private void setHeld(RetainedEntry mark, boolean isHeld) {
+    List<RetainedEntry> present = topics.get(mark.topic());
+    replace(
+        mark.topic(),
+        present,
+        present.stream().map(it -> it.equals(mark) ? it.withMissed(isHeld) : it).toList());
+    listener.accept(mark.topic());
+  }
+
+  private void forget(RetainedEntry forgotten) {
+    List<RetainedEntry> present = topics.get(forgotten.topic());
+    change(
+        forgotten.topic(),
+        present,
+        present.stream()
+            .map(entry -> entry.equals(forgotten) ? entry.successor() : entry)
+            .filter(Objects::nonNull)
+            .toList());
+  }
+
+  /** Like {@link #replace}, but holds the tombstones that a missing member may need. */
+  private void change(Uri topic, List<RetainedEntry> present, List<RetainedEntry> next) {
+    replace(topic, present, absence.affects(present) ? RetainedEntry.missed(present, next) : next);
+  }
+
+  private void replace(Uri topic, List<RetainedEntry> present, List<RetainedEntry> next) {
+    for (RetainedEntry entry : present) {
+      if (!next.contains(entry)) {
+        account(entry, -1);
+        expiring.remove(entry);
+      }
+    }
+    for (RetainedEntry entry : next) {
+      if (!present.contains(entry)) {
+        account(entry, 1);
+        if (entry.expires()) {
+          expiring.add(entry);
+        }
+      }
+    }
+    topics.replace(topic, present, next);
+  }
+
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Written under the lock only.
+  private void account(RetainedEntry entry, int number) {
+    digest.toggle(entry);
+    if (entry.isMark()) {
+      marks.account(entry, number);
+    } else {
+      size += number;
+      bytes += number * entry.bytes();
+      nominalBytes += number * entry.nominalBytes();
+    }
+  }
+
+  private void forgetOver(long now) {
+    if (absence.isOver(now)) {
+      marks.held(RELEASED_AT_ONCE).forEach(mark -> setHeld(mark, false));
+    }
+    while (!expiring.isEmpty() && expiring.first().isOver(now)) {
+      forget(expiring.first());
+    }
+  }
+
+  /**
+   * Forgets the events of matching topics, but for those that are newer than the removal.
+   *
+   * @param stamp that of the removal
+   * @return of how many topics
+   */
+  public int clear(MatchPolicy match, Uri uri, long stamp, long now) {
+    stamps.seen(stamp);
+    synchronized (writing) {
+      int cleared = 0;
+      for (List<RetainedEntry> present : topics.matching(match, uri)) {
+        cleared += clear(present, stamp, now) ? 1 : 0;
+      }
+      settleMemory(now);
+      return cleared;
+    }
+  }
+
+  private boolean clear(List<RetainedEntry> present, long stamp, long now) {
+    List<RetainedEntry> next =
+        present.stream().filter(entry -> entry.stamp() > stamp || entry.isReset()).toList();
+    if (events(next) == events(present)) {
+      return false;
+    }
+    Uri topic = present.getFirst().topic();
+    long revision =
+        present.stream().filter(it -> it.stamp() <= stamp).findFirst().orElseThrow().revision();
+    if (stamps.areShared() || revision > 0) {
+      Change change = Change.removal(topic, stamp, revision);
+      RetainedEntry mark = RetainedEntry.of(change, present, position + 1, now);
+      next = RetainedEntry.with(mark, next, stamps.areShared());
+      position = mark.position();
+    }
+    change(topic, present, next);
+    listener.accept(topic);
+    return true;
+  }
+
+  /** Puts a {@link Change#RESET} tombstone on each matching topic that has a revision. */
+  public void resetRevisions(MatchPolicy match, Uri uri, long stamp, long now) {
+    for (List<RetainedEntry> present : topics.matching(match, uri)) {
+      if (present.getFirst().revision() > 0) {
+        put(Change.removal(present.getFirst().topic(), stamp, Change.RESET), now);
+      }
+    }
+  }
+
+  // ------------------------------------------------------------------------------- searches
 
   /** Returns the position of the latest event that {@link #find} finds. */
-  long position();
+  public long position() {
+    return position;
+  }
 
   /**
    * Returns the latest fitting event of each topic, in the order of their positions.
@@ -93,21 +456,39 @@ public interface RetainedEvents {
    * @param uri the topic or pattern
    * @param upTo the last position that counts
    */
-  List<KeptEvent> find(MatchPolicy match, Uri uri, long upTo, Predicate<KeptEvent> fits, long now);
+  public List<KeptEvent> find(
+      MatchPolicy match, Uri uri, long upTo, Predicate<KeptEvent> fits, long now) {
+    return topics.find(match, uri, upTo, fits, now);
+  }
 
-  /**
-   * Forgets the events of matching topics, but for those that are newer than the removal.
-   *
-   * @param stamp that of the removal
-   * @return of how many topics
-   */
-  int clear(MatchPolicy match, Uri uri, long stamp, long now);
+  /** Opens a view. Its listener is called on any thread, while all writers wait. */
+  public RetainedView view(RetainedView.Listener onChange) {
+    return topics.view(onChange);
+  }
+
+  /** Returns whether a view follows a topic. */
+  public boolean isWatched(Uri topic) {
+    return topics.isWatched(topic);
+  }
+
+  /** Removes the expired events. */
+  public void expire(long now) {
+    synchronized (writing) {
+      forgetOver(now);
+      settleMemory(now);
+    }
+  }
 
   /**
    * Returns a digest of all that is known, in a number of parts: equal where two nodes know the
    * same.
    */
-  long[] digest(long now);
+  public long[] digest(long now) {
+    synchronized (writing) {
+      expire(now);
+      return digest.copy();
+    }
+  }
 
   /**
    * Returns what a node does not have, or has otherwise.
@@ -115,22 +496,25 @@ public interface RetainedEvents {
    * @param digest that of the other node, empty when it knows nothing
    * @param after the topic behind which to begin, or null
    */
-  Part missing(long[] digest, @Nullable Uri after, long now);
+  public Part missing(long[] other, @Nullable Uri after, long now) {
+    return topics.part(after, entry -> digest.isSuspect(entry, other), now);
+  }
 
   /** Returns what is known of a topic, the latest first. */
-  List<Change> changes(Uri topic, long now);
-
-  /**
-   * Returns whether a node has evicted a tombstone that a missing member may need. This ends when
-   * all members have been back for some minutes.
-   */
-  default boolean lacksTombstones(long now) {
-    return false;
+  public List<Change> changes(Uri topic, long now) {
+    return topics.get(topic).stream()
+        .filter(entry -> entry.isKnownAt(now))
+        .map(entry -> entry.toChange(now))
+        .toList();
   }
 
   /** Returns the number of events kept. */
-  int size();
+  public int size() {
+    return size;
+  }
 
   /** About how many bytes the events take. */
-  long bytes();
+  public long bytes() {
+    return bytes;
+  }
 }

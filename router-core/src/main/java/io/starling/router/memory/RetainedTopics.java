@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A realm's retained entries by topic, with their searches and views. {@link RetainedInMemory}
+ * A realm's retained entries by topic, with their searches and views. {@link RetainedEvents}
  * decides which entries to keep.
  *
  * <p>Threads: writers hold the given lock; searches take it only once, to build the index.

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The limits of a realm's tombstones, and their order of eviction. {@linkplain RetainedEntry#isHeld
  * Held} tombstones have their own limit, so that neither kind can displace the other.
  *
- * <p>Threads: guarded by the lock of its {@link RetainedInMemory}.
+ * <p>Threads: guarded by the lock of its {@link RetainedEvents}.
  */
 final class Tombstones {
 

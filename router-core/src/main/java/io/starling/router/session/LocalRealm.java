@@ -113,7 +113,7 @@ public final class LocalRealm {
             loop,
             rules,
             realm.topics(),
-            realm.retainedInMemory(),
+            realm.retained(),
             realm.histories(),
             realm.named(),
             ports.outlet(),

@@ -14,7 +14,6 @@ import io.starling.router.loop.RealmRoutingShare;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.NamedPublications;
 import io.starling.router.memory.RetainedEvents;
-import io.starling.router.memory.RetainedInMemory;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Limits;
@@ -54,7 +53,7 @@ public final class Realm {
   private final RoutingIds ids;
   private final Topics topics;
   private final Procedures procedures;
-  private final RetainedInMemory retained;
+  private final RetainedEvents retained;
   private final Histories histories;
   private final NamedPublications named;
   private final DetachedSessions detached;
@@ -105,10 +104,9 @@ public final class Realm {
     this.topics = new Topics(writeSection, clusterName, ids, nodes, remoteRoutes, histories);
     topics.setHistories(settings.histories());
     this.procedures = new Procedures(writeSection, clusterName, ids, nodes, remoteRoutes);
-    RetainedInMemory events = new RetainedInMemory(limits.events(), stamps, incarnation);
-    events.tell(storage.retained().open(settings.uri(), events, now));
-    events.chargeTo(budget.account(settings.uri(), MemoryHolder.RETAINED_EVENTS));
-    this.retained = events;
+    this.retained = new RetainedEvents(limits.events(), stamps, incarnation);
+    retained.tell(storage.retained().open(settings.uri(), retained, now));
+    retained.chargeTo(budget.account(settings.uri(), MemoryHolder.RETAINED_EVENTS));
     holdTombstones(nodes, now);
     this.detached = new DetachedSessions(limits.resume());
     this.quota = new RealmQuota(loops, now);
@@ -209,10 +207,6 @@ public final class Realm {
   /** About how many bytes are kept for them. */
   public long detachedBytes() {
     return detached.bytes();
-  }
-
-  RetainedInMemory retainedInMemory() {
-    return retained;
   }
 
   RealmQuota quota() {

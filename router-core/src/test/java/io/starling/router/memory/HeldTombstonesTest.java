@@ -26,8 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeldTombstonesTest {
 
   private final Cluster cluster = new Cluster(new ArrayList<>(List.of("b")));
-  private RetainedInMemory store =
-      new RetainedInMemory(EventLimits.DEFAULT, new Stamps(cluster), 0);
+  private RetainedEvents store = new RetainedEvents(EventLimits.DEFAULT, new Stamps(cluster), 0);
   private long now;
 
   @Test
@@ -64,7 +63,7 @@ class HeldTombstonesTest {
   @Test
   void aSmallLimitEvictsNoTombstoneInItsFirstMinute() {
     var limits = new EventLimits(1_000, 1 << 20, Duration.ZERO, 1, 1, 1, 1);
-    store = new RetainedInMemory(limits, new Stamps(cluster), 0);
+    store = new RetainedEvents(limits, new Stamps(cluster), 0);
     remove("early", 1_001);
     passDays(1);
     assertThat(isKnown("early0")).isFalse();

@@ -37,12 +37,12 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /** The retained events of one realm on several nodes. */
-class RetainedInMemoryTest {
+class RetainedEventsInMemoryTest {
 
   private static final Uri ALL = Uri.of("");
 
-  private static RetainedInMemory node(int tag, EventLimits limits) {
-    return new RetainedInMemory(limits, new Stamps(new Tagged(tag)), 0);
+  private static RetainedEvents node(int tag, EventLimits limits) {
+    return new RetainedEvents(limits, new Stamps(new Tagged(tag)), 0);
   }
 
   private static Change event(Uri topic, long stamp, Receivers receivers) {
@@ -75,7 +75,7 @@ class RetainedInMemoryTest {
 
   @Test
   void eventsWithinRetainedSizeAreRestoredEvenIfTheyTakeMoreMemory() {
-    RetainedInMemory node = node(1, EventLimits.DEFAULT);
+    RetainedEvents node = node(1, EventLimits.DEFAULT);
     Map<String, Object> attributes = Map.of("x_wide", "€".repeat(100_000));
     long memory = 0;
     for (int i = 1; i <= EventLimits.DEFAULT.retainedBytes() / 101_000; i++) {
@@ -91,7 +91,7 @@ class RetainedInMemoryTest {
 
   @Test
   void aFilterWithLeadingWildcardsDoesNotVisitEveryTopic() {
-    RetainedInMemory node = node(1, EventLimits.DEFAULT);
+    RetainedEvents node = node(1, EventLimits.DEFAULT);
     for (int i = 1; i <= 20_000; i++) {
       node.put(event(Uri.of("site" + i % 50 + ".device" + i + ".n" + i), i, Receivers.ALL), 0);
     }
@@ -110,7 +110,7 @@ class RetainedInMemoryTest {
   void patternsFindExactlyTheirTopicsWhileTopicsComeAndGo() {
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
-    RetainedInMemory node = node(1, EventLimits.DEFAULT);
+    RetainedEvents node = node(1, EventLimits.DEFAULT);
     Set<Uri> kept = new HashSet<>();
     for (int stamp = 1; stamp <= 3_000; stamp++) {
       List<String> levels = new ArrayList<>();
@@ -169,8 +169,8 @@ class RetainedInMemoryTest {
         random -> {
           for (int i = 0; i < 300; i++) {
             List<Change> changes = changes(random, 40);
-            RetainedInMemory inOrder = node(1, EventLimits.DEFAULT);
-            RetainedInMemory shuffled = node(2, EventLimits.DEFAULT);
+            RetainedEvents inOrder = node(1, EventLimits.DEFAULT);
+            RetainedEvents shuffled = node(2, EventLimits.DEFAULT);
             changes.forEach(change -> inOrder.put(change, 0));
             Collections.shuffle(changes, new Random(random.nextLong()));
             changes.forEach(change -> shuffled.put(change, 0));
@@ -188,9 +188,9 @@ class RetainedInMemoryTest {
     Seeds.check(
         random -> {
           for (int i = 0; i < 300; i++) {
-            RetainedInMemory one = node(1, EventLimits.DEFAULT);
-            RetainedInMemory other = node(2, EventLimits.DEFAULT);
-            RetainedInMemory all = node(3, EventLimits.DEFAULT);
+            RetainedEvents one = node(1, EventLimits.DEFAULT);
+            RetainedEvents other = node(2, EventLimits.DEFAULT);
+            RetainedEvents all = node(3, EventLimits.DEFAULT);
             for (Change change : changes(random, 40)) {
               (random.nextBoolean() ? one : other).put(change, 0);
               all.put(change, 0);
@@ -207,8 +207,8 @@ class RetainedInMemoryTest {
   @Test
   @FullTier
   void aLargeMemoryIsTakenOverInPartsAndOnceOnly() {
-    RetainedInMemory one = node(1, EventLimits.DEFAULT);
-    RetainedInMemory other = node(2, EventLimits.DEFAULT);
+    RetainedEvents one = node(1, EventLimits.DEFAULT);
+    RetainedEvents other = node(2, EventLimits.DEFAULT);
     for (int i = 1; i <= 20_000; i++) {
       one.put(event(Uri.of("com.topic" + i), i, Receivers.ALL), 0);
     }
@@ -224,8 +224,8 @@ class RetainedInMemoryTest {
 
   @Test
   void aNodeWithoutRoomKeepsNothingOutOfDateAndAsksForNothingTwice() {
-    RetainedInMemory large = node(1, EventLimits.DEFAULT);
-    RetainedInMemory small =
+    RetainedEvents large = node(1, EventLimits.DEFAULT);
+    RetainedEvents small =
         node(2, new EventLimits(1, 1 << 20, Duration.ZERO, 100, 100, 10, 10_000));
     for (long stamp = 1; stamp <= 3; stamp++) {
       large.put(event(Uri.of("com.t" + stamp), stamp, Receivers.ALL), 0);
@@ -238,10 +238,10 @@ class RetainedInMemoryTest {
 
   @Test
   void anEventWithoutRoomStillReachesNewNodesAndIsFetchedAgain() {
-    RetainedInMemory large = node(1, EventLimits.DEFAULT);
-    RetainedInMemory small =
+    RetainedEvents large = node(1, EventLimits.DEFAULT);
+    RetainedEvents small =
         node(2, new EventLimits(1, 1 << 20, Duration.ZERO, 100, 100, 10, 10_000));
-    RetainedInMemory added = node(3, EventLimits.DEFAULT);
+    RetainedEvents added = node(3, EventLimits.DEFAULT);
     large.put(event(Uri.of("com.a"), 10, Receivers.ALL), 0);
     large.put(event(Uri.of("com.b"), 20, Receivers.ALL), 0);
     takeOver(large, small);
@@ -261,7 +261,7 @@ class RetainedInMemoryTest {
 
   @Test
   void aLoneNodeKeepsNoMarksOfWhatWasCleared() {
-    RetainedInMemory alone = node(-1, EventLimits.DEFAULT);
+    RetainedEvents alone = node(-1, EventLimits.DEFAULT);
     alone.put(event(Uri.of("com.t"), 1, Receivers.ALL), 0);
 
     assertThat(alone.clear(MatchPolicy.PREFIX, ALL, alone.stamp(1), 0)).isEqualTo(1);
@@ -270,8 +270,8 @@ class RetainedInMemoryTest {
 
   @Test
   void whatWasClearedStaysClearedWhenANodeIsBackAfterDays() {
-    RetainedInMemory here = node(1, EventLimits.DEFAULT);
-    RetainedInMemory away = node(2, EventLimits.DEFAULT);
+    RetainedEvents here = node(1, EventLimits.DEFAULT);
+    RetainedEvents away = node(2, EventLimits.DEFAULT);
     here.put(event(Uri.of("com.t"), 1, Receivers.ALL), 0);
     takeOver(here, away);
     here.clear(MatchPolicy.PREFIX, ALL, here.stamp(1), 0);
@@ -285,9 +285,9 @@ class RetainedInMemoryTest {
 
   @Test
   void whatWasReplacedStaysAwayWhenItsSuccessorIsOver() {
-    RetainedInMemory here = node(1, EventLimits.DEFAULT);
-    RetainedInMemory other = node(2, EventLimits.DEFAULT);
-    RetainedInMemory away = node(3, EventLimits.DEFAULT);
+    RetainedEvents here = node(1, EventLimits.DEFAULT);
+    RetainedEvents other = node(2, EventLimits.DEFAULT);
+    RetainedEvents away = node(3, EventLimits.DEFAULT);
     Uri topic = Uri.of("com.t");
     here.put(event(topic, 10, Receivers.ALL), 0);
     takeOver(here, away);
@@ -306,7 +306,7 @@ class RetainedInMemoryTest {
 
   @Test
   void eventsThatAreOverLeaveNothingWhereNothingCanComeBack() {
-    RetainedInMemory node = node(1, EventLimits.DEFAULT);
+    RetainedEvents node = node(1, EventLimits.DEFAULT);
     Uri topic = Uri.of("com.t");
     for (long stamp = 1; stamp < 10; stamp++) {
       node.put(new Change(topic, stamp, event(topic, stamp, Receivers.ALL).event(), 100), stamp);
@@ -317,7 +317,7 @@ class RetainedInMemoryTest {
 
   @Test
   void theLatestClearingsAreRememberedWhenThereAreTooMany() {
-    RetainedInMemory node =
+    RetainedEvents node =
         node(1, new EventLimits(10, 1 << 20, Duration.ZERO, 100, 100, 10, 10_000));
     for (int i = 0; i < 3_000; i++) {
       Uri topic = Uri.of("com.t" + i);
@@ -332,14 +332,14 @@ class RetainedInMemoryTest {
     assertThat(node.changes(Uri.of("com.t2999"), later)).hasSize(1);
   }
 
-  private static void fill(RetainedInMemory realm, int topics) {
+  private static void fill(RetainedEvents realm, int topics) {
     for (int i = 0; i < topics; i++) {
       realm.put(event(Uri.of("com.t" + i), realm.stamp(0), Receivers.ALL), 0);
     }
   }
 
-  private static RetainedInMemory charged(MemoryBudget budget, String realm) {
-    RetainedInMemory events = node(1, EventLimits.DEFAULT);
+  private static RetainedEvents charged(MemoryBudget budget, String realm) {
+    RetainedEvents events = node(1, EventLimits.DEFAULT);
     events.chargeTo(budget.account(Uri.of(realm), MemoryHolder.RETAINED_EVENTS));
     return events;
   }
@@ -349,7 +349,7 @@ class RetainedInMemoryTest {
     MemoryBudget budget = new MemoryBudget(1 << 20, 1 << 20);
     long held = 0;
     for (int i = 0; i < 5; i++) {
-      RetainedInMemory realm = charged(budget, "realm" + i);
+      RetainedEvents realm = charged(budget, "realm" + i);
       fill(realm, 3_000);
       assertThat(realm.size()).isBetween(1, 2_999);
       held += realm.bytes();
@@ -360,7 +360,7 @@ class RetainedInMemoryTest {
 
   @Test
   void marksOfRefusedEventsAreBoundedByTheBudget() {
-    RetainedInMemory realm = charged(new MemoryBudget(1 << 20, 1 << 20), "shop");
+    RetainedEvents realm = charged(new MemoryBudget(1 << 20, 1 << 20), "shop");
 
     fill(realm, 4_000);
 
@@ -372,7 +372,7 @@ class RetainedInMemoryTest {
   @Test
   void restoredEventsAboveTheShareAreKeptAndCanBeUpdated() {
     MemoryBudget budget = new MemoryBudget(1 << 20, 1 << 20);
-    RetainedInMemory realm = node(1, EventLimits.DEFAULT);
+    RetainedEvents realm = node(1, EventLimits.DEFAULT);
     fill(realm, 3_000);
 
     realm.chargeTo(budget.account(Uri.of("shop"), MemoryHolder.RETAINED_EVENTS));
@@ -402,7 +402,7 @@ class RetainedInMemoryTest {
   @Test
   void anAdmittedValueFitsEvenIfItExpires() {
     for (int size = 20_000; size < 24_000; size += 200) {
-      RetainedInMemory realm = charged(new MemoryBudget(size, size), "shop");
+      RetainedEvents realm = charged(new MemoryBudget(size, size), "shop");
       for (Change next = card(10); realm.admits(next, 0); next = card(next.stamp() + 1)) {
         assertThat(realm.put(new Change(next.topic(), next.stamp(), next.event(), 1), 0))
             .isPositive();
@@ -414,7 +414,7 @@ class RetainedInMemoryTest {
   @Test
   @LongTier
   void theBudgetOfAHeapOf256MiBHoldsTheDefaultNumberOfValues() {
-    RetainedInMemory realm = charged(new MemoryBudget((256 << 20) / 8 * 3, 1 << 20), "shop");
+    RetainedEvents realm = charged(new MemoryBudget((256 << 20) / 8 * 3, 1 << 20), "shop");
     for (int i = 0; i < 100_000; i++) {
       realm.put(card(i + 10), 0);
     }
