@@ -214,6 +214,17 @@ class HandshakeTest {
   }
 
   @Test
+  void aNodeOfProtocol10IsRefused() {
+    End dialer = dialer(Hellos.speaking(new Versions(1, 10), A), "secret");
+    End acceptor = acceptor(B, "secret");
+
+    talk(dialer, acceptor);
+
+    assertThat(acceptor.text())
+        .isEqualTo("a speaks versions 1 to 10 of the protocol, but this node speaks 11; upgrade a");
+  }
+
+  @Test
   void nodesWithoutACommonVersionSayWhichOneIsOld() {
     End dialer = dialer(Hellos.speaking(new Versions(1, 2), A), "secret");
     End acceptor = acceptor(Hellos.speaking(new Versions(3, 4), B), "secret");

@@ -74,15 +74,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The bytes of each version of the protocol, which every later version has to read: lines of {@code
- * version-1.txt} and its like are never changed, only more can follow.
+ * The bytes of the protocol, which every node that speaks its version has to read. The lines of
+ * {@code version-11.txt} never change.
  */
 class GoldenTest {
 
-  private static final Path VERSION_1 = Path.of("src/test/resources/version-1.txt");
-  private static final Path VERSION_2 = Path.of("src/test/resources/version-2.txt");
-  private static final Path VERSION_3 = Path.of("src/test/resources/version-3.txt");
-  private static final Path VERSION_10 = Path.of("src/test/resources/version-10.txt");
+  private static final Path VERSION_11 = Path.of("src/test/resources/version-11.txt");
 
   private static final Uri REALM = Uri.of("com.example.realm");
   private static final Uri URI = Uri.of("com.example.uri");
@@ -91,66 +88,6 @@ class GoldenTest {
 
   /** The frames of one lane, in this order. */
   static List<NodeMessage> lane() {
-    return Stream.of(laneOfVersion1(), laneOfVersion2(), laneOfVersion3(), laneOfVersion10())
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  /** What nodes of version 9 do not understand. */
-  private static List<NodeMessage> laneOfVersion10() {
-    return List.of(
-        new Published(
-            REALM,
-            1,
-            URI,
-            Receivers.ALL,
-            Told.NOTHING,
-            null,
-            null,
-            true,
-            payload(SerializerFormat.CBOR)));
-  }
-
-  /** What nodes of version 2 do not understand. */
-  private static List<NodeMessage> laneOfVersion3() {
-    return List.of(
-        new Published(
-            REALM,
-            1,
-            URI,
-            Receivers.ALL,
-            Told.NOTHING,
-            null,
-            new IngressWait(300, 60_000),
-            payload(SerializerFormat.CBOR)));
-  }
-
-  /** What nodes of version 1 do not understand. */
-  private static List<NodeMessage> laneOfVersion2() {
-    return List.of(
-        new Published(
-            REALM,
-            1,
-            URI,
-            Receivers.ALL,
-            Told.NOTHING,
-            new Retained(ID << 9, 60_000, ID, true),
-            null,
-            payload(SerializerFormat.CBOR)),
-        new Published(
-            REALM,
-            1,
-            URI,
-            Receivers.ALL,
-            Told.NOTHING,
-            new Retained(1, 0, 0, false),
-            null,
-            Payload.EMPTY),
-        new Relayed(65, false, RelayStep.MESSAGE, payload(SerializerFormat.CBOR)),
-        new Relayed(65, true, RelayStep.LOST, Payload.EMPTY));
-  }
-
-  private static List<NodeMessage> laneOfVersion1() {
     return List.of(
         new Published(REALM, ID, URI, Receivers.ALL, Told.NOTHING, payload(SerializerFormat.JSON)),
         new Published(
@@ -191,7 +128,46 @@ class GoldenTest {
         new Asked(1, REALM, URI, payload(SerializerFormat.CBOR)),
         new Replied(1, null, payload(SerializerFormat.CBOR)),
         new Replied(2, URI, Payload.EMPTY),
-        new Rejected(6, Rejection.UNREACHABLE, Payload.EMPTY));
+        new Rejected(6, Rejection.UNREACHABLE, Payload.EMPTY),
+        new Published(
+            REALM,
+            1,
+            URI,
+            Receivers.ALL,
+            Told.NOTHING,
+            new Retained(ID << 9, 60_000, ID, true),
+            null,
+            payload(SerializerFormat.CBOR)),
+        new Published(
+            REALM,
+            1,
+            URI,
+            Receivers.ALL,
+            Told.NOTHING,
+            new Retained(1, 0, 0, false),
+            null,
+            Payload.EMPTY),
+        new Relayed(65, false, RelayStep.MESSAGE, payload(SerializerFormat.CBOR)),
+        new Relayed(65, true, RelayStep.LOST, Payload.EMPTY),
+        new Published(
+            REALM,
+            1,
+            URI,
+            Receivers.ALL,
+            Told.NOTHING,
+            null,
+            new IngressWait(300, 60_000),
+            payload(SerializerFormat.CBOR)),
+        new Published(
+            REALM,
+            1,
+            URI,
+            Receivers.ALL,
+            Told.NOTHING,
+            null,
+            null,
+            true,
+            payload(SerializerFormat.CBOR)));
   }
 
   static List<ControlMessage> control() {
@@ -207,7 +183,7 @@ class GoldenTest {
     for (InvocationPolicy invoke : InvocationPolicy.values()) {
       messages.add(new Routes(REALM, List.of(), List.of(offering(invoke, Set.of()))));
     }
-    // The features of version 1. Readers skip the bits of later ones.
+    // The features that the file has. Readers skip the bits of unknown ones.
     for (Feature feature :
         EnumSet.range(Feature.PROGRESSIVE_CALL_RESULTS, Feature.PAYLOAD_PASSTHRU_MODE)) {
       Set<Feature> features = EnumSet.of(feature);
@@ -239,11 +215,8 @@ class GoldenTest {
   }
 
   @Test
-  void whatEachVersionSaidIsUnderstood() throws IOException {
-    List<String> lines = new ArrayList<>(Files.readAllLines(VERSION_1));
-    lines.addAll(Files.readAllLines(VERSION_2));
-    lines.addAll(Files.readAllLines(VERSION_3));
-    lines.addAll(Files.readAllLines(VERSION_10));
+  void theRecordedBytesAreUnderstood() throws IOException {
+    List<String> lines = Files.readAllLines(VERSION_11);
     LaneReader reader = new LaneReader();
 
     assertThat(frames(lines, "lane").map(in -> reader.read(in, 4, in.getInt(0))))
@@ -254,7 +227,7 @@ class GoldenTest {
   }
 
   @Test
-  void routeChecksAreWrittenAsInVersion11() {
+  void routeChecksKeepTheirBytes() {
     List<ControlMessage> messages =
         List.of(
             new RouteDigestWanted(List.of(Uri.of("r")), true),
@@ -274,7 +247,7 @@ class GoldenTest {
   }
 
   @Test
-  void theCountOfSentEventsHasATypeThatOlderNodesIgnore() {
+  void theCountOfSentEventsKeepsItsBytes() {
     ByteBuf out = Unpooled.buffer();
     ControlCodec.write(new EventsSent(5), out);
 
@@ -283,7 +256,7 @@ class GoldenTest {
   }
 
   @Test
-  void routeConfirmationsHaveTypesThatOlderNodesIgnore() {
+  void routeConfirmationsKeepTheirBytes() {
     ByteBuf out = Unpooled.buffer();
     ControlCodec.write(new ConfirmRoutes(), out);
     ControlCodec.write(new RoutesConfirmed(), out);
@@ -294,19 +267,16 @@ class GoldenTest {
   }
 
   @Test
-  void whatThisVersionSaysIsTheSame() throws IOException {
+  void theRecordedBytesAreWritten() throws IOException {
     LaneWriter writer = new LaneWriter();
-    List<String> lines = write(laneOfVersion1(), writer);
+    List<String> lines = write(lane(), writer);
     for (ControlMessage message : control()) {
       ByteBuf out = Unpooled.buffer();
       ControlCodec.write(message, out);
       lines.add("control " + ByteBufUtil.hexDump(out));
     }
 
-    assertThat(lines).isEqualTo(Files.readAllLines(VERSION_1));
-    assertThat(write(laneOfVersion2(), writer)).isEqualTo(Files.readAllLines(VERSION_2));
-    assertThat(write(laneOfVersion3(), writer)).isEqualTo(Files.readAllLines(VERSION_3));
-    assertThat(write(laneOfVersion10(), writer)).isEqualTo(Files.readAllLines(VERSION_10));
+    assertThat(lines).isEqualTo(Files.readAllLines(VERSION_11));
   }
 
   private static List<String> write(List<NodeMessage> messages, LaneWriter writer) {
