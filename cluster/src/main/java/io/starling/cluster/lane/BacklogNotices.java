@@ -3,7 +3,6 @@ package io.starling.cluster.lane;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
-import io.starling.router.port.NodeMessage.Replied;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.uri.Uri;
 import java.util.HashSet;
@@ -27,7 +26,6 @@ final class BacklogNotices {
   private final Consumer<NodeMessage> output;
   private final Set<Integer> here = new HashSet<>();
   private final Set<Integer> there = ConcurrentHashMap.newKeySet();
-  private boolean areRefused;
 
   BacklogNotices(Consumer<NodeMessage> output) {
     this.output = output;
@@ -58,9 +56,6 @@ final class BacklogNotices {
 
   /** Applies a notice of the other end. Returns false for any other message. */
   boolean take(NodeMessage message) {
-    if (message instanceof Replied reply && reply.error() != null) {
-      areRefused |= reply.question() == numberOf(LinkOrder.keyIn(reply.question()));
-    }
     if (!(message instanceof Asked asked)) {
       return false;
     }
@@ -72,11 +67,6 @@ final class BacklogNotices {
       return false;
     }
     return true;
-  }
-
-  /** Returns whether the other end has an older release, which answers a notice with an error. */
-  boolean areRefused() {
-    return areRefused;
   }
 
   boolean hasBacklogThere(Uri realm) {

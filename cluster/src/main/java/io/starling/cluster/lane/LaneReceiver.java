@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The sender learns of a growing queue through {@link BacklogNotices}. A realm whose queue is
  * full loses events, and its calls are rejected. Reading stops only for messages that cannot be
- * refused, and for a sender of an older release.
+ * refused.
  *
  * <p>Threads: confined to the connection's loop.
  */
@@ -51,9 +51,6 @@ final class LaneReceiver {
   private static final int BACKLOG_BEGIN_DIVISOR = 4;
 
   private static final int BACKLOG_END_DIVISOR = 8;
-
-  /** An older sender pauses its publishers only if this end stops reading. */
-  private static final int OLDER_SENDER_DIVISOR = 2;
 
   private final LaneContext context;
   private final NettyLoop loop;
@@ -188,7 +185,6 @@ final class LaneReceiver {
   private boolean isOverfull(int key) {
     long queued = queues.bytes(key);
     return queued > READING_FACTOR * queueBytes
-        || (backlogs.areRefused() && exceedsPart(key, OLDER_SENDER_DIVISOR))
         || (memory.isFull() && !memory.isSmall(queued))
         || (memory.isExhausted() && queued > 0);
   }

@@ -7,7 +7,6 @@ import io.starling.cluster.members.Member;
 import io.starling.cluster.members.MemberTable;
 import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.cluster.port.Endpoint;
-import io.starling.router.port.Capability;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -48,14 +47,11 @@ final class Bypass {
     Set<UUID> carriers =
         links.all().stream()
             .filter(link -> link.isUp() && link.state() == State.UP && link.carrier() == null)
-            .map(NodeLink::peer)
-            .filter(peer -> peer.versions().has(Capability.RELAYED_LINKS))
-            .map(peer -> peer.node().id())
+            .map(link -> link.peer().node().id())
             .collect(Collectors.toSet());
     detours.due(members.table(), carriers, opening(), now).forEach(this::take);
     links.all().stream()
         .filter(link -> link.isUp() && link.shortcut().isDue(now))
-        .filter(link -> link.peer().versions().has(Capability.RELAYED_LINKS))
         .forEach(this::straighten);
   }
 

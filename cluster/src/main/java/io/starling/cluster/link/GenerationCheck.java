@@ -4,8 +4,6 @@ import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.OwnGeneration;
 import io.starling.wamp.text.FailureText;
 import java.io.IOException;
-import java.util.UUID;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,16 +18,14 @@ final class GenerationCheck {
   private static final Logger LOG = LoggerFactory.getLogger(GenerationCheck.class);
 
   private final OwnGeneration own;
-  private final Predicate<UUID> isMember;
   private final Runnable endLinks;
 
-  GenerationCheck(OwnGeneration own, Predicate<UUID> isMember, Runnable endLinks) {
+  GenerationCheck(OwnGeneration own, Runnable endLinks) {
     this.own = own;
-    this.isMember = isMember;
     this.endLinks = endLinks;
   }
 
-  /** Adds this node's current generation to its introduction. */
+  /** Puts this node's current generation into its introduction. */
   Hello introduce(Hello self) {
     return self.with(own.get());
   }
@@ -37,7 +33,7 @@ final class GenerationCheck {
   /** Returns why an authenticated node must be refused, or null. */
   @Nullable Refusal admit(Hello self, Hello peer) {
     Generation ours = own.get();
-    Generation theirs = of(peer);
+    Generation theirs = peer.generation();
     if (ours.join(theirs, System.currentTimeMillis()) != null) {
       return null;
     }
@@ -55,7 +51,7 @@ final class GenerationCheck {
   boolean confirm(Hello introduced, Hello peer) {
     long id = own.get().id();
     try {
-      if (of(introduced).id() != id || !own.join(of(peer))) {
+      if (introduced.generation().id() != id || !own.join(peer.generation())) {
         return false;
       }
     } catch (IOException e) {
@@ -75,16 +71,5 @@ final class GenerationCheck {
     if (refusal.reason() == Reason.GENERATION) {
       own.setConflict(refusal.text());
     }
-  }
-
-  /** An older release states no generation. If it is a member already, it was downgraded. */
-  private Generation of(Hello node) {
-    Generation stated = node.generation();
-    if (stated != null) {
-      return stated;
-    }
-    return own.get().isRestored() && isMember.test(node.node().id())
-        ? own.get()
-        : Generation.ORIGINAL;
   }
 }

@@ -113,10 +113,7 @@ final class GreetingCodec {
     if (!hello.node().zone().isEmpty()) {
       out.text(14, hello.node().zone());
     }
-    Generation generation = hello.generation();
-    if (generation != null) {
-      out.fields(15, fields -> write(generation, fields));
-    }
+    out.fields(15, fields -> write(hello.generation(), fields));
   }
 
   private static void write(Generation generation, FieldWriter out) {
@@ -161,7 +158,7 @@ final class GreetingCodec {
     int loops = 0;
     Endpoint advertised = null;
     int port = 0;
-    Generation generation = null;
+    Generation generation = Generation.ORIGINAL;
     Octets nonce = Octets.NONE;
     while (in.next()) {
       switch (in.number()) {

@@ -5,7 +5,6 @@ import io.starling.cluster.liveness.RingMonitor;
 import io.starling.cluster.liveness.Suspicion;
 import io.starling.cluster.wire.ControlMessage.Heartbeat;
 import io.starling.cluster.wire.ControlMessage.Suspects;
-import io.starling.router.port.Capability;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -109,11 +108,6 @@ final class Heartbeats implements RingMonitor.Link {
   @Override
   public boolean isClosed() {
     return control.onDemand().isClosed();
-  }
-
-  @Override
-  public boolean reportsSuspects() {
-    return peer.versions().has(Capability.SUSPECT_REPORTS);
   }
 
   @Override

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param loops the number of its router's loops
  * @param advertised where it wants to be reached, or null for where its connections come from
  * @param port the port that it listens on for others
- * @param generation null from a release that has no generations
+ * @param generation the origin of its data
  */
 record Hello(
     Versions versions,
@@ -29,7 +29,7 @@ record Hello(
     int loops,
     @Nullable Endpoint advertised,
     int port,
-    @Nullable Generation generation) {
+    Generation generation) {
 
   /** The most data connections between two nodes. */
   private static final int LANES_MAX = 8;
@@ -72,7 +72,7 @@ record Hello(
   }
 
   /** Returns the same node in another generation. */
-  Hello with(@Nullable Generation other) {
+  Hello with(Generation other) {
     return new Hello(
         versions, cluster, node, process, startedMillis, loops, advertised, port, other);
   }

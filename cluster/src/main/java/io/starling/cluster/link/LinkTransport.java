@@ -8,7 +8,6 @@ import io.starling.cluster.relay.Transport;
 import io.starling.cluster.wire.ControlMessage.Forwarded;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
-import io.starling.router.port.Capability;
 import java.util.List;
 
 /**
@@ -56,9 +55,7 @@ final class LinkTransport implements Transport<Octets> {
     long before = lastDataBytes;
     lastDataBytes =
         counts.get(ClusterCounter.BYTES_SENT) + counts.get(ClusterCounter.BYTES_RECEIVED);
-    return lastDataBytes != before
-        || link.carrier() != null
-        || !link.peer().versions().has(Capability.IDLE_LINKS);
+    return lastDataBytes != before || link.carrier() != null;
   }
 
   @Override

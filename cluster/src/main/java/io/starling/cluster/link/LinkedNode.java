@@ -6,11 +6,8 @@ import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.Counts;
 import io.starling.router.port.Capability;
-import io.starling.router.port.ClusterNames;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
-import io.starling.router.port.NodeMessage.Asked;
-import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.transport.link.Flushable;
 import io.starling.transport.link.NettyLoop;
@@ -57,8 +54,7 @@ final class LinkedNode implements RemoteNode {
     this.process = peer.process();
     this.zone = peer.node().zone();
     this.isInSameZone = !zone.isEmpty() && zone.equals(ownZone);
-    this.isCompressed =
-        compressesBetweenZones && !isInSameZone && peer.versions().has(Capability.COMPRESSION);
+    this.isCompressed = compressesBetweenZones && !isInSameZone;
     this.counts = counts;
     this.versions = peer.versions();
   }
@@ -218,31 +214,7 @@ final class LinkedNode implements RemoteNode {
 
   @Override
   public void send(int loop, NodeMessage message) {
-    senders.get(loop).send(has(Capability.REALM_INCARNATIONS) ? message : understood(message));
-  }
-
-  /** Returns a message without what a node with an older protocol does not understand. */
-  private NodeMessage understood(NodeMessage message) {
-    return switch (message) {
-      case Published event ->
-          new Published(
-              nameOf(event.realm()),
-              event.id(),
-              event.topic(),
-              event.receivers(),
-              event.told(),
-              has(Capability.RETAINED_EVENTS) ? event.retained() : null,
-              has(Capability.SLOW_SUBSCRIBERS) ? event.awaited() : null,
-              event.payload());
-      case Asked asked ->
-          new Asked(asked.question(), nameOf(asked.realm()), asked.procedure(), asked.payload());
-      default -> message;
-    };
-  }
-
-  /** Returns the name that the node knows a realm by. */
-  Uri nameOf(Uri clusterName) {
-    return has(Capability.REALM_INCARNATIONS) ? clusterName : ClusterNames.realm(clusterName);
+    senders.get(loop).send(message);
   }
 
   @Override

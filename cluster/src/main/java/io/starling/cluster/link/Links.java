@@ -30,7 +30,6 @@ import io.starling.cluster.wire.ControlMessage.RoutesTold;
 import io.starling.cluster.wire.ControlMessage.Suspects;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
-import io.starling.router.port.Capability;
 import io.starling.transport.link.NettyLoop;
 import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
@@ -395,7 +394,6 @@ final class Links implements NodeLink.Home {
             .map(this::straightTo)
             .filter(Objects::nonNull)
             .filter(other -> other != link && other.isConnected() && other.state() == State.UP)
-            .filter(other -> other.peer().versions().has(Capability.RELAYED_LINKS))
             .toList();
     if (!carriers.isEmpty()) {
       NodeLink carrier = carriers.get(turn % carriers.size());

@@ -13,7 +13,6 @@ import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.MemberListener.Change;
 import io.starling.cluster.port.MemberMemory;
 import io.starling.cluster.wire.ControlMessage.Members;
-import io.starling.router.port.Capability;
 import io.starling.router.port.RemoteRoutes;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -290,14 +289,9 @@ final class MemberLinks implements Effects<MemberMessage> {
     }
   }
 
-  /**
-   * See {@link Membership#stop}. It saves little in a small cluster, and an older node would take
-   * this one to be down while it still answers calls.
-   */
+  /** See {@link Membership#stop}. It saves little in a small cluster. */
   void announceStop() {
-    if (!RemoteRoutes.isSmallCluster(links.size())
-        && links.values().stream()
-            .allMatch(it -> it.peer().versions().has(Capability.LAST_RECORDS))) {
+    if (!RemoteRoutes.isSmallCluster(links.size())) {
       membership.stop(this);
     }
   }

@@ -14,6 +14,7 @@ import io.starling.cluster.port.Core;
 import io.starling.cluster.port.Correspondent;
 import io.starling.cluster.port.Counts;
 import io.starling.cluster.port.Endpoint;
+import io.starling.cluster.port.Generation;
 import io.starling.cluster.port.MemberListener;
 import io.starling.cluster.port.MemberMemory;
 import io.starling.cluster.port.NodeIdentity;
@@ -176,7 +177,6 @@ public final class Mesh implements AutoCloseable {
     GenerationCheck generations =
         new GenerationCheck(
             place.generation(),
-            id -> members.table().get(id) != null,
             () -> links.all().forEach(link -> link.end("this node has joined a restored cluster")));
     this.pendingConnections =
         new PendingConnections(
@@ -201,7 +201,7 @@ public final class Mesh implements AutoCloseable {
     this.linked = status.linkedIds();
   }
 
-  /** The generation can change, so each handshake adds it. */
+  /** The generation can change, so each handshake replaces it. */
   private static Hello introduce(ClusterSettings settings, NodeIdentity node, int loops, int port) {
     String advertised = settings.advertise();
     return new Hello(
@@ -213,7 +213,7 @@ public final class Mesh implements AutoCloseable {
         loops,
         advertised == null ? null : Endpoint.parse(advertised),
         port,
-        null);
+        Generation.ORIGINAL);
   }
 
   private static Member ownRecord(Hello self, Endpoint address) {

@@ -57,10 +57,9 @@ record Refusal(Reason reason, String text) {
             "%s has data from a restored backup, so it and %s are in different generations of the"
                 + " cluster, and exchange no data. To keep the data from before that restore, stop"
                 + " the restored nodes, empty their data directories, and start them again. To roll"
-                + " back to the backup, do that with all other nodes instead%s",
+                + " back to the backup, do that with all other nodes instead",
             restored.node().name(),
-            other.node().name(),
-            other.generation() == null ? ", and upgrade them to the restored node's version" : ""));
+            other.node().name()));
   }
 
   static Refusal linked() {

@@ -15,7 +15,6 @@ import io.starling.cluster.wire.ControlMessage.RouteDigest;
 import io.starling.cluster.wire.ControlMessage.RouteDigestWanted;
 import io.starling.cluster.wire.ControlMessage.Routes;
 import io.starling.cluster.wire.WireViolation;
-import io.starling.router.port.Capability;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.function.Consumer;
@@ -57,7 +56,7 @@ final class RouteExchange {
 
   /** Starts with a snapshot of this node's routes. */
   void begin() {
-    feed = node.has(Capability.TOPIC_FILTERS) ? own.feed() : own.feed().withoutFilters();
+    feed = own.feed();
     checkedAt = System.nanoTime();
     feed();
   }
@@ -78,13 +77,13 @@ final class RouteExchange {
         return;
       }
       sent += next instanceof RouteDigest ? 0 : 1;
-      control.send(next instanceof Routes routes ? routes.in(node.nameOf(routes.realm())) : next);
+      control.send(next);
     }
   }
 
-  /** Calls back when the other node has installed the present routes, or cannot confirm that. */
+  /** Calls back when the other node has installed the present routes, or the link is not up. */
   void whenInstalled(Runnable then) {
-    if (feed != null && node.has(Capability.ROUTE_CONFIRMATIONS)) {
+    if (feed != null) {
       confirmations.add(then);
       feed();
     } else {
@@ -111,9 +110,6 @@ final class RouteExchange {
   void resend(Uri realm) {
     if (feed != null) {
       feed.wanted(realm);
-      if (!node.has(Capability.REALM_INCARNATIONS)) {
-        own.namesOf(realm).forEach(feed::wanted);
-      }
       feed();
     }
   }
@@ -129,8 +125,7 @@ final class RouteExchange {
 
   /** Called when this node has opened a realm, or has closed it and dropped its remote routes. */
   void realmChanged(Uri realm, boolean opened) {
-    Uri name = node.nameOf(realm);
-    RealmWanted wanted = opened ? intake.opened(name) : intake.closed(name);
+    RealmWanted wanted = opened ? intake.opened(realm) : intake.closed(realm);
     if (wanted != null && feed != null) {
       control.send(wanted);
     }
@@ -138,7 +133,7 @@ final class RouteExchange {
 
   /** Returns whether the other node's routes can be checked now. */
   boolean canCheck() {
-    return feed != null && isComplete && check == null && node.has(Capability.ROUTE_CHECKS);
+    return feed != null && isComplete && check == null;
   }
 
   /** Returns when the last check began, or else the link. */

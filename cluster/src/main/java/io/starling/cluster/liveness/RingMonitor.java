@@ -48,9 +48,6 @@ public final class RingMonitor {
     /** Returns whether the link has no connections, and cannot be used before it is watched. */
     boolean isClosed();
 
-    /** Returns whether the other node takes part in the ring; older releases do not. */
-    boolean reportsSuspects();
-
     /** Sends a heartbeat that the other node must answer. */
     void sendHeartbeat();
 
@@ -213,10 +210,8 @@ public final class RingMonitor {
     if (haveLinksChanged || !overdue.equals(avoided)) {
       haveLinksChanged = false;
       avoided = overdue;
-      boolean isLarge =
-          links.size() > threshold && links.values().stream().allMatch(Link::reportsSuspects);
       int count = Math.min(threshold, NEIGHBOURS_MAX) / 2;
-      rings = isLarge ? new Rings(self, links.keySet(), count, avoided) : null;
+      rings = links.size() > threshold ? new Rings(self, links.keySet(), count, avoided) : null;
       watched.addAll(neighbourLinks());
     }
   }

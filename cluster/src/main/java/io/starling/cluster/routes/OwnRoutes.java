@@ -2,13 +2,11 @@ package io.starling.cluster.routes;
 
 import io.starling.cluster.wire.ControlMessage.RouteDigest;
 import io.starling.cluster.wire.ControlMessage.RouteDigestWanted;
-import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Route;
 import io.starling.wamp.uri.Uri;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -59,13 +57,6 @@ public final class OwnRoutes {
     }
     if (first) {
       news.run();
-    }
-  }
-
-  /** Returns the {@link ClusterNames} under which a realm has routes. */
-  public List<Uri> namesOf(Uri realm) {
-    synchronized (lock) {
-      return realms.keySet().stream().filter(it -> ClusterNames.realm(it).equals(realm)).toList();
     }
   }
 

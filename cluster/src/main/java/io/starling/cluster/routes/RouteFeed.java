@@ -48,7 +48,6 @@ public final class RouteFeed {
   private Place place;
   private boolean toldAll;
   private @Nullable RouteDigestWanted digestRequest;
-  private @Nullable FiltersAsPrefixes downgrade;
 
   RouteFeed(OwnRoutes own, Moment start) {
     this.own = own;
@@ -56,12 +55,6 @@ public final class RouteFeed {
     start
         .tables()
         .forEach((realm, table) -> untold.add(new RouteBatches(realm, NONE, RouteSet.in(table))));
-  }
-
-  /** Makes this new feed announce topic filters as prefixes, for a node of an older version. */
-  public RouteFeed withoutFilters() {
-    downgrade = new FiltersAsPrefixes();
-    return this;
   }
 
   /** Returns the next message for the other node, or null when it knows everything. */
@@ -79,9 +72,7 @@ public final class RouteFeed {
     if (!first.hasNext()) {
       untold.remove();
     }
-    return downgrade != null && message instanceof Routes routes
-        ? downgrade.convert(routes)
-        : message;
+    return message;
   }
 
   /**

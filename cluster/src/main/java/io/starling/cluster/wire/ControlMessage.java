@@ -105,11 +105,6 @@ public sealed interface ControlMessage {
       gone = List.copyOf(gone);
       come = List.copyOf(come);
     }
-
-    /** Returns the same routes under another name of their realm. */
-    public Routes in(Uri name) {
-      return new Routes(name, gone, come);
-    }
   }
 
   /** The receiver knows all routes of the sender; what comes later are changes. */

@@ -71,8 +71,6 @@ final class RouteFields {
 
   private static final int DISCLOSE_CALLER = 1;
   private static final int FORWARD_TIMEOUT = 2;
-
-  /** Older nodes ignore it. */
   private static final int HIDES_CALLER = 4;
 
   private RegisterOptions options = RegisterOptions.DEFAULT;

@@ -183,7 +183,7 @@ class LaneOrderSimulationTest {
       long number = LinkOrder.number(LinkOrder.keyOf(realm), id, 0);
       int kind = random.nextInt(100);
       if (kind == 0) {
-        return new Continued(id, id, true, payload); // An older node has chosen the number.
+        return new Continued(id, id, true, payload); // The number has no key.
       } else if (kind == 1) {
         return new Asked(id, Uri.of(""), Uri.of(LinkOrder.FLUSH_REQUEST), Payload.EMPTY);
       } else if (kind < 20) {

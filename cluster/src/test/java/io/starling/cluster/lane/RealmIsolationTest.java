@@ -9,7 +9,6 @@ import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Offered;
 import io.starling.router.port.NodeMessage.Published;
-import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.NodeMessage.Yielded;
 import io.starling.router.port.Told;
 import io.starling.wamp.message.EncodedPayload;
@@ -236,23 +235,6 @@ class RealmIsolationTest {
     exchange();
 
     assertThat(a.lane.keepsUp(BUSY)).isTrue();
-  }
-
-  @Test
-  void anOlderSenderIsSlowedDownByNotReading() {
-    b.core.keepsUp = false;
-    long notice = LinkOrder.number(key(BUSY), 0, 0);
-    a.send(new Replied(notice, Uri.of("wamp.error.no_such_realm"), Payload.EMPTY));
-    IntStream.range(0, 300).forEach(_ -> a.send(event(BUSY, 10_000)));
-
-    transfer(Long.MAX_VALUE);
-
-    assertThat(b.core.shedCount).hasValue(0);
-    assertThat(b.wire().config().isAutoRead()).isFalse();
-    b.core.keepsUp = true;
-    b.pass(MOMENT);
-    transfer(Long.MAX_VALUE);
-    assertThat(b.core.eventCount).hasValue(300);
   }
 
   @Test

@@ -3,9 +3,7 @@ package io.starling.cluster.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.ClusterCounter;
-import io.starling.cluster.port.Counts;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
@@ -81,17 +79,5 @@ class CompressionTest {
     }
     await().atMost(PATIENCE).until(() -> to.core.events.size() == EVENTS);
     return to.mesh.counters().get(ClusterCounter.BYTES_RECEIVED);
-  }
-
-  @Test
-  void aNodeOfAnOlderReleaseGetsPlainFrames() {
-    Hello older = Hellos.speaking(new Versions(1, 6), Hellos.of("b", 1));
-
-    assertThat(linkTo(older).isCompressed()).isFalse();
-    assertThat(linkTo(Hellos.of("b", 1)).isCompressed()).isTrue();
-  }
-
-  private static LinkedNode linkTo(Hello peer) {
-    return new LinkedNode(peer, "eu", true, new Counts(1, null));
   }
 }

@@ -8,10 +8,7 @@ import io.starling.cluster.port.OwnGeneration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class GenerationCheckTest {
@@ -23,29 +20,26 @@ class GenerationCheckTest {
   private final Generation restored = new Generation(Kind.RESTORED, 7, now - 2 * DAY);
   private final Hello self = Hellos.of("a".repeat(64), 1);
   private final Hello peer = Hellos.of("b".repeat(64), 2);
-  private final Set<UUID> members = new HashSet<>();
   private final List<Object> effects = new ArrayList<>();
 
   private GenerationCheck check(Generation own) {
     return new GenerationCheck(
-        new OwnGeneration(own, effects::add), members::contains, () -> effects.add("links ended"));
+        new OwnGeneration(own, effects::add), () -> effects.add("links ended"));
   }
 
   @Test
-  void aRestoredNodeAdmitsAnOlderReleaseOnlyIfThatIsItsMember() {
-    Greeting.Refused refused = new Greeting.Refused(check(restored).admit(self, peer.with(null)));
+  void aRestoredNodeRefusesTheOriginalClusterInAGreetingThatFitsTheLongestNames() {
+    Greeting.Refused refused = new Greeting.Refused(check(restored).admit(self, peer));
 
-    assertThat(refused.refusal().text()).contains("upgrade");
+    assertThat(refused.refusal().reason()).isEqualTo(Reason.GENERATION);
     assertThat(GreetingCodec.read(GreetingCodec.write(refused))).isEqualTo(refused);
-    members.add(peer.node().id());
-    assertThat(check(restored).admit(self, peer.with(null))).isNull();
   }
 
   @Test
-  void anEmptyNodeThatHasJoinedAnOlderReleaseRefusesARestoredNode() {
+  void anEmptyNodeThatHasJoinedTheOriginalClusterRefusesARestoredNode() {
     GenerationCheck check = check(empty);
 
-    assertThat(check.confirm(check.introduce(self), peer.with(null))).isTrue();
+    assertThat(check.confirm(check.introduce(self), peer)).isTrue();
 
     assertThat(effects).containsExactly(Generation.ORIGINAL);
     assertThat(check.admit(self, peer.with(restored))).isNotNull();
@@ -71,7 +65,7 @@ class GenerationCheckTest {
             _ -> {
               throw new IOException("the disk is full");
             });
-    GenerationCheck check = new GenerationCheck(own, _ -> false, () -> {});
+    GenerationCheck check = new GenerationCheck(own, () -> {});
 
     assertThat(check.confirm(check.introduce(self), peer.with(restored))).isFalse();
     assertThat(own.get()).isEqualTo(empty);

@@ -23,7 +23,6 @@ class RingMonitorTest {
     final Liveness liveness = new Liveness(SILENCE, now);
     final List<UUID> suspects = new ArrayList<>();
     boolean isUsed;
-    boolean isOld;
     boolean isBroken;
     int heartbeats;
     int batches;
@@ -51,11 +50,6 @@ class RingMonitorTest {
     @Override
     public long roundTripNanos() {
       return 0;
-    }
-
-    @Override
-    public boolean reportsSuspects() {
-      return !isOld;
     }
 
     @Override
@@ -118,16 +112,6 @@ class RingMonitorTest {
                 .filter(link -> link == used || monitor.isNeighbour(link.id()))
                 .map(link -> link.number)
                 .toList());
-  }
-
-  @Test
-  void oneNodeOfAnOlderReleaseTurnsTheRingOff() {
-    link(40);
-    links.add(new FakeLink());
-    links.getLast().isOld = true;
-    monitor.add(links.getLast());
-
-    assertThat(monitored()).hasSize(41);
   }
 
   @Test

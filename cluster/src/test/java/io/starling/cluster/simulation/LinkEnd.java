@@ -137,11 +137,6 @@ final class LinkEnd extends Pipe implements RingMonitor.Link, Transport<LinkEnd.
   }
 
   @Override
-  public boolean reportsSuspects() {
-    return true;
-  }
-
-  @Override
   public void sendHeartbeat() {
     onDemand.send(PROBE);
   }
