@@ -113,7 +113,7 @@ export default defineConfig({
         miniSearch: {
           searchOptions: {
             // Guides rank first. VitePress sends this function to the browser as text.
-            boostDocument: (id: string) => (/\/(internals\/|source\/|older-versions)/.test(id) ? 0.1 : 1),
+            boostDocument: (id: string) => (/\/(internals|source)\//.test(id) ? 0.1 : 1),
           },
         },
       },
