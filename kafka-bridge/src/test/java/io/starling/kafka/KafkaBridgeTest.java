@@ -108,12 +108,18 @@ class KafkaBridgeTest {
     Uri realm = Uri.of("realm1");
     Uri topic = Uri.of("com.mail");
     assertThat(router.outlet().wantsRelayed(realm, topic)).isTrue();
-    for (Outlet.Source source : List.of(Outlet.Source.BRIDGE, Outlet.Source.OLDER_NODE)) {
-      Outlet.Outgoing relayed =
-          new Outlet.Outgoing(
-              realm, topic, 1, 0, Payload.of(0L), Told.NOTHING, true, Receivers.ALL, source);
-      assertThat(router.outlet().take(relayed, _ -> {})).isEqualTo(Outlet.Taken.AT_ONCE);
-    }
+    Outlet.Outgoing relayed =
+        new Outlet.Outgoing(
+            realm,
+            topic,
+            1,
+            0,
+            Payload.of(0L),
+            Told.NOTHING,
+            true,
+            Receivers.ALL,
+            Outlet.Source.BRIDGE);
+    assertThat(router.outlet().take(relayed, _ -> {})).isEqualTo(Outlet.Taken.AT_ONCE);
     mail(5, Receivers.ALL);
 
     assertThat(kafka.read("mail", 3))

@@ -240,25 +240,6 @@ public final class Router {
     realm(realm, now);
   }
 
-  /**
-   * Makes the other nodes send all events of a realm here, for an {@link
-   * io.starling.router.port.Outlet} that takes events from older nodes. From any thread.
-   */
-  public void attractEvents(Uri realm, long unixMillis, long now) {
-    Realm present = realm(realm, now);
-    if (present != null) {
-      present.topics().attractAll(unixMillis);
-    }
-  }
-
-  /** Ends {@link #attractEvents}. From any thread. */
-  public void stopAttractingEvents(Uri realm) {
-    Realm present = realms.get(realm);
-    if (present != null) {
-      present.topics().stopAttracting();
-    }
-  }
-
   /** Returns false while a history of the topic refuses publications. From any thread. */
   public boolean hasRoomFor(Uri realm, Uri topic) {
     Realm present = realms.get(realm);
@@ -477,7 +458,7 @@ public final class Router {
   public boolean install(
       RemoteNode owner, Uri realm, List<Route> come, List<Route> gone, long now) {
     Realm present = realm(ClusterNames.realm(realm), now);
-    if (present == null || !ClusterNames.matches(owner, realm, present.clusterName())) {
+    if (present == null || !realm.equals(present.clusterName())) {
       return false;
     }
     present.install(owner, come, gone);

@@ -145,7 +145,6 @@ public final class Outgoing implements Outlet {
           }
         }
         case BRIDGE -> traffic.apply(rule.document()).add(Traffic.Count.SKIPPED_RELAYED, 1);
-        case OLDER_NODE -> {} // That node writes it.
       }
     }
     return writing;

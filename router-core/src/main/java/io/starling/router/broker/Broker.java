@@ -318,13 +318,6 @@ public final class Broker implements MetaEvents {
     return missed;
   }
 
-  /** Hands the outlet a publication of a node that has no outlet for client sessions. */
-  public void relay(NodeMessage.Published message) {
-    if (message.retained() == null || message.retained().isNews()) {
-      outlet.relayFromOlderNode(Publication.of(message, null));
-    }
-  }
-
   @Override
   public boolean isHeard(Uri topic) {
     return publications.isHeard(topic);

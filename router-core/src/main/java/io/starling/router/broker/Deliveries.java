@@ -9,7 +9,6 @@ import io.starling.router.loop.Mail;
 import io.starling.router.loop.Peer;
 import io.starling.router.loop.RemoteFanOut;
 import io.starling.router.memory.ValueSize;
-import io.starling.router.port.Capability;
 import io.starling.router.port.Counter;
 import io.starling.router.port.EventReceivers;
 import io.starling.router.port.Fate;
@@ -218,7 +217,7 @@ final class Deliveries {
   /** All nodes keep a retained event, whether they have subscribers or not. */
   private void sendToKeepers(Publication publication, List<RemoteNode> sent, long bytes) {
     for (RemoteNode node : loop.nodes().nodes()) {
-      if (node.has(Capability.RETAINED_EVENTS) && !sent.contains(node)) {
+      if (!sent.contains(node)) {
         send(node, publication.toNodes(topics.clusterName()), publication, bytes);
       }
     }
@@ -234,7 +233,7 @@ final class Deliveries {
       loop.lost(passage(publication, Party.of(node), Fate.LINK_BUSY));
       return false;
     }
-    node.send(loop.index(), DurableExclusions.adapt(message, node));
+    node.send(loop.index(), message);
     if (loop.isObserved(rules.settings().uri())) {
       loop.tell(passage(publication, Party.of(node), Fate.FORWARDED));
     }

@@ -7,7 +7,6 @@ import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.NodeRequests;
-import io.starling.router.port.Capability;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.protocol.NodeRequest.StoredIds;
 import io.starling.wamp.uri.Uri;
@@ -57,9 +56,7 @@ final class IdLookup {
     List<CompletableFuture<?>> awaited = new ArrayList<>();
     if (!names.isEmpty()) {
       awaited.add(recorder.whenNamesAreKnown(topicsOf(names)));
-      loop.nodes().nodes().stream()
-          .filter(node -> node.has(Capability.STORED_IDS))
-          .forEach(node -> awaited.add(ask(node, names)));
+      loop.nodes().nodes().forEach(node -> awaited.add(ask(node, names)));
     }
     return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new));
   }

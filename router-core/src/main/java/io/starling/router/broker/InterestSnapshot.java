@@ -7,26 +7,19 @@ import io.starling.router.routing.PatternTable;
 import io.starling.wamp.uri.MatchPolicy;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The subscriptions of a realm at one moment, as routes. Immutable. */
 public final class InterestSnapshot {
 
   private final PatternTable<Subscription> table;
-  private final @Nullable Interest attraction;
 
-  /** The attraction is null if there is none, or if a subscription has the same route. */
-  InterestSnapshot(PatternTable<Subscription> table, @Nullable Interest attraction) {
+  InterestSnapshot(PatternTable<Subscription> table) {
     this.table = table;
-    this.attraction = attraction;
   }
 
   /** Visits the routes of this node. */
   public void forEachOwn(Consumer<Route> visitor) {
     visit(subscription -> subscription.loops() != 0, visitor);
-    if (attraction != null) {
-      visitor.accept(attraction);
-    }
   }
 
   /** Visits the routes of another node. */

@@ -127,13 +127,6 @@ final class OutletFeed {
     }
   }
 
-  /** Offers an event that an older node has already acknowledged. */
-  void relayFromOlderNode(Publication publication) {
-    if (outlet.wantsRelayed(realm, publication.topic())) {
-      outlet.take(outgoing(publication, publication.id(), false, Source.OLDER_NODE), _ -> {});
-    }
-  }
-
   /** The realm was deleted. */
   void close() {
     retries.close();

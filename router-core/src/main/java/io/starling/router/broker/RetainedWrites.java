@@ -7,9 +7,7 @@ import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedEvents.Change;
 import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
-import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.NodeRequests;
-import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Outlet.Failure;
@@ -103,17 +101,11 @@ public final class RetainedWrites {
     return known.isEmpty() ? 0 : Math.max(0, known.getFirst().revision());
   }
 
-  /** Returns the writer's revision, or null if it has none that applies. */
+  /** Returns the writer's revision, or null if it has given none. */
   private @Nullable Long givenRevision(PublishOptions options) {
-    return options.retain()
-            && option(options, RetainedState.REVISION) instanceof Long given
-            && (!isBridged(options) || allNodesKnowRevisions())
+    return options.retain() && option(options, RetainedState.REVISION) instanceof Long given
         ? given
         : null;
-  }
-
-  private boolean allNodesKnowRevisions() {
-    return loop.nodes().nodes().stream().allMatch(node -> node.has(Capability.REVISIONS));
   }
 
   /** Adds the details of a retained event. One without a revision inherits its topic's. */
@@ -143,20 +135,14 @@ public final class RetainedWrites {
       return new Failure(WampUris.INVALID_ARGUMENT, mistake);
     }
     Long given = givenRevision(options);
-    if (given != null) {
-      if (!allNodesKnowRevisions()) {
-        return new Failure(
-            WampUris.FEATURE_NOT_SUPPORTED, "upgrade all nodes before you use revisions");
-      }
-      if (given < revision(publication.topic())) {
-        return new Failure(
-            WampUris.STALE_REVISION,
-            publication.topic()
-                + " has a higher revision than "
-                + given
-                + "; if the writer's database was restored, use 'starling retained delete'"
-                + " with --reset-revisions, and write the values again");
-      }
+    if (given != null && given < revision(publication.topic())) {
+      return new Failure(
+          WampUris.STALE_REVISION,
+          publication.topic()
+              + " has a higher revision than "
+              + given
+              + "; if the writer's database was restored, use 'starling retained delete'"
+              + " with --reset-revisions, and write the values again");
     }
     if (!isStored(options)) {
       return null;
@@ -239,9 +225,7 @@ public final class RetainedWrites {
 
   private List<RemoteNode> replicas() {
     return loop.nodes().nodes().stream()
-        .filter(
-            node ->
-                node.has(Capability.RETAINED_EVENTS) && node.hasRoom(loop.index(), clusterName, 0))
+        .filter(node -> node.hasRoom(loop.index(), clusterName, 0))
         .sorted(
             Comparator.comparing((RemoteNode node) -> !node.takesCalls())
                 .thenComparing(RemoteNode::isInSameZone))
@@ -249,10 +233,7 @@ public final class RetainedWrites {
         .toList();
   }
 
-  /**
-   * Sends the change again, because a retry or a busy link has not sent it. An older node cannot
-   * confirm, but its refusal follows the change on the same connection.
-   */
+  /** Sends the change again, because a retry or a busy link has not sent it. */
   private void replicate(RemoteNode node, Change change, Consumer<Boolean> then) {
     KeptEvent event = change.event();
     if (event == null) {
@@ -266,10 +247,7 @@ public final class RetainedWrites {
         .ask(
             List.of(node),
             new ConfirmRetained(change.topic(), written),
-            replies -> {
-              Reply<Boolean> reply = replies.getFirst();
-              then.accept(reply.isUnsupported() || Boolean.TRUE.equals(reply.result()));
-            });
+            replies -> then.accept(Boolean.TRUE.equals(replies.getFirst().result())));
   }
 
   private void sendRemoval(RemoteNode node, Change change) {

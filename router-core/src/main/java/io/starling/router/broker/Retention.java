@@ -10,7 +10,7 @@ import java.util.Map;
 /** For how long an event is retained. */
 final class Retention {
 
-  /** An older node does not know removals. It retains one like an event, which expires at once. */
+  /** A removal travels between nodes as a retained event that expires at once. */
   static final long REMOVAL_MILLIS = 1;
 
   private Retention() {}

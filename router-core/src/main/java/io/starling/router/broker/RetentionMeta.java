@@ -41,7 +41,7 @@ final class RetentionMeta {
     procedures.add(
         "starling.retained.clear",
         Signature.of(Argument.TEXT).optionally(Argument.DICT).onlyKeywords(),
-        call -> clearIfSupported(call, procedures));
+        call -> clear(call, procedures));
     procedures.serve(CanResetRevisions.class, (_, _, reply) -> reply.accept(true));
     procedures.serve(ClearRetained.class, this::clearUpTo);
     procedures.add(
@@ -82,24 +82,6 @@ final class RetentionMeta {
             .toList());
   }
 
-  private void clearIfSupported(MetaCall call, MetaProcedures procedures) {
-    Signature.refuseUnknown("option", call.dict(1).keySet(), List.of("match", "reset_revisions"));
-    if (!resetsRevisions(call)) {
-      clear(call, procedures);
-      return;
-    }
-    procedures.askOthers(
-        call,
-        new CanResetRevisions(),
-        replies -> {
-          if (replies.stream().anyMatch(Reply::isUnsupported)) {
-            throw new Refusal(
-                WampUris.FEATURE_NOT_SUPPORTED, "upgrade all nodes before you reset revisions");
-          }
-          clear(call, procedures);
-        });
-  }
-
   private static boolean resetsRevisions(MetaCall call) {
     return switch (call.dict(1).get("reset_revisions")) {
       case null -> false;
@@ -113,6 +95,7 @@ final class RetentionMeta {
    * is older than one and the same moment.
    */
   private void clear(MetaCall call, MetaProcedures procedures) {
+    Signature.refuseUnknown("option", call.dict(1).keySet(), List.of("match", "reset_revisions"));
     long stamp = retained.stamp(call.loop().unixMillis());
     MatchPolicy given = call.dict(1).containsKey("match") ? match(call) : null;
     var options = new ClearRetained.Options(given, resetsRevisions(call) ? true : null, null);

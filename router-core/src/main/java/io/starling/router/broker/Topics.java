@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Topics {
 
-  private static final Uri EMPTY_PREFIX = Uri.of("");
-
   /** An exact subscription without local subscribers, besides its topic. */
   private static final int REMOTE_BYTES = 120;
 
@@ -50,9 +48,6 @@ public final class Topics {
 
   // Guarded by the write section.
   private final SubscriptionsById byId = new SubscriptionsById();
-
-  /** The route that {@link #attractAll} has announced, or null. */
-  private @Nullable Interest attraction;
 
   /** One list for all subscriptions that only one other node has, as is usual with devices. */
   private final Map<RemoteNode, List<RemoteNode>> soleOwners = new HashMap<>();
@@ -167,7 +162,7 @@ public final class Topics {
       Subscription next = presentOrNew(match, uri, now).withLoop(loopBit);
       beforeSwap.accept(next.id());
       put(next);
-      if ((present == null || present.loops() == 0) && !isAttraction(match, uri)) {
+      if (present == null || present.loops() == 0) {
         nodes.changed(realm, new Interest(match, uri, next.created()), true);
       }
     }
@@ -189,42 +184,16 @@ public final class Topics {
       }
       Subscription next = present.withoutLoop(loopBit);
       put(next);
-      if (next.loops() == 0 && !isAttraction(match, uri)) {
+      if (next.loops() == 0) {
         nodes.changed(realm, new Interest(match, uri, next.created()), false);
       }
-    }
-  }
-
-  /**
-   * Makes the other nodes send all events to this node, like a subscription to the empty prefix.
-   *
-   * @param now milliseconds since 1970
-   */
-  public void attractAll(long now) {
-    synchronized (writeSection) {
-      if (attraction == null) {
-        attraction = new Interest(MatchPolicy.PREFIX, EMPTY_PREFIX, now);
-        if (!hasSubscriberToAll()) {
-          nodes.changed(realm, attraction, true);
-        }
-      }
-    }
-  }
-
-  /** Ends {@link #attractAll}. */
-  public void stopAttracting() {
-    synchronized (writeSection) {
-      if (attraction != null && !hasSubscriberToAll()) {
-        nodes.changed(realm, attraction, false);
-      }
-      attraction = null;
     }
   }
 
   /** Returns the routes that the table has now. */
   public InterestSnapshot routes() {
     synchronized (writeSection) {
-      return new InterestSnapshot(snapshot, hasSubscriberToAll() ? null : attraction);
+      return new InterestSnapshot(snapshot);
     }
   }
 
@@ -233,18 +202,8 @@ public final class Topics {
     synchronized (writeSection) {
       Subscription present = find(interest.match(), interest.uri());
       boolean isSubscribed = present != null && present.loops() != 0;
-      nodes.changed(
-          realm, interest, isSubscribed || isAttraction(interest.match(), interest.uri()));
+      nodes.changed(realm, interest, isSubscribed);
     }
-  }
-
-  private boolean isAttraction(MatchPolicy match, Uri uri) {
-    return attraction != null && match == MatchPolicy.PREFIX && uri.equals(EMPTY_PREFIX);
-  }
-
-  private boolean hasSubscriberToAll() {
-    Subscription all = find(MatchPolicy.PREFIX, EMPTY_PREFIX);
-    return all != null && all.loops() != 0;
   }
 
   private void put(Subscription next) {

@@ -9,7 +9,6 @@ import io.starling.router.history.api.Place;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.meta.NodeRequests;
-import io.starling.router.port.Capability;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
@@ -134,9 +133,7 @@ public final class PushedEvents {
     hasStarted = true;
     startNanos = loop.now();
     links = List.copyOf(loop.nodes().nodes());
-    if (loop.nodes().isWhole()
-        && RemoteRoutes.isSmallCluster(links.size())
-        && links.stream().allMatch(node -> node.has(Capability.PUSHED_EVENTS))) {
+    if (loop.nodes().isWhole() && RemoteRoutes.isSmallCluster(links.size())) {
       removals = feed.removals();
       sources.add(new Source(null, new PushedSequence(memory.open())));
       links.forEach(node -> sources.add(new Source(node, new PushedSequence(memory.open()))));

@@ -19,7 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,7 @@ final class GapExchange {
   private final Loop loop;
   private final NodeRequests requests;
   private final OtherNodes nodes;
-  private final BiFunction<RemoteNode, Uri, @Nullable LocalRealm> realms;
+  private final Function<Uri, @Nullable LocalRealm> realms;
 
   /** By node name. */
   private final Map<String, Absence> absences = new HashMap<>();
@@ -53,7 +53,7 @@ final class GapExchange {
       Loop loop,
       NodeRequests requests,
       OtherNodes nodes,
-      BiFunction<RemoteNode, Uri, @Nullable LocalRealm> realms) {
+      Function<Uri, @Nullable LocalRealm> realms) {
     this.loop = loop;
     this.requests = requests.waiting(PATIENCE);
     this.nodes = nodes;
@@ -109,7 +109,7 @@ final class GapExchange {
   }
 
   private void report(RemoteNode from, Gaps.Missed missed) {
-    LocalRealm realm = realms.apply(from, missed.realm());
+    LocalRealm realm = realms.apply(missed.realm());
     if (realm != null) {
       MatchPolicy match = MatchPolicy.valueOf(missed.match());
       realm.broker().missed(from, new Gap(match, missed.uri(), missed.events()));
@@ -128,7 +128,7 @@ final class GapExchange {
   }
 
   void dropped(Dropped report, Sender from) {
-    LocalRealm realm = realms.apply(from.node(), from.realm());
+    LocalRealm realm = realms.apply(from.realm());
     if (realm != null) {
       realm.broker().dropped(MatchPolicy.valueOf(report.match()), report.uri());
     }

@@ -6,7 +6,6 @@ import io.netty.buffer.Unpooled;
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.NodeRequests;
-import io.starling.router.port.Capability;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.protocol.GuardedSession;
@@ -76,12 +75,10 @@ final class GuardedSessions {
     if (guardian == null) {
       choose();
     }
-    if (node.has(Capability.SESSION_GUARDS)) {
-      requests.askPatiently(
-          List.of(node),
-          new Revive(loop.index()),
-          replies -> Reply.results(replies).forEach(this::revive));
-    }
+    requests.askPatiently(
+        List.of(node),
+        new Revive(loop.index()),
+        replies -> Reply.results(replies).forEach(this::revive));
   }
 
   /** This node was taken for dead: who is still here has to be told so. */
@@ -115,11 +112,7 @@ final class GuardedSessions {
 
   private Stream<RemoteNode> candidates() {
     return loop.nodes().nodes().stream()
-        .filter(
-            node ->
-                node.isReachable()
-                    && node.has(Capability.SESSION_GUARDS)
-                    && !node.equals(guardian));
+        .filter(node -> node.isReachable() && !node.equals(guardian));
   }
 
   private boolean isCloserThanGuardian(RemoteNode node) {
@@ -149,7 +142,7 @@ final class GuardedSessions {
       if (session == null) {
         gone.add(id);
       } else {
-        GuardedSession guardedSession = describe(session, to.has(Capability.TESTAMENT_FORMATS));
+        GuardedSession guardedSession = describe(session);
         bytes += guardedSession.bytes();
         wards.add(guardedSession);
       }
@@ -171,14 +164,14 @@ final class GuardedSessions {
         Math.min(sessions.count() * PATIENCE_MILLIS_PER_SESSION, PATIENCE_MILLIS_MAX));
   }
 
-  private GuardedSession describe(Session session, boolean keepsFormats) {
+  private GuardedSession describe(Session session) {
     Principal principal = session.principal();
     List<byte[]> testaments = new ArrayList<>();
     session.forEachTestament(
         testament -> {
           ByteBuf bytes = Unpooled.buffer();
           SerializerFormat format =
-              keepsFormats && testament.payload() instanceof EncodedPayload encoded
+              testament.payload() instanceof EncodedPayload encoded
                   ? encoded.format()
                   : SerializerFormat.CBOR;
           serializers.of(format).write(testament, bytes);

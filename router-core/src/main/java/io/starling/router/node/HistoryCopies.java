@@ -4,7 +4,6 @@ import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.history.api.HistoryStorage.Copy;
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.NodeRequests;
-import io.starling.router.port.Capability;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.protocol.NodeRequest.CopyEvents;
 import io.starling.router.session.LocalRealm;
@@ -41,9 +40,7 @@ final class HistoryCopies {
 
   /** Returns the nodes that can keep copies now; from any thread. */
   List<RemoteNode> nodes() {
-    return loop.nodes().nodes().stream()
-        .filter(node -> node.has(Capability.HISTORY_COPIES) && node.isReachable())
-        .toList();
+    return loop.nodes().nodes().stream().filter(RemoteNode::isReachable).toList();
   }
 
   /** Returns whether all members can be reached; from any thread. */

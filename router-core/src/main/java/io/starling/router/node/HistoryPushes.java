@@ -5,7 +5,6 @@ import io.starling.router.history.PushedEvents;
 import io.starling.router.history.api.CommitFeed.Commit;
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.NodeRequests;
-import io.starling.router.port.RemoteNode;
 import io.starling.router.protocol.NodeRequest.EndPushes;
 import io.starling.router.protocol.NodeRequest.PushEvents;
 import io.starling.router.protocol.NodeRequest.RequestPushes;
@@ -13,7 +12,7 @@ import io.starling.router.session.LocalRealm;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: belongs to one loop.
  */
-record HistoryPushes(
-    Loop loop, NodeRequests requests, BiFunction<RemoteNode, Uri, @Nullable LocalRealm> realms) {
+record HistoryPushes(Loop loop, NodeRequests requests, Function<Uri, @Nullable LocalRealm> realms) {
 
   void serve(RequestPushes request, Sender from) {
     find(from, request.match(), request.uri())
@@ -40,7 +38,7 @@ record HistoryPushes(
   }
 
   private Optional<PushedEvents> find(Sender from, MatchPolicy match, Uri uri) {
-    LocalRealm realm = realms.apply(from.node(), from.realm());
+    LocalRealm realm = realms.apply(from.realm());
     History history = realm == null ? null : realm.histories().find(match, uri);
     return Optional.ofNullable(history).map(History::pushed);
   }

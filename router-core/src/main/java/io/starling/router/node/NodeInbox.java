@@ -11,7 +11,6 @@ import io.starling.router.meta.NodeQuestions;
 import io.starling.router.meta.NodeRequests;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.RequestTable;
-import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Accepted;
@@ -183,7 +182,7 @@ public final class NodeInbox {
     if (message instanceof Offered offered) {
       calls.incoming().shed(from, offered);
     } else if (message instanceof Published event) {
-      LocalRealm realm = realm(from, event.realm());
+      LocalRealm realm = realm(event.realm());
       if (realm != null) {
         realm.broker().shed(event, queue);
       }
@@ -216,11 +215,8 @@ public final class NodeInbox {
   private void handle(RemoteNode from, NodeMessage message) {
     switch (message) {
       case Published published -> {
-        LocalRealm realm = realm(from, published.realm());
+        LocalRealm realm = realm(published.realm());
         if (realm != null) {
-          if (!from.has(Capability.CLIENT_SESSIONS)) {
-            realm.broker().relay(published);
-          }
           realm.broker().receive(published, intakes.of(from, published));
         }
       }
@@ -239,13 +235,13 @@ public final class NodeInbox {
   }
 
   /** Returns the realm that another node means; null if this node has none or another one. */
-  private @Nullable LocalRealm realm(RemoteNode from, Uri name) {
+  private @Nullable LocalRealm realm(Uri name) {
     LocalRealm known = byClusterName.get(name);
     if (known != null) {
       return known;
     }
     LocalRealm local = realms.apply(ClusterNames.realm(name));
-    if (local == null || !ClusterNames.matches(from, name, local.clusterName())) {
+    if (local == null || !name.equals(local.clusterName())) {
       return null;
     }
     byClusterName.put(local.clusterName(), local);
@@ -280,7 +276,7 @@ public final class NodeInbox {
         entry.handle(loop.nodeArguments(asked.payload()), Map.of(), sender, answers::result);
         return;
       }
-      LocalRealm realm = realm(from, asked.realm());
+      LocalRealm realm = realm(asked.realm());
       if (realm == null) {
         throw sender.noSuchRealm();
       }

@@ -2,7 +2,6 @@ package io.starling.router.node;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.meta.NodeRequests;
-import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RemoteNode;
@@ -61,7 +60,7 @@ final class SessionTraffic implements SessionPeers.Services {
   }
 
   private Stream<RemoteNode> named(String node) {
-    return peers().stream().filter(peer -> peer.name().equals(node));
+    return loop.nodes().nodes().stream().filter(peer -> peer.name().equals(node));
   }
 
   @Override
@@ -83,21 +82,12 @@ final class SessionTraffic implements SessionPeers.Services {
 
   /** Runs an action on any loop, once this loop's events so far have reached all nodes' loops. */
   public void afterDelivery(Runnable then) {
-    post(() -> requests.ask(peers(), new Flush(), _ -> nodes.afterMail(then)));
+    post(() -> requests.ask(loop.nodes().nodes(), new Flush(), _ -> nodes.afterMail(then)));
   }
 
-  /**
-   * Runs an action once a node has received this loop's messages so far. A node with an older
-   * protocol replies with an error, which proves the same.
-   */
+  /** Runs an action once a node has received this loop's messages so far. */
   void flush(RemoteNode peer, Runnable then) {
     requests.waiting(FLUSH_PATIENCE).ask(List.of(peer), new Flush(), _ -> then.run());
-  }
-
-  private List<RemoteNode> peers() {
-    return loop.nodes().nodes().stream()
-        .filter(node -> node.has(Capability.CLIENT_SESSIONS))
-        .toList();
   }
 
   private void post(Runnable work) {

@@ -29,12 +29,4 @@ public final class ClusterNames {
     int separator = name.text().indexOf(SEPARATOR);
     return separator < 0 ? name : Uri.of(name.text().substring(0, separator));
   }
-
-  /**
-   * Returns whether a name that a node has sent refers to this node's incarnation of the realm.
-   * Older nodes send only the URI, which refers to any incarnation.
-   */
-  public static boolean matches(RemoteNode sender, Uri sent, Uri own) {
-    return sent.equals(own) || !sender.has(Capability.REALM_INCARNATIONS);
-  }
 }

@@ -22,7 +22,7 @@ import io.starling.wamp.uri.Uri;
  * the key in the number of its call, question or relay:
  *
  * <pre>
- *   bit 62   set; older nodes leave it clear
+ *   bit 62   set, to show that the number has a key
  *   20 bits  the key
  *   36 bits  a count, which wraps around
  *    6 bits  the loop that has chosen the number
@@ -36,7 +36,7 @@ public final class LinkOrder {
   /** Waits for all earlier messages, and later ones may overtake it. */
   public static final int FLUSH = -1;
 
-  /** Overtakes no message, and is not overtaken. An older node's numbers have no key. */
+  /** Overtakes no message, and is not overtaken. For a number without a key. */
   public static final int BARRIER = -2;
 
   /** The request that waits for all earlier messages of its connection. */

@@ -148,12 +148,10 @@ public interface Outlet {
   /** Where a publication entered this node. */
   enum Source {
     CLIENT,
-    BRIDGE,
-    /** A node without {@link SessionPeers}, which sends it to each node that has subscribers. */
-    OLDER_NODE
+    BRIDGE
   }
 
-  /** Like {@link #wants}, for the publications of bridges and of older nodes. */
+  /** Like {@link #wants}, for the publications of bridges. */
   default boolean wantsRelayed(Uri realm, Uri topic) {
     return false;
   }

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What another node has to know of a session to tell of its end.
  *
- * @param testaments what is to be published then, as PUBLISH. It has the format of its payload if
- *     the guardian reads that, so that an MQTT will keeps its bytes
- * @param clusterName identifies the realm's incarnation; null if the session's node is older
- * @param clientId of an MQTT session. It comes last, where older nodes ignore it
+ * @param testaments what is to be published then, as PUBLISH. Each has the format of its payload,
+ *     so that an MQTT will keeps its bytes
+ * @param clusterName identifies the realm's incarnation
+ * @param clientId of an MQTT session
  */
 public record GuardedSession(
     long session,
@@ -31,12 +31,12 @@ public record GuardedSession(
     List<String> roles,
     boolean isVouched,
     List<byte[]> testaments,
-    @Trailing @Nullable Uri clusterName,
+    Uri clusterName,
     @Trailing @Nullable String clientId) {
 
   /** Returns false if the session belonged to another realm with the same URI. */
   public boolean wasIn(Uri currentClusterName) {
-    return clusterName == null || clusterName.equals(currentClusterName);
+    return clusterName.equals(currentClusterName);
   }
 
   /** About how many bytes the testaments take. */

@@ -153,7 +153,7 @@ public sealed interface NodeRequest<R> {
     public record Written(@Nullable Long stamp) {}
   }
 
-  /** Detects nodes that cannot reset revisions, because they refuse it. */
+  /** Protocol 11 requires an answer: a node that asks this refuses the reset without one. */
   @Declared("starling.nodes.can_reset_revisions")
   record CanResetRevisions() implements NodeRequest<Boolean> {}
 

@@ -2,7 +2,6 @@ package io.starling.router.session;
 
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.SessionIds;
-import io.starling.router.port.Capability;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Link;
 import io.starling.router.port.Origin;
@@ -89,9 +88,7 @@ final class Resuming {
   private void goThere(Hello hello, LocalRealm realm, int tag) {
     RemoteNode there =
         loop.nodes().nodes().stream()
-            .filter(
-                node ->
-                    node.tag() == tag && node.isReachable() && node.has(Capability.SESSION_RELAYS))
+            .filter(node -> node.tag() == tag && node.isReachable())
             .findFirst()
             .orElse(null);
     if (there == null || link instanceof RelayedLink) {

@@ -111,9 +111,6 @@ class NodeRequestTest {
     assertThat(read(ListCallees.Prospect.class, 1L, "busy").facts()).isEqualTo(List.of("busy"));
     assertThat(read(ReadAfter.class, "exact", "a", Place.START.text(), 1L).options())
         .isEqualTo(new PartOptions(null, null, null, null));
-    GuardedSession session =
-        read(GuardedSession.class, 1L, "shop", "ann", "user", "ann", List.of(), false, List.of());
-    assertThat(session.wasIn(Uri.of("shop#1"))).isTrue();
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
-import io.starling.router.port.NodeMessage.Published;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,33 +83,6 @@ class ExcludedSessionsScenarioTest {
         P -> [16, 2, {'eligible': [$F]}, 'org.plain', [2]]
         """);
     assertSkipped(1);
-  }
-
-  @Test
-  void theEventIsStoredEvenIfAnOlderNodeNeedsTheListAndRepeatsIt() {
-    scenario.cluster().network().downgrade(1);
-    scenario
-        .cluster()
-        .network()
-        .distort(
-            0,
-            message -> {
-              assertThat(message instanceof Published event && event.isDurableExclusion())
-                  .isFalse();
-              return message;
-            });
-    scenario.play(
-        """
-        after 3000 ms
-        P -> [16, 1, {'exclude': [$L]}, 'com.log', [1]]
-        F <- [36, $log, *, {'x_place': *, ...}, [1]]
-        S <- [36, $log, *, {}, [1]]
-        P -> [16, 2, {'exclude': [$S]}, 'com.log', [2]]
-        F <- [36, $log, *, {}, [2]]
-        after 3000 ms
-        F <- [36, $log, *, {'x_place': *, ...}, [2]]
-        """);
-    assertSkipped(0);
   }
 
   private void assertSkipped(long events) {

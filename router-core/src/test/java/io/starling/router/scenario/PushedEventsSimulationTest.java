@@ -168,9 +168,6 @@ class PushedEventsSimulationTest {
               if (step % 40 == 0) {
                 run.heal();
               }
-              if (step == STEPS - 60 && seed % 2 == 0) {
-                run.network.downgrade(run.random.nextInt(NODES));
-              }
             }
             run.rooms.pass(Duration.ofSeconds(16)); // Sweeps find the lost live events.
 

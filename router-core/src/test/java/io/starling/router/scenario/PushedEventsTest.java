@@ -241,16 +241,4 @@ class PushedEventsTest {
     publish(publisher, 1);
     assertThat(follower.events).containsExactly(1);
   }
-
-  @Test
-  void anOlderNodeIsNotAskedForPushes() {
-    rooms.cluster.network().downgrade(2);
-    List<String> requests = requestsOf(0);
-    warmUp(publisher);
-
-    publish(publisher, 1);
-
-    assertThat(follower.events).containsExactly(1);
-    assertThat(requests).isNotEmpty().noneMatch(name -> name.contains("history_push"));
-  }
 }

@@ -1,7 +1,6 @@
 package io.starling.router.simulation;
 
 import io.starling.router.RouterLoop;
-import io.starling.router.port.Capability;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
@@ -153,15 +152,6 @@ final class SimulatedLink implements RemoteNode {
 
   private Lane laneOf(int loop) {
     return lanes.get(loop % lanes.size());
-  }
-
-  @Override
-  public boolean has(Capability capability) {
-    return switch (capability) {
-      case DURABLE_EXCLUSIONS -> !there.isDowngraded();
-      case PUSHED_EVENTS -> !here.isDowngraded() && !there.isDowngraded();
-      default -> true;
-    };
   }
 
   @Override

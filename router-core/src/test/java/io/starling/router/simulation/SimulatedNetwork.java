@@ -139,12 +139,6 @@ public final class SimulatedNetwork {
     nodes.get(node).distort(change);
   }
 
-  /** Makes a node link again as one of a release that pushes no durable events. */
-  public void downgrade(int node) {
-    nodes.get(node).downgrade();
-    cutAll(node);
-  }
-
   /** Has a node take no new calls of others. */
   public void drain(int node) {
     nodes.get(node).drain();

@@ -27,7 +27,6 @@ final class SimulatedNode implements RemoteRoutes {
   private final UUID process;
   private UnaryOperator<NodeMessage> distortion = UnaryOperator.identity();
   private boolean draining;
-  private boolean isDowngraded;
 
   SimulatedNode(SimulatedNetwork network, int place, int tag, byte[] key, UUID process) {
     this.network = network;
@@ -82,14 +81,6 @@ final class SimulatedNode implements RemoteRoutes {
   /** What leaves this node in place of a message. */
   NodeMessage distorted(NodeMessage message) {
     return distortion.apply(message);
-  }
-
-  void downgrade() {
-    isDowngraded = true;
-  }
-
-  boolean isDowngraded() {
-    return isDowngraded;
   }
 
   void drain() {
