@@ -12,7 +12,6 @@ import io.starling.router.history.api.Place;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.RetainedEvents;
 import io.starling.router.memory.RetainedStorage;
-import io.starling.router.port.Capability;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.TopicPattern;
@@ -159,7 +158,7 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
             files,
             HistoryWriter.policyOf(settings),
             removed.generationOf(name));
-    Incarnation incarnation = new Incarnation(context.incarnation(name.realm), this::hasOlderPeer);
+    Incarnation incarnation = new Incarnation(context.incarnation(name.realm));
     HistoryNetwork network = new HistoryNetwork(name, incarnation, stamps::areShared, () -> copier);
     return new OpenHistory(
         name,
@@ -223,18 +222,11 @@ public final class EventStorage implements HistoryStorage, AutoCloseable {
     return open.values().stream().<ReplicatedLog<?>>map(DurableHistory::log).toList();
   }
 
-  private List<RemoteNode> peers() {
-    Copier present = copier;
-    return present == null ? List.of() : present.nodes();
-  }
-
-  private boolean hasOlderPeer() {
-    return !peers().stream().allMatch(node -> node.has(Capability.HISTORY_GENERATIONS));
-  }
-
   private void compareClocks() {
+    Copier present = copier;
+    List<RemoteNode> peers = present == null ? List.of() : present.nodes();
     work.retention()
-        .setPeerOffset(peers().stream().mapToLong(RemoteNode::clockOffsetMillis).min().orElse(0));
+        .setPeerOffset(peers.stream().mapToLong(RemoteNode::clockOffsetMillis).min().orElse(0));
   }
 
   private void lookAround() {

@@ -4,7 +4,6 @@ import io.starling.events.EventStorage.Name;
 import io.starling.kit.log.LogNetwork;
 import io.starling.router.history.api.HistoryStorage.Copier;
 import io.starling.router.history.api.HistoryStorage.Copy;
-import io.starling.router.port.Capability;
 import io.starling.router.port.RemoteNode;
 import java.util.List;
 import java.util.Objects;
@@ -45,11 +44,6 @@ record HistoryNetwork(
   @Override
   public boolean keepsUp(RemoteNode node) {
     return node.keepsUp(name.realm());
-  }
-
-  @Override
-  public boolean exchangesReplacements(RemoteNode node) {
-    return node.has(Capability.EVENT_REPLACEMENTS);
   }
 
   @Override

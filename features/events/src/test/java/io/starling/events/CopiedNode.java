@@ -15,7 +15,6 @@ import io.starling.router.history.api.PlacedEvent;
 import io.starling.router.loop.Stamps;
 import io.starling.router.memory.KeptEvent;
 import io.starling.router.memory.NamedPublications;
-import io.starling.router.port.Capability;
 import io.starling.router.port.EventLimits;
 import io.starling.router.port.HistorySettings;
 import io.starling.router.port.MemoryAccount;
@@ -77,7 +76,6 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
   private long generation;
   private String counted = "";
   private EventSettings limits = EventSettings.DEFAULT;
-  private volatile boolean isOlder;
   private volatile boolean crashesAtCount;
   private volatile String zone = "";
   private volatile Duration clockError = Duration.ZERO;
@@ -218,16 +216,6 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
     return !zone.isEmpty() && zone.equals(cluster.getFirst().zone);
   }
 
-  /** Makes other nodes take this one for a version that knows no generations. */
-  void actAsOlderVersion() {
-    isOlder = true;
-  }
-
-  @Override
-  public boolean has(Capability capability) {
-    return !isOlder || capability != Capability.HISTORY_GENERATIONS;
-  }
-
   /** Removes the realm, and makes another one of its name. */
   void makeRealmAnew() {
     storage.removeRealm(REALM);
@@ -332,7 +320,7 @@ final class CopiedNode extends StubNode implements RemoteRoutes, HistoryContext,
   }
 
   private void count(Copy copy) {
-    ByteBuffer page = new Incarnation(incarnation, () -> false).open(copy.events(), generation);
+    ByteBuffer page = new Incarnation(incarnation).open(copy.events(), generation);
     ReplicationBatch batch = page == null ? null : ReplicationBatch.decode(page);
     if (batch != null && !batch.isFromOrigin() && batch.entries().isEmpty()) {
       repairQuestions.incrementAndGet();

@@ -138,18 +138,6 @@ class GenerationsTest {
   }
 
   @Test
-  void anOlderNodeKeepsReplicatingWithARecreatedHistory() {
-    other.actAsOlderVersion();
-    one.learnOfGeneration(5);
-
-    publish(one, 3);
-    publish(other, 4);
-
-    await().untilAsserted(() -> assertThat(other.ids()).contains(3L));
-    await().untilAsserted(() -> assertThat(one.ids()).contains(4L));
-  }
-
-  @Test
   void filesOfAnOlderVersionStayOnlyIfTheyWereWrittenAfterTheDeletion() {
     other.leave();
     long hour = Duration.ofHours(1).toMillis();

@@ -34,7 +34,7 @@ final class LoneLog implements LogUser<JournalEntry>, AutoCloseable {
     HistoryNetwork alone =
         new HistoryNetwork(
             new EventStorage.Name(REALM, history.match(), history.uri()),
-            new Incarnation(0, () -> false),
+            new Incarnation(0),
             () -> false,
             () -> null);
     this.log = new ReplicatedLog<>(work.logs(), setup, this, alone);

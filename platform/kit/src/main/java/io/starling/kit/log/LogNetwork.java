@@ -31,11 +31,6 @@ public interface LogNetwork {
     return node.keepsUp();
   }
 
-  /** Returns false for a node of a release that cannot replace damaged entries. */
-  default boolean exchangesReplacements(RemoteNode node) {
-    return true;
-  }
-
   /**
    * Passes a message to {@link ReplicatedLog#receive} on another node. That node must refuse it if
    * its log has another {@linkplain ReplicatedLog#generation generation}.

@@ -164,9 +164,7 @@ final class Scrubber {
   private void sendToAll(ReplicationBatch batch) {
     byte[] bytes = batch.encode();
     for (RemoteNode node : context.network().reachable()) {
-      if (context.network().exchangesReplacements(node)) {
-        context.send(node, bytes, _ -> {}); // The request is repeated until the damage is gone.
-      }
+      context.send(node, bytes, _ -> {}); // The request is repeated until the damage is gone.
     }
   }
 
