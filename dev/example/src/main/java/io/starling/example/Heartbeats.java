@@ -26,7 +26,6 @@ import io.starling.wamp.message.ValuePayload;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -82,13 +81,7 @@ final class Heartbeats implements Feature, DocumentHandler<Heartbeat> {
     this.settings = settings;
     this.node = node;
     this.store = new DocumentStore<>(new HeartbeatKind(), node.realms().documents(), this);
-    this.timers =
-        new JobRunner<>(
-            node.cluster(),
-            node.realms(),
-            "heartbeat",
-            (_, nodes) -> Collections.min(nodes),
-            this::startTimer);
+    this.timers = new JobRunner<>(node.cluster(), node.realms(), "heartbeat", this::startTimer);
     this.reports =
         new JobReports<>(
             node.reports(),

@@ -74,7 +74,7 @@ class FailedStartTest {
     MemorySecrets store = new MemorySecrets(new SecurityDirectory());
     Losses losses = new Losses("a", store, _ -> true, InstantSource.system(), Runnable::run);
     RealmStore realms = new RealmStore(null, null, store, null, losses);
-    runner = new JobRunner<>(new FakeCluster("a"), realms, "test", null, (_, _) -> start());
+    runner = new JobRunner<>(new FakeCluster("a"), realms, "test", (_, _) -> start());
     reports =
         new JobReports<>(new OwnReports(), "test.status", runner, Subject::name, (_, _) -> null);
     runner.changed(List.of(new Change<>(null, ORDERS)));

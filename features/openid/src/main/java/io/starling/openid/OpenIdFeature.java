@@ -126,7 +126,6 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
             node.cluster(),
             node.realms(),
             "openid",
-            null,
             (document, _) ->
                 new Refresher(providers.running(document), validity, node.cluster()::isFenced));
     this.store = new DocumentStore<>(new ProviderKind(), node.realms().documents(), this);

@@ -48,8 +48,7 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
     this.messaging = messaging;
     this.databases = databases;
     this.documents = new DocumentStore<>(new OutboxKind(), realms.documents(), this);
-    this.runner =
-        new JobRunner<>(cluster, realms, OutboxKind.NAME, null, (outbox, _) -> run(outbox));
+    this.runner = new JobRunner<>(cluster, realms, OutboxKind.NAME, (outbox, _) -> run(outbox));
     runner.require(Capability.POSTGRES_OUTBOXES);
     runner.includePaused(); // A paused outbox reserves its table.
     documents.open();

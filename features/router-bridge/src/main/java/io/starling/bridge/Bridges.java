@@ -110,8 +110,7 @@ final class Bridges implements DocumentHandler<StoredBridge> {
             new Clearings(realms),
             new RunAsUsers(realms.secrets()),
             new RealmBindings<>(kind.name(), realms.documents(), StoredBridge::realms));
-    this.runner =
-        new JobRunner<>(cluster, realms, kind.name(), LegacyOwners::owner, (each, _) -> run(each));
+    this.runner = new JobRunner<>(cluster, realms, kind.name(), (each, _) -> run(each));
     runner.setSubjects(Bridges::subjects);
     this.reports =
         new JobReports<>(

@@ -198,11 +198,6 @@ final class ConsumerEdits implements DocumentHandler<Definition> {
       throw AdminException.invalid(
           "dead_letter: matches the consumer's topic, so it would get its own dead letters");
     }
-    if (consumers.hasLegacyNodes() && !document.suitsLegacyNodes()) {
-      throw AdminException.invalid(
-          "backoff, delay and not_before need the current version on all nodes; finish the upgrade"
-              + " first");
-    }
     try {
       starts.requireHistory(realm, document.match(), document.topic());
       if (deadLetter != null) {

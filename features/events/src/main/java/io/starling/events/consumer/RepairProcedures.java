@@ -338,10 +338,6 @@ final class RepairProcedures {
   private Definition changeable(AdminCall call) {
     Definition consumer = named.apply(call);
     access.checkOperation(call, consumer);
-    if (consumers.hasLegacyNodes()) {
-      throw AdminException.invalid(
-          "this operation needs the current version on all nodes; finish the upgrade first");
-    }
     return consumer;
   }
 }

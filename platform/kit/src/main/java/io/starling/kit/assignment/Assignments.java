@@ -46,14 +46,10 @@ public final class Assignments<K, C> {
   /** How long an owner waits for a release. A node with a full disk cannot save one. */
   public static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** How long a legacy node needs to notice that it has lost a key. It announces nothing. */
-  static final Duration LEGACY_DELAY = Duration.ofSeconds(1);
-
   /** Nothing announces that the {@link Fence} has opened. */
   private static final Duration FENCE_POLL = Duration.ofMillis(200);
 
   private final String self;
-  private final @Nullable LegacyPlacement<K> legacy;
   private final Placement<K> placement;
   private final Map<K, Map<String, Claim<C>>> claims = new HashMap<>();
   private final Map<K, Lease<C>> leases = new HashMap<>();
@@ -71,27 +67,19 @@ public final class Assignments<K, C> {
   private boolean isFenced;
   private long reconciledNanos;
 
-  /** Creates the view for a feature that legacy nodes do not have. They own no keys. */
-  public Assignments(String self) {
-    this(self, null);
-  }
-
   /**
    * Creates the view of a node that is alone until {@link #setNodes} is called.
    *
    * @param self the name of this node
-   * @param legacy chooses the owners while a legacy node is up; null if such nodes own no keys
    */
-  public Assignments(String self, @Nullable LegacyPlacement<K> legacy) {
+  public Assignments(String self) {
     this.self = self;
-    this.legacy = legacy;
     this.nodes = LiveNodes.of(Set.of(self));
     this.placement = new Placement<>(nodes.all());
   }
 
   /** Reports the live nodes. */
-  public void setNodes(LiveNodes all) {
-    LiveNodes live = legacy == null ? all.withoutLegacyNodes() : all;
+  public void setNodes(LiveNodes live) {
     if (!live.equals(nodes)) {
       nodes = live;
       placement.setNodes(live.eligible());
@@ -189,9 +177,7 @@ public final class Assignments<K, C> {
   /** Returns the node that owns a key, or that will own it when a handover is complete. */
   public String owner(K key) {
     balance();
-    return legacy != null && nodes.hasLegacyNodes()
-        ? legacy.owner(key, nodes.all())
-        : placement.nodeOf(key);
+    return placement.nodeOf(key);
   }
 
   /** Returns the checkpoint of the claim with the highest epoch, or null if there is none. */
@@ -253,7 +239,7 @@ public final class Assignments<K, C> {
         return RELEASE_TIMEOUT;
       }
     }
-    return nodes.hasLegacyNodes() ? LEGACY_DELAY : Duration.ZERO;
+    return Duration.ZERO;
   }
 
   private void acquire(K key) {

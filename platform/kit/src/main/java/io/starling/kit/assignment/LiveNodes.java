@@ -8,10 +8,8 @@ import java.util.stream.Collectors;
  *
  * @param all their names, including this node's
  * @param leaving the names of the nodes that are shutting down
- * @param legacy the names of the nodes that speak cluster protocol 4, and so choose owners with a
- *     {@link LegacyPlacement}
  */
-public record LiveNodes(Set<String> all, Set<String> leaving, Set<String> legacy) {
+public record LiveNodes(Set<String> all, Set<String> leaving) {
 
   /** Copies the sets. */
   public LiveNodes {
@@ -20,27 +18,16 @@ public record LiveNodes(Set<String> all, Set<String> leaving, Set<String> legacy
     }
     all = Set.copyOf(all);
     leaving = Set.copyOf(leaving);
-    legacy = Set.copyOf(legacy);
   }
 
-  /** Returns nodes of the current version, none of which is shutting down. */
+  /** Returns nodes, none of which is shutting down. */
   public static LiveNodes of(Set<String> names) {
-    return new LiveNodes(names, Set.of(), Set.of());
-  }
-
-  /** Returns whether a node of cluster protocol 4 is up. */
-  public boolean hasLegacyNodes() {
-    return !legacy.isEmpty();
-  }
-
-  /** Returns the nodes that can own the keys of a feature that legacy nodes do not have. */
-  public LiveNodes withoutLegacyNodes() {
-    return without(legacy);
+    return new LiveNodes(names, Set.of());
   }
 
   /** Returns these nodes, except for some other nodes. */
   public LiveNodes without(Set<String> names) {
-    return new LiveNodes(minus(all, names), leaving, minus(legacy, names));
+    return new LiveNodes(minus(all, names), leaving);
   }
 
   private static Set<String> minus(Set<String> nodes, Set<String> names) {

@@ -5,7 +5,6 @@ import io.starling.kit.RealmStore;
 import io.starling.kit.assignment.Assignments;
 import io.starling.kit.assignment.Claim;
 import io.starling.kit.assignment.Lease;
-import io.starling.kit.assignment.LegacyPlacement;
 import io.starling.kit.assignment.LiveNodes;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentHandler.Change;
@@ -106,21 +105,15 @@ public final class JobRunner<T, J extends Job> {
    * Creates a runner that knows the saved claims and runs nothing yet.
    *
    * @param kind the documents' kind, which names the thread and the store's entries
-   * @param legacy null if nodes of cluster protocol 4 do not have the feature
    */
-  public JobRunner(
-      ClusterNodes cluster,
-      RealmStore realms,
-      String kind,
-      @Nullable LegacyPlacement<DocumentId> legacy,
-      Starter<T, J> starter) {
+  public JobRunner(ClusterNodes cluster, RealmStore realms, String kind, Starter<T, J> starter) {
     this.cluster = cluster;
     this.realms = realms;
     this.claimType = kind + "-claim";
     this.starter = starter;
     this.subjects = document -> List.of(new Subject(document.realm(), kind, document.id()));
     this.liveNodes = LiveNodes.of(Set.of(cluster.nodeName()));
-    this.assignments = new Assignments<>(cluster.nodeName(), legacy);
+    this.assignments = new Assignments<>(cluster.nodeName());
     this.thread = Thread.ofVirtual().name("starling-" + kind + "-jobs").unstarted(this::run);
     realms.secrets().follow(claimType, kept -> update(() -> kept.forEach(this::claimChanged)));
     cluster.followNodes(live -> update(() -> setNodes(live)));

@@ -71,7 +71,7 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
     this.bindings = new RealmBindings<>(kind.name(), realms.documents(), it -> List.of(it.realm()));
     this.liveEvents = new LiveEvents(realms.losses(), loginSecret, messaging, this::countEcho);
     this.clearings = new Clearings(realms);
-    this.runner = new JobRunner<>(cluster, realms, kind.name(), null, this::run);
+    this.runner = new JobRunner<>(cluster, realms, kind.name(), this::run);
     this.documents = new DocumentStore<>(kind, realms.documents(), this);
     Optional.ofNullable(bridge.capability()).ifPresent(runner::require);
     documents.open();

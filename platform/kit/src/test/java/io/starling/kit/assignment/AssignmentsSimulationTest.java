@@ -39,7 +39,7 @@ class AssignmentsSimulationTest {
   void aPlannedHandoverNeverHasTwoOwnersAndLosesNoProgress() {
     simulate(
         cluster -> {
-          cluster.start("first", false);
+          cluster.start("first");
           cluster.run(10);
 
           for (int change = 0; change < 8; change++) {
@@ -49,7 +49,7 @@ class AssignmentsSimulationTest {
               runWithoutOverlap(cluster);
               cluster.kill(name);
             } else {
-              cluster.start(name, false);
+              cluster.start(name);
             }
             runWithoutOverlap(cluster);
             assertOneOwnerEach(cluster);
@@ -66,11 +66,11 @@ class AssignmentsSimulationTest {
   void afterKillsPartitionsAndFullDisksEachKeyHasOneOwnerWithTheHighestEpoch() {
     simulate(
         cluster -> {
-          cluster.start("first", false);
+          cluster.start("first");
           for (int fault = 0; fault < 25; fault++) {
             String name = anyName(cluster);
             switch (cluster.nodes.containsKey(name) ? cluster.random.nextInt(5) : 0) {
-              case 0 -> cluster.start(name, false);
+              case 0 -> cluster.start(name);
               case 1 -> cluster.kill(name);
               case 2 -> cluster.partition();
               case 3 -> cluster.heal();
@@ -89,25 +89,6 @@ class AssignmentsSimulationTest {
                 .allMatch(
                     claim ->
                         claim.node().equals(owner.name) || claim.epoch() < owner.epochs.get(key));
-          }
-        });
-  }
-
-  @Test
-  void eachKeyHasOneOwnerSoonAfterEachStepOfARollingUpgradeOrDowngrade() {
-    simulate(
-        cluster -> {
-          List<String> names = NAMES.subList(0, 3);
-          names.forEach(name -> cluster.start(name, true));
-
-          for (int restart = 0; restart < 10; restart++) {
-            String name = names.get(cluster.random.nextInt(names.size()));
-            cluster.kill(name);
-            cluster.run(30);
-            assertOneOwnerEach(cluster);
-            cluster.start(name, cluster.random.nextInt(3) == 0);
-            cluster.run(30);
-            assertOneOwnerEach(cluster);
           }
         });
   }

@@ -10,11 +10,11 @@ class AssignmentsTest {
 
   private static final long TIMEOUT = Assignments.RELEASE_TIMEOUT.toNanos();
 
-  private final Assignments<String, String> assignments = new Assignments<>("a", (_, _) -> "a");
+  private final Assignments<String, String> assignments = new Assignments<>("a");
 
   @BeforeEach
   void takeOverFromALeavingNode() {
-    assignments.setNodes(new LiveNodes(Set.of("a", "b"), Set.of("b"), Set.of()));
+    assignments.setNodes(new LiveNodes(Set.of("a", "b"), Set.of("b")));
     assignments.add("key");
     assignments.putClaim("key", new Claim<>("b", 4, false, "early"));
     assertThat(assignments.reconcile(0)).isEmpty();
@@ -42,16 +42,6 @@ class AssignmentsTest {
     assertThat(assignments.deadline()).hasValue(TIMEOUT);
     assertThat(assignments.reconcile(TIMEOUT - 1)).isEmpty();
     assertThat(assignments.reconcile(TIMEOUT)).containsExactly("key");
-  }
-
-  @Test
-  void aFeatureThatLegacyNodesLackGivesThemNoKeys() {
-    Assignments<String, String> recent = new Assignments<>("a");
-    recent.setNodes(new LiveNodes(Set.of("a", "old"), Set.of(), Set.of("old")));
-    Set<String> keys = Set.of("1", "2", "3", "4", "5", "6");
-    keys.forEach(recent::add);
-
-    assertThat(recent.reconcile(0)).isEqualTo(keys);
   }
 
   @Test

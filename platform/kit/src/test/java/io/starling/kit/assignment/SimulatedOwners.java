@@ -1,7 +1,6 @@
 package io.starling.kit.assignment;
 
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,32 +19,26 @@ final class SimulatedOwners {
 
   static final List<String> KEYS = IntStream.range(0, 12).mapToObj(n -> "key-" + n).toList();
   private static final long STEP_NANOS = 100_000_000;
-  private static final LegacyPlacement<String> LEGACY =
-      (key, nodes) ->
-          nodes.stream().max(Comparator.comparing(node -> (node + key).hashCode() % 7)).get();
 
-  /** One process. A legacy node follows only the membership, and saves no claims. */
+  /** One process. */
   final class Node {
     final String name;
-    final boolean isLegacy;
     final Assignments<String, Integer> assignments;
     final Map<String, Integer> counters = new TreeMap<>();
     final Map<String, Long> epochs = new HashMap<>();
     final Queue<Runnable> inbox = new ArrayDeque<>();
-    Set<String> seen = Set.of();
     boolean isLeaving;
     boolean isDiskFull;
     int side;
 
-    Node(String name, boolean isLegacy) {
+    Node(String name) {
       this.name = name;
-      this.isLegacy = isLegacy;
-      this.assignments = new Assignments<>(name, LEGACY);
+      this.assignments = new Assignments<>(name);
       KEYS.forEach(assignments::add);
     }
 
     boolean worksOn(String key) {
-      return isLegacy ? LEGACY.owner(key, seen).equals(name) : counters.containsKey(key);
+      return counters.containsKey(key);
     }
 
     private void receive(int messages) {
@@ -56,9 +49,6 @@ final class SimulatedOwners {
 
     private void step() {
       receive(random.nextInt(40));
-      if (isLegacy) {
-        return;
-      }
       for (String key : assignments.reconcile(now)) {
         if (counters.containsKey(key)) {
           save(key, true);
@@ -93,14 +83,8 @@ final class SimulatedOwners {
       Set<String> leaving = new TreeSet<>();
       reachable().forEach(node -> all.add(node.name));
       reachable().stream().filter(node -> node.isLeaving).forEach(node -> leaving.add(node.name));
-      Set<String> legacy = new TreeSet<>();
-      reachable().stream().filter(node -> node.isLegacy).forEach(node -> legacy.add(node.name));
-      LiveNodes live = new LiveNodes(all, leaving, legacy);
-      inbox.add(
-          () -> {
-            seen = all;
-            assignments.setNodes(live);
-          });
+      LiveNodes live = new LiveNodes(all, leaving);
+      inbox.add(() -> assignments.setNodes(live));
     }
 
     private void catchUp() {
@@ -127,8 +111,8 @@ final class SimulatedOwners {
   }
 
   /** Starts a node, which reads the membership and the store before it takes any key. */
-  void start(String name, boolean isLegacy) {
-    Node node = new Node(name, isLegacy);
+  void start(String name) {
+    Node node = new Node(name);
     nodes.put(name, node);
     announce();
     node.catchUp();

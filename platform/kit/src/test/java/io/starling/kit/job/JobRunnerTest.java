@@ -31,7 +31,6 @@ class JobRunnerTest {
             cluster,
             new RealmStore(null, null, new MemorySecrets(new SecurityDirectory()), null, null),
             "test",
-            null,
             (_, _) -> fail("not started"));
     runner.require(Capability.POSTGRES_OUTBOXES);
 

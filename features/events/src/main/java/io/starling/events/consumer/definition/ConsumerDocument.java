@@ -160,11 +160,6 @@ public record ConsumerDocument(
         attempts == 0 ? AttemptRules.UNLIMITED : attempts, schedule(), true, true);
   }
 
-  /** Returns whether a node that speaks cluster protocol 4 can read this document. */
-  public boolean suitsLegacyNodes() {
-    return backoff == null && delay == null && notBefore == null;
-  }
-
   /**
    * Returns a setting that works but cannot be what its author meant, with the correction; null if
    * there is none. New documents with a mistake are refused. Stored ones run and raise an alarm.

@@ -74,7 +74,6 @@ public final class Consumers implements Surroundings {
   /** The consumers of which this node has written that they wait or lag. */
   private final Set<DurableConsumer> busy = ConcurrentHashMap.newKeySet();
 
-  private volatile boolean hasLegacyNodes;
   private volatile int clusterSize;
   private volatile @Nullable Router router;
   private volatile @Nullable Source source;
@@ -98,7 +97,6 @@ public final class Consumers implements Surroundings {
     store.follow(Decisions.KIND, this::takeDecisions);
     cluster.followNodes(
         live -> {
-          hasLegacyNodes = live.hasLegacyNodes();
           clusterSize = live.all().size();
           scheduler.assign(assignments -> assignments.setNodes(live));
         });
@@ -292,10 +290,6 @@ public final class Consumers implements Surroundings {
   /** Returns those that may be behind: who looks every second need not look at the rest. */
   public Collection<DurableConsumer> busy() {
     return busy;
-  }
-
-  public boolean hasLegacyNodes() {
-    return hasLegacyNodes;
   }
 
   int clusterSize() {

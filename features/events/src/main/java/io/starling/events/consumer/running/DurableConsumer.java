@@ -9,10 +9,8 @@ import io.starling.events.consumer.progress.Letters;
 import io.starling.events.consumer.progress.Report;
 import io.starling.wamp.uri.Uri;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,31 +69,6 @@ public final class DurableConsumer {
         && local.dispatch() == null
         && reports.isEmpty()
         && decisions.isEmpty();
-  }
-
-  /** Chooses the owner as nodes with cluster protocol 4 do: the present one, while it is up. */
-  String legacyOwner(Set<String> up) {
-    Set<String> driving = new HashSet<>();
-    Set<String> free = new HashSet<>();
-    for (String each : up) {
-      Report report = reports.get(each);
-      if (report == null) {
-        free.add(each);
-      } else if (!report.hasLeft()) {
-        driving.add(each);
-      }
-    }
-    return Stream.of(driving, free, up)
-        .filter(some -> !some.isEmpty())
-        .flatMap(some -> some.stream().min(Comparator.comparingInt(this::rank)).stream())
-        .findFirst()
-        .orElse("");
-  }
-
-  /** Spreads consumers over nodes. */
-  private int rank(String each) {
-    int hash = (id.realm() + " " + id.name() + " " + each).hashCode() * 0x9E37_79B9;
-    return hash ^ hash >>> 16;
   }
 
   /** Returns the report of the latest owner; null if no node has reported. */

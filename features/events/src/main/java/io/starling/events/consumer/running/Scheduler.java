@@ -95,13 +95,9 @@ public final class Scheduler implements AutoCloseable {
     this.consumers = consumers;
     this.all = all;
     this.node = node;
-    this.owners = new Assignments<>(node, this::legacyOwner);
+    this.owners = new Assignments<>(node);
     this.progress = new ProgressWriter(consumers.store());
     this.census = new CensusRounds(consumers, worker);
-  }
-
-  private String legacyOwner(FullName id, Set<String> nodes) {
-    return all.getOrDefault(id, new DurableConsumer(id, node)).legacyOwner(nodes);
   }
 
   void start() {
