@@ -10,7 +10,7 @@ a part of the history. A version with MQTT also stores a session with queued mes
 webhooks, GraphQL and RabbitMQ, and a backup of everything. A version with contracts also stores a contract, its validation, a call policy and
 a browser login, and the folder `five` gets the data of five nodes, of which only three hold each queued MQTT message.
 A version with tasks also gets the folder `tasks`, which StoredTasksTest reads, and a version with the MQTT bridge gets `mqtt-bridge`, which
-StoredMqttBridgeTest reads.
+StoredMqttBridgeTest reads. Such a version also gets `forms`, with the values that have several stored forms, which StoredFormsTest reads.
 """
 
 import base64
@@ -92,8 +92,8 @@ def is_known(tree, command):
 class SampledNode(Node):
     """A node of a tree with an administrator."""
 
-    def __init__(self, tree, *settings):
-        written = {'realms': [DECLARED], 'security': {'ticket': {'expiry-time': KEPT, 'max-expiry-time': KEPT}, 'pbkdf-iterations': 5000, 'argon-memory': '1MiB'}}
+    def __init__(self, tree, *settings, realms=(DECLARED,)):
+        written = {'realms': realms, 'security': {'ticket': {'expiry-time': KEPT, 'max-expiry-time': KEPT}, 'pbkdf-iterations': 5000, 'argon-memory': '1MiB'}}
         super().__init__(json.dumps(written).replace('{', '{{').replace('}', '}}'))
         self.tree, self.command = tree, tree / 'bin/starling'
         self.settings = {f'listeners.{name}.bind': '127.0.0.1:0' for name in ('http', 'admin-http', 'raw-tcp')}
@@ -378,6 +378,63 @@ def keep_mqtt_bridge(tree: pathlib.Path, folder: pathlib.Path) -> None:
         keep(node, folder, client_id=session['client_id'])
 
 
+def imitating(uri: str) -> dict[str, object]:
+    """Returns a realm with Bondy's behavior, histories that are replicated across zones, and unsalted secrets."""
+    return {
+        'uri': uri, 'compatibility': 'bondy', 'relay_custom_attributes': ['_trace'], 'authmethods': ['wampcra'],
+        'event_history': [{'uri': f'zoned.{mode}', 'durable': True, 'copies': 2, 'zone_replication': mode} for mode in ('strict', 'async')],
+        'users': [{'username': name, 'password': {'protocol': 'cra', 'data': {'secret': SECRET}}} for name in ('ann', 'bob', 'eve')],
+        'sources': [{'usernames': 'all', 'authmethod': 'wampcra'}]}
+
+
+def issue_marked_tickets(node: SampledNode) -> dict[str, str]:
+    """Returns a ticket of ann for each kind of mark in an id, and the refresh token of the login that has issued one."""
+    def issue(method: str, secret: str, **keywords: str) -> str:
+        with wire.Session.log_in(wire.RawSocket(node.address('raw-tcp')), SHOP, 'ann', method, secret=secret) as ann:
+            return str(ann.expect(wire.RESULT, ann.call('starling.ticket.issue', [], keywords))[3][0]['ticket'])
+
+    for realm in REALMS:
+        node.call('starling.realm.apply', realm)
+    node.call('starling.api.load', API)
+    tokens = node.post('/shop/oauth/token', grant_type='password', username='ann', password=SECRET)
+    return {'key': issue('wampcra', SECRET, device_id='phone'), 'client': issue('wampcra', SECRET, client_id='app'),
+            'token': issue('oauth2', tokens['access_token'], device_id='desk'), 'refresh': tokens['refresh_token']}
+
+
+def leave_order_open(node: SampledNode) -> None:
+    """Lets a consumer process the orders 1 and 3, but not 2."""
+    node.call('starling.realm.apply', {'uri': PLANT, 'security_enabled': False, 'event_history': [{'uri': ORDERS, 'durable': True, 'time': KEPT}]})
+    with wire.Session(wire.RawSocket(node.address('raw-tcp')), PLANT) as worker:
+        for order in (1, 2, 3):
+            worker.publish(ORDERS, [order])
+        worker.register('com.example.bill')
+        node.call('starling.consumer.create', PLANT, {
+            'name': 'billing', 'topic': ORDERS, 'procedure': 'com.example.bill', 'start': 'earliest', 'window': 3})
+        for invocation in [worker.expect(wire.INVOCATION) for _ in range(3)]:
+            if invocation[4] != [2]:
+                worker.send(wire.YIELD, invocation[1], {})
+        polling.until(lambda: node.call('starling.consumer.get', PLANT, 'billing')['args'][0]['pending'] == 1, 'two orders are processed')
+
+
+def keep_forms(tree: pathlib.Path, folder: pathlib.Path) -> None:
+    """Stores configured realms that were changed and deleted at runtime, tickets with marks, and a consumer with an open event."""
+    changed, deleted, created = (imitating(f'com.example.{name}') for name in ('changed', 'deleted', 'created'))
+    with SampledNode(tree, 'security.ticket.authmethods=[wampcra, oauth2]', realms=[changed, deleted]) as node:
+        node.add_administrator()
+        node.call('starling.realm.apply', created)
+        node.call('starling.realm.delete', deleted['uri'], force=True)
+        node.call('starling.realm.update', changed['uri'], {'relay_custom_attributes': ['_span']})
+        node.call('starling.history.set', changed['uri'], {'uri': 'zoned.strict', 'events': 77})
+        node.call('starling.user.update', changed['uri'], 'ann', {'password': LATER})
+        node.call('starling.user.delete', changed['uri'], 'bob')
+        tickets = issue_marked_tickets(node)
+        leave_order_open(node)
+        for realm in (changed, created):
+            node.ask('starling.realm.export', realm['uri'])
+        node.call('starling.backup.create', {'filename': 'sample', 'events': True})
+        keep(node, folder, realms=[changed, deleted], tickets=tickets)
+
+
 def main(tree, folder):
     with SampledNode(tree) as node:
         keep(node, folder / 'alone', **fill(node))
@@ -398,6 +455,7 @@ def main(tree, folder):
         keep_tasks(tree, folder / 'tasks')
     if is_known(tree, 'mqtt-bridge'):
         keep_mqtt_bridge(tree, folder / 'mqtt-bridge')
+        keep_forms(tree, folder / 'forms')
 
 
 if __name__ == '__main__':

@@ -13,20 +13,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens a paused MQTT bridge rule that a release has stored. A second node is the broker. */
 @FullTier
 class StoredMqttBridgeTest {
-  private static final Path SAMPLE = Path.of("src/test/resources/stored/bridge1/mqtt-bridge");
   private static final String REALM = StoredDepotSample.REALM;
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"bridge1", "bridge2"})
   void aRuleKeepsItsPositionItsClientIdAndItsSubscriptions(
-      @TempDir Path home, @TempDir Path brokerHome) throws IOException {
-    Map<?, ?> told = StoredSamplesTest.told(SAMPLE);
-    StoredSamplesTest.copy(SAMPLE.resolve("data"), home.resolve("data"));
+      String version, @TempDir Path home, @TempDir Path brokerHome) throws IOException {
+    Path sample = Path.of("src/test/resources/stored", version, "mqtt-bridge");
+    Map<?, ?> told = StoredSamplesTest.told(sample);
+    StoredSamplesTest.copy(sample.resolve("data"), home.resolve("data"));
 
     try (TestNode broker =
             TestNode.start(

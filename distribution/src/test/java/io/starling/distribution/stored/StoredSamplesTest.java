@@ -60,7 +60,8 @@ class StoredSamplesTest {
         "mqtt2/sealed",
         "mqtt3/clustered",
         "tasks2/clustered",
-        "bridge1/clustered"
+        "bridge1/clustered",
+        "bridge2/clustered"
       })
   @Execution(CONCURRENT)
   void allOfItIsThere(String name) throws IOException {
@@ -84,7 +85,9 @@ class StoredSamplesTest {
         "tasks2/alone",
         "tasks2/sealed",
         "bridge1/alone",
-        "bridge1/sealed"
+        "bridge1/sealed",
+        "bridge2/alone",
+        "bridge2/sealed"
       })
   @Execution(CONCURRENT)
   @LongTier
@@ -94,7 +97,7 @@ class StoredSamplesTest {
 
   /** Only three of the nodes hold each message. */
   @ParameterizedTest
-  @ValueSource(strings = {"mqtt3/five", "tasks2/five", "bridge1/five"})
+  @ValueSource(strings = {"mqtt3/five", "tasks2/five", "bridge1/five", "bridge2/five"})
   @Execution(CONCURRENT)
   void mqttQueuesOfFiveNodesAreDelivered(String cluster) throws IOException {
     List<TestNode> nodes = new ArrayList<>();
@@ -137,7 +140,8 @@ class StoredSamplesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mqtt2/alone", "mqtt3/alone", "tasks2/alone", "bridge1/alone"})
+  @ValueSource(
+      strings = {"mqtt2/alone", "mqtt3/alone", "tasks2/alone", "bridge1/alone", "bridge2/alone"})
   @Execution(CONCURRENT)
   void aBackupRestoresAllOfIt(String name) throws IOException {
     Path sample = SAMPLES.resolve(name);
