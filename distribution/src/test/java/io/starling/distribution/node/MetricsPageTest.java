@@ -59,16 +59,6 @@ class MetricsPageTest {
   }
 
   @Test
-  void aReleasedNameIsAnAliasOfItsCounter() {
-    assertThat(scraped.lines())
-        .contains(
-            "# TYPE starling_gateway_answers_too_long_total counter",
-            "starling_gateway_answers_too_long_total 0.0",
-            "# TYPE starling_gateway_answers_too_long gauge",
-            "starling_gateway_answers_too_long 0.0");
-  }
-
-  @Test
   void everyMetricIsOnThePageAndTheReverse() throws IOException {
     Set<String> onPage = onPage();
     Set<String> exposed = new TreeSet<>();
@@ -118,7 +108,6 @@ class MetricsPageTest {
     Set<String> listed = series.stream().map(each -> each.split(" ", -1)[0]).collect(toSet());
     lines()
         .filter(line -> !listed.contains(line.split("[ {]", -1)[0]))
-        .filter(line -> !listed.contains(line.split("[ {]", -1)[0] + "_total"))
         .forEach(
             line -> {
               Matcher sample = SAMPLE.matcher(line);

@@ -38,12 +38,11 @@ public final class AgentFeature implements Feature {
           "kept.bytes",
           "Bytes of events buffered for agents that reconnect to a stream (agents.kept-size).");
   private static final Metric REQUESTS =
-      METRICS.counterWithAlias("requests", "Requests from AI agents.", "method");
+      METRICS.counter("requests", "Requests from AI agents.", "method");
   private static final Metric ERRORS =
-      METRICS.counterWithAlias(
-          "errors", "Agent requests that failed with a protocol error.", "method");
+      METRICS.counter("errors", "Agent requests that failed with a protocol error.", "method");
   private static final Metric LIMITS_REACHED =
-      METRICS.counterWithAlias(
+      METRICS.counter(
           "limits.reached", "Times that an agent limit, such as check_size, was reached.", "limit");
   private static final Metric SERVER_UP =
       METRICS.gauge(
@@ -52,11 +51,9 @@ public final class AgentFeature implements Feature {
       METRICS.gauge(
           "server.tools", "The server's tools that are registered as procedures.", "server");
   private static final Metric SERVER_CALLS =
-      METRICS.counterWithAlias(
-          "server.calls", "Calls to the server's tools from this node.", "server");
+      METRICS.counter("server.calls", "Calls to the server's tools from this node.", "server");
   private static final Metric SERVER_ERRORS =
-      METRICS.counterWithAlias(
-          "server.errors", "Calls to the server's tools that failed.", "server");
+      METRICS.counter("server.errors", "Calls to the server's tools that failed.", "server");
 
   private static final CallPolicies NO_POLICIES = new CallPolicies();
 

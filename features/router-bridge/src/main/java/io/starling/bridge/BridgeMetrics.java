@@ -28,15 +28,13 @@ final class BridgeMetrics {
   private static final Metric IN_FLIGHT =
       ALL.gauge("in.flight", "Events that were sent and are not acknowledged yet.", SPAN);
   private static final Metric EVENTS =
-      ALL.counterWithAlias("events", "Events forwarded by the bridge.", WAY);
+      ALL.counter("events", "Events forwarded by the bridge.", WAY);
   private static final Metric EVENTS_LOST =
-      ALL.counterWithAlias(
-          "events.lost", "Events that the bridge did not forward, for any reason.", WAY);
+      ALL.counter("events.lost", "Events that the bridge did not forward, for any reason.", WAY);
   private static final Metric DEAD_LETTERS =
       ALL.counter(
           "dead.letters", "Durable events that the bridge published to a dead-letter topic.", WAY);
-  private static final Metric CALLS =
-      ALL.counterWithAlias("calls", "Calls forwarded by the bridge.", WAY);
+  private static final Metric CALLS = ALL.counter("calls", "Calls forwarded by the bridge.", WAY);
 
   private BridgeMetrics() {}
 

@@ -24,8 +24,7 @@ public final class TelemetryProvider implements FeatureProvider<TelemetrySetting
 
   /** Counts spans by outcome. */
   public static final Metric SPANS =
-      METRICS.counterWithAlias(
-          "spans", "Trace spans that were sent to the collector, or lost.", "outcome");
+      METRICS.counter("spans", "Trace spans that were sent to the collector, or lost.", "outcome");
 
   /** Called by {@link java.util.ServiceLoader}. */
   public TelemetryProvider() {}

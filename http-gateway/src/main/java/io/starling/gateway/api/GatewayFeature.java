@@ -34,13 +34,11 @@ public final class GatewayFeature implements Feature {
   static final Metrics METRICS = new Metrics("starling.gateway");
 
   private static final Metric REQUESTS =
-      METRICS.counterWithAlias(
-          "requests", "Requests to a gateway API path.", "api", "path", "status");
+      METRICS.counter("requests", "Requests to a gateway API path.", "api", "path", "status");
   private static final Metric SECONDS =
-      METRICS.counterWithAlias(
-          "seconds", "Total time spent on requests to the path.", "api", "path");
+      METRICS.counter("seconds", "Total time spent on requests to the path.", "api", "path");
   private static final Metric ANSWERS_TOO_LONG =
-      METRICS.counterWithAlias(
+      METRICS.counter(
           "answers.too.long",
           "Upstream responses that had to be buffered but exceeded"
               + " gateway.forward.answer-size.");

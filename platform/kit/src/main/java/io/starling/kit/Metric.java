@@ -19,9 +19,7 @@ public record Metric(String name, Kind kind, String help, List<String> labels) {
     /** A value that can rise and fall. */
     GAUGE,
     /** A value that only rises while the node runs. Its exported name ends in {@code _total}. */
-    COUNTER,
-    /** A counter that is also exported as the gauge without {@code _total} that a release had. */
-    COUNTER_WITH_ALIAS
+    COUNTER
   }
 
   /** Refuses a metric without help text. */

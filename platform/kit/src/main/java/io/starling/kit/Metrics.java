@@ -33,11 +33,6 @@ public final class Metrics {
     return add(name, Metric.Kind.COUNTER, help, labels);
   }
 
-  /** Declares a counter that a release exported as a gauge. Not for new metrics. */
-  public Metric counterWithAlias(String name, String help, String... labels) {
-    return add(name, Metric.Kind.COUNTER_WITH_ALIAS, help, labels);
-  }
-
   private Metric add(String name, Metric.Kind kind, String help, String... labels) {
     Metric metric = new Metric(prefix + "." + name, kind, help, List.of(labels));
     all.add(metric);

@@ -9,26 +9,25 @@ public final class KafkaMetrics {
   static final Metrics ALL = new Metrics("starling.kafka");
 
   public static final Metric SENT =
-      ALL.counterWithAlias("sent", "Records that Kafka has acknowledged.", "rules");
+      ALL.counter("sent", "Records that Kafka has acknowledged.", "rules");
   public static final Metric SENT_BYTES =
-      ALL.counterWithAlias(
-          "sent.bytes", "Total size of the acknowledged records' values.", "rules");
+      ALL.counter("sent.bytes", "Total size of the acknowledged records' values.", "rules");
   public static final Metric SENT_MILLIS =
-      ALL.counterWithAlias(
+      ALL.counter(
           "sent.millis",
           "Total time from publication to acknowledgement, in milliseconds.",
           "rules");
   public static final Metric SEND_ERRORS =
-      ALL.counterWithAlias(
+      ALL.counter(
           "send.errors",
           "Events that Kafka refused, or that lack a value that the rule needs.",
           "rules");
   public static final Metric SPOOLED =
-      ALL.counterWithAlias("spooled", "Events that were spooled to disk.", "rules");
+      ALL.counter("spooled", "Events that were spooled to disk.", "rules");
   public static final Metric DROPPED =
-      ALL.counterWithAlias("dropped", "Events dropped because the spool was full.", "rules");
+      ALL.counter("dropped", "Events dropped because the spool was full.", "rules");
   public static final Metric REFUSED =
-      ALL.counterWithAlias(
+      ALL.counter(
           "refused",
           "Publications and calls refused because too many were waiting for Kafka.",
           "rules");
@@ -43,24 +42,21 @@ public final class KafkaMetrics {
           "Events not written because they came from Kafka or RabbitMQ, or are dead letters.",
           "rules");
   public static final Metric RECEIVED =
-      ALL.counterWithAlias("received", "Kafka records published as events.", "rules");
+      ALL.counter("received", "Kafka records published as events.", "rules");
   public static final Metric RECEIVED_BYTES =
-      ALL.counterWithAlias(
-          "received.bytes", "Total size of the received records' values.", "rules");
+      ALL.counter("received.bytes", "Total size of the received records' values.", "rules");
   public static final Metric UNREADABLE =
-      ALL.counterWithAlias(
-          "unreadable", "Records that could not be converted to an event.", "rules");
-  public static final Metric CALLS =
-      ALL.counterWithAlias("calls", "Calls sent over Kafka.", "rules");
+      ALL.counter("unreadable", "Records that could not be converted to an event.", "rules");
+  public static final Metric CALLS = ALL.counter("calls", "Calls sent over Kafka.", "rules");
   public static final Metric CALL_TIMEOUTS =
-      ALL.counterWithAlias("call.timeouts", "Calls over Kafka that timed out.", "rules");
+      ALL.counter("call.timeouts", "Calls over Kafka that timed out.", "rules");
   public static final Metric LATE_REPLIES =
-      ALL.counterWithAlias(
+      ALL.counter(
           "late.replies",
           "Replies that arrived after their call had ended, including duplicates.",
           "rules");
   public static final Metric HELD_UP =
-      ALL.counterWithAlias(
+      ALL.counter(
           "held.up",
           "Times that a partition was paused because of slow subscribers or a busy router.",
           "rules");
@@ -69,7 +65,7 @@ public final class KafkaMetrics {
   public static final Metric LAG =
       ALL.gauge("lag", "Unread records in the partitions assigned to this node.", "rules");
   public static final Metric RETRIES =
-      ALL.counterWithAlias(
+      ALL.counter(
           "retries", "Records resent because Kafka did not acknowledge them.", "connection");
   public static final Metric WAITING_BYTES =
       ALL.gauge(

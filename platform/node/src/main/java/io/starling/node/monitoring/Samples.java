@@ -10,8 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The samples of one scrape, and their Prometheus text format. Micrometer cannot write them,
- * because it refuses a counter and its alias as two metrics with one name.
+ * The samples of one scrape, and their Prometheus text format.
  *
  * <p>Threads: belongs to one thread.
  */
@@ -54,11 +53,6 @@ public final class Samples {
               header(
                   name, metric.kind() == Metric.Kind.GAUGE ? "gauge" : "counter", metric.help()));
           series.forEach(measure -> text.append(sample(name, measure)));
-          if (metric.kind() == Metric.Kind.COUNTER_WITH_ALIAS) {
-            String alias = metric.name().replace('.', '_');
-            text.append(header(alias, "gauge", "Deprecated alias of " + name + "."));
-            series.forEach(measure -> text.append(sample(alias, measure)));
-          }
         });
     return text.toString();
   }

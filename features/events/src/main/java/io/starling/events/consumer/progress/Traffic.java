@@ -20,14 +20,14 @@ public final class Traffic {
   public static final Metrics METRICS = new Metrics("starling.consumer");
 
   private static final Metric DONE =
-      METRICS.counterWithAlias("done", "Events processed by durable consumers.", "realm");
+      METRICS.counter("done", "Events processed by durable consumers.", "realm");
   private static final Metric FAILED =
-      METRICS.counterWithAlias(
+      METRICS.counter(
           "failed", "Deliveries to workers that failed and were, or will be, retried.", "realm");
   private static final Metric DEAD_LETTERS =
-      METRICS.counterWithAlias("dead.letters", "Events published to a dead_letter topic.", "realm");
+      METRICS.counter("dead.letters", "Events published to a dead_letter topic.", "realm");
   private static final Metric MISSED =
-      METRICS.counterWithAlias("missed", "Events that consumers have lost.", "realm", "cause");
+      METRICS.counter("missed", "Events that consumers have lost.", "realm", "cause");
   private static final Metric SKIPPED =
       METRICS.counter(
           "skipped",
