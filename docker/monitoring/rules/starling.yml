@@ -382,20 +382,20 @@ groups:
           summary: "{{ $labels.instance }} cannot remove erased events of {{ $labels.subject }} from its disk"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#durable-events
       - alert: StarlingConsumerDeadLetters
-        expr: starling_alarm{name="consumer_dead_letters", alias_of=""} == 1
+        expr: starling_alarm{name="consumer_dead_letters"} == 1
         labels: {severity: warning}
         annotations:
           summary: "The consumer {{ $labels.subject }} has dead letters: starling consumer dead-letters list shows them"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#consumers
       - alert: StarlingConsumerMisconfigured
-        expr: starling_alarm{name="consumer_misconfigured", alias_of=""} == 1
+        expr: starling_alarm{name="consumer_misconfigured"} == 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "The consumer {{ $labels.subject }} has a setting that cannot work as intended"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#consumers
       - alert: StarlingConsumerBehind
-        expr: starling_alarm{name="consumer_behind", alias_of=""} == 1
+        expr: starling_alarm{name="consumer_behind"} == 1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -491,7 +491,7 @@ groups:
           summary: "A missing member delays the expiry of MQTT sessions on {{ $labels.instance }}: start it, or forget it"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#mqtt-sessions
       - alert: StarlingConnectorBlocked
-        expr: starling_alarm{name="connector_blocked", alias_of=""} == 1
+        expr: starling_alarm{name="connector_blocked"} == 1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -538,7 +538,7 @@ groups:
           summary: "The bridge {{ $labels.subject }} has found a clone of its site: starling alarm list shows the fix"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#bridges
       - alert: StarlingDurableDataLost
-        expr: starling_alarm{name="durable_data_lost", alias_of=""} == 1
+        expr: starling_alarm{name="durable_data_lost"} == 1
         labels: {severity: critical}
         annotations:
           summary: "The {{ $labels.subject }} has lost durable messages: starling why dropped shows how many and why"

@@ -1,7 +1,5 @@
 package io.starling.kit.report;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,31 +11,10 @@ import org.jspecify.annotations.Nullable;
 public record WebhookName(String text) {
 
   private static final String PREFIX = "webhook-";
-  private static final Pattern SUBJECT = Pattern.compile("webhook (?<name>\\S+) in (?<realm>\\S+)");
 
   /** Returns the webhook that a consumer or a connector is named after, or null. */
   public static @Nullable WebhookName ofDocument(String name) {
     return name.startsWith(PREFIX) ? new WebhookName(name.substring(PREFIX.length())) : null;
-  }
-
-  /**
-   * Returns the subject that a webhook's alarm had in older releases, which named its consumer or
-   * its connector. Returns null for any other alarm.
-   */
-  public static @Nullable String formerSubject(String alarm, String subject) {
-    Matcher webhook = SUBJECT.matcher(subject);
-    if (!webhook.matches()) {
-      return null;
-    }
-    String document = PREFIX + webhook.group("name");
-    String realm = webhook.group("realm");
-    return switch (alarm) {
-      case "connector_blocked" -> realm + "/" + document;
-      case "consumer_behind", "consumer_dead_letters", "consumer_misconfigured" ->
-          document + " in " + realm;
-      case "durable_data_lost" -> "consumer " + document + " in " + realm;
-      default -> null;
-    };
   }
 
   /** Returns the name of its consumer and its connector. */

@@ -9,7 +9,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterCounters;
-import io.starling.kit.report.WebhookName;
 import io.starling.node.data.Readiness;
 import io.starling.node.monitoring.Alarm;
 import io.starling.node.monitoring.Alarms;
@@ -331,14 +330,9 @@ final class NodeMetrics {
   }
 
   static void addAlarms(Samples all, Alarms alarms) {
-    String help = "1 while an alarm is active.";
     for (Alarm alarm : alarms.uncleared()) {
-      String name = alarm.condition().name();
-      all.gauge("alarm", help, 1, "name", name, "subject", alarm.subject());
-      String former = WebhookName.formerSubject(name, alarm.subject());
-      if (former != null) {
-        all.gauge("alarm", help, 1, "name", name, "subject", former, "alias_of", alarm.subject());
-      }
+      String[] labels = {"name", alarm.condition().name(), "subject", alarm.subject()};
+      all.gauge("alarm", "1 while an alarm is active.", 1, labels);
     }
   }
 }
