@@ -54,8 +54,7 @@ import org.slf4j.LoggerFactory;
 @ChannelHandler.Sharable // Of its own channels.
 public final class Lane extends ChannelInboundHandlerAdapter implements Flushable {
 
-  /** Operators configure this logger by its released name. */
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.cluster.link.Lane");
+  private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
 
   /** Bytes after the realms' queues cannot be overtaken, so the kernel takes few. */
   private static final int UNSENT_BYTES = 64 << 10;

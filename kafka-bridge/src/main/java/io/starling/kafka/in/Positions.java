@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Positions {
 
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.kafka.in.Reader");
+  private static final Logger LOG = LoggerFactory.getLogger(Positions.class);
 
   /** The library would retry a commit for a deleted topic for a minute. */
   private static final Duration COMMIT = Duration.ofSeconds(5);

@@ -30,7 +30,7 @@ public final class ProviderHealth {
 
   public static final Metrics METRICS = new Metrics("starling.openid");
 
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.openid.ProviderHealth");
+  private static final Logger LOG = LoggerFactory.getLogger(ProviderHealth.class);
   private static final Metric LOGINS =
       METRICS.counter(
           "logins",

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunIds {
 
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.bridge.RunIds");
+  private static final Logger LOG = LoggerFactory.getLogger(RunIds.class);
   private static final String KIND = "bridge-runs";
   private static final String PREFIX = "run:";
 

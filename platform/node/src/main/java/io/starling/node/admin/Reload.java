@@ -32,8 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: safe for all; one reload happens at a time.
  */
 public final class Reload {
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.Reload");
-  private static final Logger NODE_LOG = LoggerFactory.getLogger("io.starling.node.Node");
+  private static final Logger LOG = LoggerFactory.getLogger(Reload.class);
 
   private final NodeParts node;
   private final CredentialWatch credentials;
@@ -87,12 +86,9 @@ public final class Reload {
     }
     try {
       node.listeners().transport().reloadCertificates();
-      NODE_LOG.atInfo().log("certificates were reloaded");
+      LOG.atInfo().log("certificates were reloaded");
     } catch (IOException e) {
-      NODE_LOG
-          .atWarn()
-          .addKeyValue("error", e.getMessage())
-          .log("a certificate could not be reloaded");
+      LOG.atWarn().addKeyValue("error", e.getMessage()).log("a certificate could not be reloaded");
     }
   }
 

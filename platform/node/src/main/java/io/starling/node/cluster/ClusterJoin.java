@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: one at a time.
  */
 public final class ClusterJoin {
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.ClusterJoin");
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
 
   private final ClusterNode cluster;
   private final Administration administration;

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataMonitor {
 
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.DataMonitor");
+  private static final Logger LOG = LoggerFactory.getLogger(DataMonitor.class);
 
   private static final Duration TICK = Duration.ofMillis(500);
   private static final Duration PAUSE_MAX_WHILE_JOINING = Duration.ofSeconds(2);

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <p>The gate never closes again. Threads: safe for all.
  */
 public final class JoinGate {
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.JoinGate");
+  private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
   private static final String REFUSAL = "this node has not joined its cluster yet; try again later";
 
   private final List<Runnable> deferred = new ArrayList<>();

@@ -27,7 +27,7 @@ import org.slf4j.event.Level;
  * <p>Threads: safe for all.
  */
 public final class MemberNews implements MemberListener {
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.MemberNews");
+  private static final Logger LOG = LoggerFactory.getLogger(MemberNews.class);
   private static final Uri UP = Uri.of("starling.cluster.member_up");
   private static final Uri DOWN = Uri.of("starling.cluster.member_down");
 

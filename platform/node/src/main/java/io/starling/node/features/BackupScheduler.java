@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BackupScheduler {
 
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.BackupScheduler");
+  private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
 
   static final Duration RETRY = Duration.ofMinutes(10);
 

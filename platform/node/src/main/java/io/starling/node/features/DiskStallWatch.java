@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DiskStallWatch implements Feature {
 
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.DiskStallWatch");
+  private static final Logger LOG = LoggerFactory.getLogger(DiskStallWatch.class);
   private static final Metrics METRICS = new Metrics("starling.disk");
   private static final Metric OPERATIONS =
       METRICS.counter(

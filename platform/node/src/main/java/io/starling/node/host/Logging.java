@@ -120,16 +120,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     Map<String, @Nullable Level> levels = new LinkedHashMap<>();
     changed.forEach((name, level) -> levels.put(name, level == null ? null : level(name, level)));
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-    levels.forEach((name, level) -> setLevel(context, name, level));
-  }
-
-  /** The loggers of the node and of the admin API also answer to their released names. */
-  static void setLevel(LoggerContext context, String name, @Nullable Level level) {
-    context.getLogger(name).setLevel(level);
-    String alias =
-        name.replaceFirst("^io\\.starling\\.distribution(\\.node)?\\b", "io.starling.node")
-            .replaceFirst("^io\\.starling\\.gateway(\\.admin\\b|$)", "io.starling.kit.admin");
-    context.getLogger(alias).setLevel(level);
+    levels.forEach((name, level) -> context.getLogger(name).setLevel(level));
   }
 
   private static Level level(String name, Object text) {
@@ -167,7 +158,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger(KAFKA_ADMIN).setLevel(Level.OFF);
     context.getLogger(KAFKA_POLLS).setLevel(Level.OFF);
     context.getLogger(WAMP_CLIENT).setLevel(Level.OFF);
-    settings.levels().forEach((name, level) -> setLevel(context, name, level(level)));
+    settings.levels().forEach((name, level) -> context.getLogger(name).setLevel(level(level)));
   }
 
   static Encoder<ILoggingEvent> encoder(LoggerContext context, LogSettings.Format format) {

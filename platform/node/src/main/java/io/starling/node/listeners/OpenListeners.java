@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OpenListeners {
 
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.OpenListeners");
+  private static final Logger LOG = LoggerFactory.getLogger(OpenListeners.class);
 
   public static final String SHAPE =
       """

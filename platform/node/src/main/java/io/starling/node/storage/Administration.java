@@ -74,7 +74,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Administration implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger("io.starling.node.Administration");
+  private static final Logger LOG = LoggerFactory.getLogger(Administration.class);
 
   public static final String AUDIT_FOLDER = "audit";
 

@@ -39,19 +39,6 @@ class LoggingTest {
     assertThat(context.getLogger("org.apache.kafka.clients.consumer").isWarnEnabled()).isTrue();
   }
 
-  @Test
-  void releasedLoggerNamesStillSetTheNodesLevels() {
-    LoggerContext context = new LoggerContext();
-
-    Logging.setLevel(context, "io.starling.distribution", Level.ERROR);
-    Logging.setLevel(context, "io.starling.distribution.node.Node", Level.INFO);
-    Logging.setLevel(context, "io.starling.gateway", Level.OFF);
-
-    assertThat(context.getLogger("io.starling.kit.admin.AdminApi").isErrorEnabled()).isFalse();
-    assertThat(context.getLogger("io.starling.node.Reload").isWarnEnabled()).isFalse();
-    assertThat(context.getLogger("io.starling.node.Node").isInfoEnabled()).isTrue();
-  }
-
   /** Somebody who logs in with such a name would write lines of their own. */
   @Test
   void anEntryIsOneLineWhateverClientsSay() {
