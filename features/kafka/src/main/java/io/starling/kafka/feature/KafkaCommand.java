@@ -52,7 +52,7 @@ final class KafkaCommand extends DocumentCommand {
       @Mixin AdminOptions admin,
       @Mixin PayloadOptions payload,
       @Option(
-              names = {"--realm", "--from"},
+              names = "--realm",
               paramLabel = "REALM",
               defaultValue = "realm1",
               description = "The event's realm.")
