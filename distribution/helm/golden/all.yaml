@@ -234,14 +234,14 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: STARLING__NODE__INSTANCE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.uid
             - name: STARLING_SUPERVISOR
               value: kubernetes
             - name: JDK_JAVA_OPTIONS
               value: -Xmx256m
-            - name: STARLING_INSTANCE
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.uid
           resources:
             limits:
               memory: 512Mi

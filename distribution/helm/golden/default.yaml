@@ -242,12 +242,12 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
-            - name: STARLING_SUPERVISOR
-              value: kubernetes
-            - name: STARLING_INSTANCE
+            - name: STARLING__NODE__INSTANCE
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.uid
+            - name: STARLING_SUPERVISOR
+              value: kubernetes
           resources:
             limits:
               memory: 512Mi

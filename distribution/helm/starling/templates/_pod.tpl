@@ -35,7 +35,7 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 terminationMessagePolicy: FallbackToLogsOnError
 {{- $env := prepend .Values.env (dict "name" "STARLING_SUPERVISOR" "value" "kubernetes") }}
 {{- $uid := dict "fieldRef" (dict "fieldPath" "metadata.uid") }}
-{{- $env = append $env (dict "name" "STARLING_INSTANCE" "valueFrom" $uid) }}
+{{- $env = prepend $env (dict "name" "STARLING__NODE__INSTANCE" "valueFrom" $uid) }}
 {{- if include "starling.zoneFromLabel" . }}
 {{- $label := dict "fieldRef" (dict "fieldPath" (printf "metadata.labels['%s']" .Values.cluster.zoneLabel)) }}
 {{- $env = prepend $env (dict "name" "STARLING__CLUSTER__ZONE" "valueFrom" $label) }}

@@ -41,7 +41,7 @@ public final class Configurations {
     if (file != null) {
       layers.file(file);
     }
-    Map<String, String> environment = new LinkedHashMap<>(withInstance(sources.environment()));
+    Map<String, String> environment = new LinkedHashMap<>(sources.environment());
     environment.remove("STARLING_VERSION"); // Usually an image tag, and not a mistyped override.
     return bind(
         layers.environment(ENVIRONMENT_PREFIX, environment).settings(sources.settings()),
@@ -60,14 +60,6 @@ public final class Configurations {
         new Layers(false, RealmFormat::isText).document(name, yaml),
         HostEnvironment.SERVER,
         ConfigurationSources.none());
-  }
-
-  /** The chart sets this alias, because an older image would refuse the key's own variable. */
-  private static Map<String, String> withInstance(Map<String, String> environment) {
-    Map<String, String> all = new LinkedHashMap<>(environment);
-    all.computeIfAbsent(
-        ENVIRONMENT_PREFIX + "NODE__INSTANCE", _ -> environment.get("STARLING_INSTANCE"));
-    return all;
   }
 
   private static EffectiveConfiguration bind(

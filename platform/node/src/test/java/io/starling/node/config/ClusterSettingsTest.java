@@ -142,12 +142,4 @@ class ClusterSettingsTest {
     return Configurations.load(ConfigurationSources.none().withSettings(List.of(settings)))
         .configuration();
   }
-
-  @Test
-  void theChartSetsTheInstanceWithAVariableThatOlderReleasesIgnore() {
-    ConfigurationSources sources =
-        ConfigurationSources.none().withEnvironment(Map.of("STARLING_INSTANCE", "pod-uid"));
-
-    assertThat(Configurations.load(sources).configuration().node().instance()).isEqualTo("pod-uid");
-  }
 }
