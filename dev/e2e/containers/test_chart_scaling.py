@@ -16,11 +16,10 @@ CRASHING = {'ready': False, 'lastState': {'terminated': {'message': 'java.lang.O
 LEFT = {'ready': False, 'lastState': {'terminated': {'message': 'starling: this node has left the cluster; to join again, start with'}}}
 
 
-def upgrade(folder: pathlib.Path, pods: list[dict], values: str, volume: str = 'cluster', present: object = None) -> subprocess.CompletedProcess[str]:
+def upgrade(folder: pathlib.Path, pods: list[dict], values: str, present: object = None) -> subprocess.CompletedProcess[str]:
     chart = shutil.copytree(CHART, folder / 'starling', dirs_exist_ok=True)
-    spec = {'volumes': [{'name': volume}]}
-    objects = {f'prod-{number}': {'spec': spec, 'status': {'containerStatuses': [pod]}} for number, pod in enumerate(pods)}
-    objects['prod'] = present or {'spec': {'replicas': len(pods), 'template': {'spec': spec}}}
+    objects = {f'prod-{number}': {'status': {'containerStatuses': [pod]}} for number, pod in enumerate(pods)}
+    objects['prod'] = present or {'spec': {'replicas': len(pods)}}
     (chart / 'objects.json').write_text(json.dumps(objects))
     template = chart / 'templates/_scaling.tpl'
     template.write_text(re.sub(r'lookup \S+ \S+ \S+', 'get ($.Files.Get "objects.json" | fromJson)', template.read_text()))
@@ -75,9 +74,3 @@ def test_a_single_node_grows_without_a_restart() -> None:
         return helm('template', 'prod', CHART, f'--set=replicas={replicas}').stdout.split('  template:')[1]
 
     assert pod(1) == pod(3)
-
-
-def test_a_single_node_of_an_older_chart_gets_cluster_settings_before_it_gets_peers(tmp_path: pathlib.Path) -> None:
-    assert '--set replicas=1' in upgrade(tmp_path, [MEMBER], 'replicas=3', volume='config').stderr
-    assert 'cluster-secret: ' in upgrade(tmp_path, [MEMBER], 'replicas=1', volume='config').stdout
-    assert 'replicas: 3' in upgrade(tmp_path, [MEMBER], 'replicas=3').stdout

@@ -1,16 +1,3 @@
-{{/* Refuses to add pods to a single node of an older chart, which has no cluster settings. They would become ready as an empty cluster before it restarts. */}}
-{{- define "starling.checkScaleUp" -}}
-{{- $first := printf "%s-0" (include "starling.name" .) }}
-{{- $pod := lookup "v1" "Pod" .Release.Namespace $first | default dict }}
-{{- $isAlone := and .Release.IsUpgrade $pod }}
-{{- range dig "spec" "volumes" list $pod }}
-{{- $isAlone = and $isAlone (ne .name "cluster") }}
-{{- end }}
-{{- if and $isAlone (gt (int .Values.replicas) 1) }}
-{{- fail (printf "%s has no cluster settings, so new nodes would serve clients without its data. First upgrade with --set replicas=1 --wait, and then raise replicas" $first) }}
-{{- end }}
-{{- end }}
-
 {{/* The number of nodes before this upgrade, even if they are stopped. */}}
 {{- define "starling.presentNodes" -}}
 {{- $present := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "starling.name" .) }}

@@ -1,5 +1,4 @@
 {{- include "starling.checkScaleDown" . -}}
-{{- include "starling.checkScaleUp" . -}}
 {{- if dig "create" true .Values.serviceAccount }}
 apiVersion: v1
 kind: ServiceAccount
