@@ -118,12 +118,12 @@ def test_an_existing_subchart_keeps_its_names(parent: pathlib.Path) -> None:
 
 
 def test_an_upgrade_with_reused_values_changes_nothing(tmp_path: pathlib.Path) -> None:
-    """`--reuse-values` replaces the chart's defaults with the older chart's, so new keys are missing."""
+    """`--reuse-values` replaces the chart's defaults with the released chart's, which lack any new key."""
     chart = shutil.copytree(CHART, tmp_path / 'starling')
     shutil.copy(CHART.parent / 'golden/released-defaults.yaml', chart / 'values.yaml')
 
     secrets = '--set=cluster.existingSecret=ours,realmsSecret=ours'
     reused = helm('template', chart, secrets)
-    fresh = helm('template', CHART, secrets, '--set=terminationGracePeriodSeconds=30')  # The only released default that has changed.
+    fresh = helm('template', CHART, secrets)
 
     assert (reused.returncode, reused.stdout) == (0, fresh.stdout), reused.stderr

@@ -1,5 +1,10 @@
 # The default values of the released chart.
+enabled: true
+nameOverride: ""
+fullnameOverride: ""
+commonLabels: {}
 replicas: 3
+loadBackup: ""
 image:
   repository: starling
   tag: ""
@@ -19,21 +24,35 @@ secretFiles: []
 extraVolumes: []
 extraVolumeMounts: []
 env: []
+envFrom: []
 resources:
   requests: {cpu: 250m, memory: 512Mi}
   limits: {memory: 512Mi}
 persistence:
   size: ""
   storageClass: ""
-terminationGracePeriodSeconds: 30
+terminationGracePeriodSeconds: 75
 podAnnotations: {}
+podLabels: {}
+podSecurityContext: {}
+securityContext: {}
+initContainers: []
+extraContainers: []
+priorityClassName: ""
+dnsConfig: {}
+topologySpreadConstraints: []
 nodeSelector: {}
 tolerations: []
 affinity: {}
 serviceAccount:
+  create: true
+  name: ""
   annotations: {}
 service:
   type: ClusterIP
+  externalTrafficPolicy: ""
+  loadBalancerClass: ""
+  loadBalancerSourceRanges: []
   annotations: {}
 ingress:
   enabled: false
@@ -43,6 +62,7 @@ ingress:
   annotations: {}
   tlsSecretName: ""
 podDisruptionBudget:
+  enabled: true
   maxUnavailable: 1
 networkPolicy:
   enabled: true
