@@ -128,9 +128,5 @@ function issue(client: Client, lifetime: number): Promise<Ticket> {
 }
 
 function endTicket(client: Client, { id }: Ticket): Promise<void> {
-  const revoke = (kwargs = {}) => client.call('starling.ticket.revoke', [id], { kwargs, idempotent: true })
-  // An older node refuses the keyword.
-  return revoke({ logout: true }).catch((error) =>
-    error.uri === 'wamp.error.invalid_argument' ? revoke() : Promise.reject(error),
-  )
+  return client.call('starling.ticket.revoke', [id], { kwargs: { logout: true }, idempotent: true })
 }

@@ -79,7 +79,8 @@ class ServedFeaturesTest {
 
     assertThat(HttpAdmin.basic(node.node().listeners(), null, "", "").get("/metrics").body())
         .contains(
-            "starling_gateway_requests_total{api=\"shop\",path=\"/things/:name\",status=\"2xx\"} 1.0",
+            "starling_gateway_requests_total{api=\"shop\",path=\"/things/:name\",status=\"2xx\"}"
+                + " 1.0",
             "starling_agents_requests_total{method=\"initialize\"} 1.0",
             "starling_agents_sessions 1.0",
             "starling_agents_server_up{server=\"away\"} 0.0");

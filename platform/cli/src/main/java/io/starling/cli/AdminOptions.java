@@ -305,13 +305,6 @@ public final class AdminOptions {
         List<?> values = result.args();
         return values.isEmpty() ? null : values.getFirst();
       } catch (CompletionException e) {
-        if (kwargs.containsKey(Pages.PAGED)
-            && e.getCause() instanceof WampException refusal
-            && refusal.args().toString().contains("unknown keyword " + Pages.PAGED)) {
-          Map<String, ?> forOlderNode = new LinkedHashMap<>(kwargs);
-          forOlderNode.remove(Pages.PAGED);
-          return step(procedure, args, forOlderNode, explanation);
-        }
         throw failure(e, explanation);
       }
     }

@@ -61,7 +61,7 @@ public final class ChangeList {
     try {
       preview.list(page -> page.forEach(change -> addDeletedUser((Map<?, ?>) change, users)));
     } catch (CommandFailure failure) {
-      // The change itself can still work: at an older node, or without a grant for the preview.
+      // The change itself can still work, for example without a grant for the preview.
       require(
           agrees.test(
               failure.getMessage()

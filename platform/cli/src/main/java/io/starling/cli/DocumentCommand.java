@@ -146,7 +146,7 @@ public abstract class DocumentCommand {
       List<Object> args = arguments.stream().map(argument -> argument.apply(spec)).toList();
       Map<String, Object> kwargs = isList() ? page.onePage() : new LinkedHashMap<>();
       for (OptionSpec flag : flags) {
-        if (Boolean.TRUE.equals(flag.getValue())) { // Older nodes refuse unknown keywords.
+        if (Boolean.TRUE.equals(flag.getValue())) {
           kwargs.put(flag.longestName().substring(2), true);
         }
       }

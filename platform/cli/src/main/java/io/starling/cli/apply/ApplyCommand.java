@@ -41,9 +41,6 @@ public class ApplyCommand implements Callable<Integer> {
   /** The key of a realm that lists names which the node accepts although they do not exist. */
   private static final String UNRESOLVED = "unresolved";
 
-  /** What the first release does not know: its nodes compare a realm with those that they have. */
-  private static final String BESIDE = "beside";
-
   static final String DIFF = "realm.diff";
 
   private final Terminal terminal;
@@ -263,20 +260,10 @@ public class ApplyCommand implements Callable<Integer> {
       }
       List<?> beside = dependencies == null ? List.of() : dependencies.of(part);
       if (!beside.isEmpty()) {
-        kwargs.put(BESIDE, beside);
+        kwargs.put("beside", beside);
       }
       session.says(uri + ", " + place);
-      try {
-        differences(uri, part, kwargs, last);
-      } catch (CommandFailure failure) {
-        if (kwargs.remove(BESIDE) == null
-            || !String.valueOf(failure.getMessage()).contains("unknown keyword " + BESIDE)) {
-          throw failure;
-        }
-        if (rows != null) {
-          differences(uri, part, kwargs, last);
-        }
-      }
+      differences(uri, part, kwargs, last);
       number++;
       uploaded = 0;
     }

@@ -180,7 +180,7 @@ public final class ConsumerCommand {
               names = "--force",
               description = "Loads them even if that discards unprocessed events.")
           boolean force) {
-    return admin.run("consumer.load", List.of(realm, Documents.read(file)), forced(force));
+    return admin.run("consumer.load", List.of(realm, Documents.read(file)), Map.of("force", force));
   }
 
   @Command(
@@ -251,7 +251,7 @@ public final class ConsumerCommand {
           String start,
       @Option(names = "--force", description = "Seeks even if that discards unprocessed events.")
           boolean force) {
-    return admin.run("consumer.seek", consumer.and(start), forced(force));
+    return admin.run("consumer.seek", consumer.and(start), Map.of("force", force));
   }
 
   @Command(name = "retry", description = "Retries a consumer's failed events now.")
@@ -284,11 +284,6 @@ public final class ConsumerCommand {
               names = "--force",
               description = "Deletes it even if it has unprocessed events or dead letters.")
           boolean force) {
-    return admin.run("consumer.delete", consumer.args(), forced(force));
-  }
-
-  /** Older nodes refuse keywords that they do not know. */
-  private static Map<String, Object> forced(boolean force) {
-    return force ? Map.of("force", true) : Map.of();
+    return admin.run("consumer.delete", consumer.args(), Map.of("force", force));
   }
 }

@@ -59,7 +59,7 @@ final class AlarmTable {
     return rows;
   }
 
-  /** Puts an alarm's summary before its text. Older nodes send no summary. */
+  /** Puts an alarm's summary, if it has one, before its text. */
   static String describe(@Nullable Object summary, @Nullable Object text) {
     return (summary == null ? "" : summary + " Details: ") + text;
   }
