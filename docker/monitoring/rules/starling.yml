@@ -457,12 +457,6 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot store new tasks of {{ $labels.subject }}: see starling alarm list"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#tasks
-      - alert: StarlingValidationOlderNode
-        expr: starling_alarm{name="validation_older_node"} == 1
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.subject }} does not validate messages against contracts: upgrade that node"
-          runbook_url: http://127.0.0.1:18081/manual/alarms.html#cluster
       - alert: StarlingMqttReplicaMissing
         expr: >-
           starling_alarm{name="mqtt_replica_missing"} == 1

@@ -192,7 +192,7 @@ step('an administrator adds the providers', async () => {
   await administer('graphql.load', [REALM, `type Query { me: Me @call(procedure: "starling.session.self") } type Me { authrole: String }`]);
   await converged();
   for (const node of nodes) {
-    await until(`node ${node.name} has confirmed its peer`, async () => (await statusOfLink(pathOf(node, 'login'))) === 303);
+    await until(`node ${node.name} serves logins`, async () => (await statusOfLink(pathOf(node, 'login'))) === 303);
   }
 });
 

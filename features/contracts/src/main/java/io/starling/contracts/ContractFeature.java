@@ -15,7 +15,6 @@ import io.starling.contracts.model.ContractReader;
 import io.starling.contracts.validation.ContractValidator;
 import io.starling.contracts.validation.ValidationRule;
 import io.starling.documents.Findings;
-import io.starling.kit.Condition;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
@@ -25,7 +24,6 @@ import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor.Request;
 import io.starling.kit.document.DocumentHandler.Change;
 import io.starling.kit.document.DocumentStore;
-import io.starling.kit.report.ClusterReport;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.kit.work.WorkRefusal;
 import io.starling.router.Router;
@@ -63,7 +61,6 @@ final class ContractFeature implements Feature {
   private final ContractValidator validator;
   private final WrittenDescriptions descriptions;
   private final ViolationReports violations;
-  private final UncheckedNodes unchecked;
   private final DocumentStore<Tool> tools;
   private final DocumentStore<Contract> contracts;
   private final DocumentStore<ValidationRule> rules;
@@ -74,9 +71,8 @@ final class ContractFeature implements Feature {
     this.validator = new ContractValidator(node.messaging().budget(), settings.checkMax());
     this.descriptions = new WrittenDescriptions(validator);
     this.violations = new ViolationReports(validator, node.reports());
-    // The report is empty. Only nodes with contracts have it.
-    ClusterReport support = node.reports().add("contract.support", _ -> Map.of());
-    this.unchecked = new UncheckedNodes(support::ask, Thread::startVirtualThread);
+    // In cluster protocol 11, a peer may raise an alarm if this report is missing.
+    node.reports().add("contract.support", _ -> Map.of());
     this.tools = new DocumentStore<>(new ToolKind(), node.realms().documents(), this::changed);
     this.contracts =
         new DocumentStore<>(
@@ -88,7 +84,7 @@ final class ContractFeature implements Feature {
         new DocumentStore<>(
             new ValidationKind(),
             node.realms().documents(),
-            new ValidationEdits(this::changed, realm -> contents(contracts, realm), unchecked));
+            new ValidationEdits(this::changed, realm -> contents(contracts, realm)));
     documents().forEach(DocumentStore::open);
   }
 
@@ -126,7 +122,6 @@ final class ContractFeature implements Feature {
   @Override
   public void start(Router started) {
     router = started;
-    node.cluster().followNodes(_ -> unchecked.nodesChanged());
   }
 
   private static <T> List<T> contents(DocumentStore<T> store, Uri realm) {
@@ -192,18 +187,6 @@ final class ContractFeature implements Feature {
   @Override
   public Explainer explainer() {
     return violations;
-  }
-
-  @Override
-  public List<Condition> conditions() {
-    return List.of(
-        new Condition("validation_older_node", Condition.Severity.WARNING, this::uncheckedNodes));
-  }
-
-  private Map<String, String> uncheckedNodes() {
-    return rules.all().stream().anyMatch(rule -> rule.content().isActive())
-        ? unchecked.knownWarnings()
-        : Map.of();
   }
 
   @Override

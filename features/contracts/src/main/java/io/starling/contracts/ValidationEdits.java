@@ -19,15 +19,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns an administrator who loads a validation rule that applies to no URI, or that some nodes
- * will not apply.
+ * Warns an administrator who loads a validation rule that applies to no URI.
  *
  * @param contracts returns a realm's contracts
  */
 record ValidationEdits(
-    Consumer<List<Change<ValidationRule>>> onChange,
-    Function<Uri, List<Contract>> contracts,
-    UncheckedNodes unchecked)
+    Consumer<List<Change<ValidationRule>>> onChange, Function<Uri, List<Contract>> contracts)
     implements DocumentHandler<ValidationRule> {
 
   /** Looking for a misspelling takes quadratic time for each URI. */
@@ -44,10 +41,6 @@ record ValidationEdits(
         edits.stream()
             .filter(edit -> edit.call() != null && edit.action() != Edit.Action.DELETE)
             .toList();
-    loads.stream()
-        .filter(edit -> edit.document().content().isActive())
-        .findFirst()
-        .ifPresent(edit -> unchecked.currentWarnings().forEach(edit::warn));
     if (loads.size() == 1) { // A list of rules, as in a backup, can be long.
       warnIfUnused(loads.getFirst());
     }

@@ -33,7 +33,6 @@ final class BrowserLogins implements CookieLogins {
   private final LoginTable table;
   private final SessionKeeper sessions;
   private final RememberedLogins remembered;
-  private final OlderNodes olderNodes;
   private final Consumer<BrowserLogin> logOut;
 
   /** Creates the logins. {@code logOut} ends one, and may block. */
@@ -46,7 +45,6 @@ final class BrowserLogins implements CookieLogins {
     this.table = validity.table();
     this.sessions = sessions;
     this.remembered = remembered;
-    this.olderNodes = validity.olderNodes();
     this.logOut = logOut;
   }
 
@@ -92,24 +90,15 @@ final class BrowserLogins implements CookieLogins {
         if (!provider.allowsPage(cookies.page())) {
           refusal =
               TokenException.outdated("the web page's origin is not in the provider's return_urls");
-        } else if (admit(realm, login.id(), then)) {
+        } else if (sessions.admit(realm, login.id(), then)) {
           return;
         }
       }
     }
     String id = remembered.presented(realm, cookies);
-    if (id == null || !admit(realm, id, then)) {
+    if (id == null || !sessions.admit(realm, id, then)) {
       throw refusal;
     }
-  }
-
-  private boolean admit(Uri realm, String id, Consumer<Login> then) throws TokenException {
-    if (!olderNodes.areRuledOut()) {
-      olderNodes.ruleOutSoon();
-      throw TokenException.pending(
-          "browser logins are unavailable until all cluster members are known to support them");
-    }
-    return sessions.admit(realm, id, then);
   }
 
   private boolean isYoung(long issued) {

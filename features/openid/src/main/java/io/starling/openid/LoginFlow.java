@@ -41,7 +41,6 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
           401, "authentication_required", "open this address in the browser, not from a script");
     }
     Realm _ = realmWithCookies(request.provider());
-    requireUpgradedCluster();
     LoginAttempts attempts = attempts(request.provider());
     Attempt attempt = attempts.begin(request.returnUrl());
     URI provider = request.provider().client().get().loginUrl(attempt.binding(), request.maxAge());
@@ -63,7 +62,6 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
           "this login has expired, is already complete, or was started in another browser or on"
               + " another host name; log in again");
     }
-    requireUpgradedCluster();
     List<String> cookies = new ArrayList<>(List.of(CookieScope.HOST.delete(attempt.cookieName())));
     try {
       save(request, attempt, authenticate(request, attempt)).ifPresent(cookies::add);
@@ -145,9 +143,6 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
           if (validity.providerOf(login) == null) {
             throw new ApiError(404, "unknown_provider", "the provider was deleted or replaced");
           }
-          if (!validity.olderNodes().allowLogins()) {
-            throw notUpgraded();
-          }
           if (previous != null) {
             table.remove(writing, previous);
           }
@@ -160,12 +155,6 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
                 BrowserLogins.cookieName(realm, provider.cookie()),
                 BrowserLogins.cookieValue(attempt.loginSecret().reveal(), now),
                 provider.lifetimes().max()));
-  }
-
-  private void requireUpgradedCluster() {
-    if (!validity.olderNodes().ruleOut()) {
-      throw notUpgraded();
-    }
   }
 
   private static ApiError notUpgraded() {

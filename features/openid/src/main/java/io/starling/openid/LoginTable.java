@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -103,11 +102,6 @@ final class LoginTable {
 
   Stream<BrowserLogin> all() {
     return logins.values().stream();
-  }
-
-  /** Returns the realms that have logins. */
-  Set<Uri> realms() {
-    return all().map(BrowserLogin::realm).collect(Collectors.toSet());
   }
 
   Stream<BrowserLogin> in(Uri realm) {
@@ -221,7 +215,7 @@ final class LoginTable {
     }
   }
 
-  /** Returns whether an older release has stored grants that are too large to be used. */
+  /** Returns whether the store has grants that are too large to be used. */
   boolean hasOversized() {
     return !oversized.isEmpty();
   }

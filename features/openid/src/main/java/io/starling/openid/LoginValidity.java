@@ -30,13 +30,12 @@ record LoginValidity(
     SecurityDirectory directory,
     BiFunction<Uri, String, @Nullable ProviderSettings> providers,
     OpenIdSettings.Remember remember,
-    OlderNodes olderNodes,
     InstantSource clock) {
 
   /** Returns what a login amounts to now, or null if it has ended. */
   @Nullable Login resolve(BrowserLogin login) {
     Realm realm = directory.realm(login.realm());
-    if (realm == null || olderNodes.haveEndedLogins() || hasPassed(login.expires())) {
+    if (realm == null || hasPassed(login.expires())) {
       return null;
     }
     return switch (login.basis()) {

@@ -72,7 +72,6 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
   private final LoginTable table;
   private final LoginValidity validity;
   private final SessionKeeper sessions;
-  private final OlderNodes olderNodes;
   private final ClusterReport failureReport;
   private final RememberedLogins remembered;
   private final EndedLogins ended;
@@ -96,16 +95,11 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
             node.credentials().tickets().revoked(),
             providers::settings);
     this.failureReport = node.reports().add("openid.failures", _ -> failuresAndRefusals());
-    ClusterReport confirmation = node.reports().add("openid.confirm", _ -> preventDowngrade());
-    this.olderNodes = new OlderNodes(node.cluster(), confirmation, node.realms(), table);
+    // In cluster protocol 11, a peer may delete all logins if this report is missing.
+    node.reports().add("openid.confirm", _ -> true);
     this.validity =
         new LoginValidity(
-            table,
-            node.realms().directory(),
-            providers::settings,
-            settings.remember(),
-            olderNodes,
-            clock);
+            table, node.realms().directory(), providers::settings, settings.remember(), clock);
     this.sessions = new SessionKeeper(validity);
     this.remembered = new RememberedLogins(validity);
     this.ended = new EndedLogins(validity);
@@ -130,7 +124,6 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
                 new Refresher(providers.running(document), validity, node.cluster()::isFenced));
     this.store = new DocumentStore<>(new ProviderKind(), node.realms().documents(), this);
     table.open(sessions);
-    olderNodes.open(sessions);
     store.open();
     node.realms().secrets().alongWith(remembered::follow);
     node.realms().secrets().alongWith(ended::follow);
@@ -260,14 +253,6 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     endUnrememberedLogins();
     sessions.start(router);
     refreshers.start();
-    node.cluster()
-        .followNodes(
-            live -> {
-              olderNodes.liveNodesChanged(live.all());
-              if (olderNodes.wereEverChecked() || !realmsWithLogins().isEmpty()) {
-                olderNodes.ruleOutSoon();
-              }
-            });
     synchronized (this) {
       isStarted = true;
     }
@@ -294,7 +279,6 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
 
   void sweep() {
     sessions.sweep(realmsWithLogins());
-    olderNodes.ruleOutSoon();
   }
 
   private Set<Uri> realmsWithLogins() {
@@ -364,11 +348,6 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
       provider.health().forEachRefusal((kind, text) -> report.put(key + " " + kind.column(), text));
     }
     return report;
-  }
-
-  private boolean preventDowngrade() {
-    DowngradeLock.set(node.folders().scratch(DowngradeLock.FOLDER));
-    return true;
   }
 
   @Override

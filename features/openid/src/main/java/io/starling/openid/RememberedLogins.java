@@ -40,10 +40,8 @@ final class RememberedLogins implements LoginCookieHeaders.Issuer {
   private final LoginValidity validity;
   private final LoginTable table;
   private final OpenIdSettings.Remember settings;
-  private final OlderNodes olderNodes;
 
   RememberedLogins(LoginValidity validity) {
-    this.olderNodes = validity.olderNodes();
     this.validity = validity;
     this.table = validity.table();
     this.settings = validity.remember();
@@ -55,8 +53,7 @@ final class RememberedLogins implements LoginCookieHeaders.Issuer {
 
   @Override
   public Map<String, String> issue(String listener, LoginCookies request, HttpHeaders response) {
-    if (olderNodes.areSuspected()
-        || !allowsPage(request)
+    if (!allowsPage(request)
         || !(settings.listeners().isEmpty() || settings.listeners().contains(listener))) {
       return Map.of();
     }
@@ -120,14 +117,10 @@ final class RememberedLogins implements LoginCookieHeaders.Issuer {
 
   private void save(BrowserLogin login, Realm atLogin) {
     try {
-      if (!olderNodes.ruleOut()) {
-        return;
-      }
       table.change(
           writing -> {
             Realm now = validity.directory().realm(login.realm());
             if (now != null
-                && olderNodes.allowLogins()
                 && validity.isValid(login)
                 && hasSameCredentials(login.authid(), atLogin, now)) {
               table.add(writing, login, null);

@@ -171,22 +171,6 @@ class RememberedLoginsTest {
   }
 
   @Test
-  void aLoginGetsNoCookieWhileAMemberIsKnownToLackTheFeature() {
-    site.otherNodes(List.of(), List.of("old"), List.of(), List.of());
-    await().until(() -> cookiesOfALogin().isEmpty());
-
-    site.otherNodes(List.of("old"), List.of(), List.of(), List.of());
-    site.advance(Duration.ZERO);
-    await().until(() -> !cookiesOfALogin().isEmpty());
-  }
-
-  private String cookiesOfALogin() throws IOException {
-    Browser browser = site.browser();
-    assertThat(logIn(browser, "secret", Map.of())).contains("\"authmethod\":\"password\"");
-    return browser.cookies();
-  }
-
-  @Test
   void aLoginWithOneRoleIsRememberedWithThatRole() throws IOException {
     assertThat(welcome(remembered(Map.of("authrole", "family"))).get("authrole"))
         .isEqualTo("family");

@@ -7,13 +7,10 @@ import io.starling.client.WampClient;
 import io.starling.documents.json.Json;
 import io.starling.gateway.api.GatewayFeature;
 import io.starling.gateway.api.GatewaySettings;
-import io.starling.kit.ClusterReports;
 import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
-import io.starling.kit.report.NodeAnswers;
 import io.starling.kit.testing.HttpApi;
-import io.starling.kit.testing.PlainFolders;
 import io.starling.kit.testing.Section;
 import io.starling.kit.testing.SmallNode;
 import io.starling.router.Router;
@@ -28,13 +25,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -79,12 +73,9 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
   OpenIdFeature feature;
   RevokedCredentials revoked;
   Router router;
-  Path data;
 
   /** The section {@code openid.remember} that the next start reads. */
   OpenIdSettings.Remember remember = remember(Duration.ofDays(7), "com.home");
-
-  private volatile NodeAnswers cluster = new NodeAnswers(Map.of(), List.of(), List.of(), List.of());
 
   private final AtomicReference<Instant> now = new AtomicReference<>();
   private Path secret;
@@ -94,10 +85,6 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
   public void beforeEach(ExtensionContext context) throws IOException {
     now.set(Instant.now());
     provider = new FakeProvider();
-    data = Files.createTempDirectory("node");
-    // A check in the background can still write after the test.
-    Stream.of("", "login-secret", "login-secret/README")
-        .forEach(name -> data.resolve(name).toFile().deleteOnExit());
     secret = Files.writeString(Files.createTempFile("client", ".secret"), FakeProvider.SECRET);
     node = SmallNode.start(CONFIGURATION.formatted(secret), this::features);
     root = node.joinAsRoot();
@@ -127,54 +114,13 @@ final class Site implements BeforeEachCallback, AfterEachCallback {
     feature =
         new OpenIdFeature(
             new OpenIdSettings(limits.providersPerRealm(), limits.loginsPerUser(), remember),
-            inCluster(context),
+            context,
             now::get);
     return new Both(
         started -> router = started,
         feature,
         new GatewayFeature(
             Schema.defaults(GatewaySettings.class), context, List.of("/ws"), Tracer.NONE));
-  }
-
-  /** Returns a context whose other nodes answer as {@link #otherNodes} says. */
-  private FeatureContext inCluster(FeatureContext context) {
-    ClusterReports reports =
-        (name, report) ->
-            query -> {
-              NodeAnswers others = cluster;
-              Map<String, Object> answers = new HashMap<>(others.byNode());
-              answers.put(context.cluster().nodeName(), report.apply(query));
-              return new NodeAnswers(answers, others.silent(), others.outdated(), others.offline());
-            };
-    return new FeatureContext(
-        context.cluster(),
-        reports,
-        context.realms(),
-        context.credentials(),
-        new PlainFolders(data),
-        context.messaging(),
-        context.endpoints(),
-        context.features(),
-        context.version());
-  }
-
-  /** Sets the other members, and how each answers a report. All but the offline ones are up. */
-  void otherNodes(
-      List<String> current, List<String> outdated, List<String> silent, List<String> offline) {
-    cluster =
-        new NodeAnswers(
-            current.stream().collect(Collectors.toMap(name -> name, _ -> Map.of())),
-            silent,
-            outdated,
-            offline);
-    Set<String> live = new HashSet<>(Set.of(node.name()));
-    Stream.of(current, outdated, silent).forEach(live::addAll);
-    node.cluster().setNodes(live);
-  }
-
-  /** Reports a new link to a member that speaks some version of the cluster protocol. */
-  void link(String member, int protocol) {
-    node.cluster().link(member, protocol);
   }
 
   /** Loads the provider's document, with some keys added or replaced. */

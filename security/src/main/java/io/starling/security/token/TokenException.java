@@ -43,11 +43,6 @@ public final class TokenException extends Exception {
     return new TokenException(why, false, false, true);
   }
 
-  /** Of a token that this node cannot judge yet, but probably can in a moment. */
-  public static TokenException pending(String why) {
-    return new TokenException(why, false, true, true);
-  }
-
   /** Returns whether the token was good once, or will be. */
   public boolean isOutdated() {
     return isOutdated;

@@ -27,7 +27,7 @@ public final class LoginSecretFile {
     Path file = directory.resolve(FILE);
     try {
       LoginSecret secret = LoginSecret.in(secrets, () -> read(file));
-      // A folder of this name is there to keep older versions from starting.
+      // Data directories can have a folder of this name, which holds no secret.
       if (!Files.isDirectory(file)) {
         Files.deleteIfExists(file);
       }
