@@ -63,20 +63,6 @@ class DropOldestTest {
     return topics;
   }
 
-  @Test
-  void fullQueueKeepsItsOldestMessagesWhileAMemberIsOlder() {
-    broker.resume("device").request("t/+", 1).drop();
-    broker.store().setOlderMembers("old");
-    publish(1, 1, 5);
-
-    broker.store().setOlderMembers();
-    publish(1, 6, 6);
-
-    assertThat(drain(broker.resume("device"))).containsExactly("t/2", "t/3", "t/6");
-    assertThat(broker.store().losses())
-        .isEqualTo(Map.of(Loss.QUEUE_FULL, 2L, Loss.OLDEST_DROPPED, 1L));
-  }
-
   @ParameterizedTest
   @CsvSource({"t/+, device", "$share/g/t/+, $share/g/t/+"})
   void offlineClientGetsTheNewestMessages(String filter, String victim) {

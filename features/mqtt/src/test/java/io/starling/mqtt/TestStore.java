@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -46,7 +45,6 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   private final Map<String, NameHistory> names = new HashMap<>();
   private BiPredicate<Principal.Rights, Resource> mayRead = (_, _) -> true;
   private long rightsVersion;
-  private List<String> olderMembers = List.of();
   private int incarnation;
   private boolean hasPower = true;
   private boolean isStalled;
@@ -97,15 +95,6 @@ final class TestStore extends SimulatedHost implements StoreExecutor {
   void follow(Set<String> others, boolean isComplete) {
     isClusterComplete = isComplete;
     execute(running -> running.setNodes(others));
-  }
-
-  void setOlderMembers(String... names) {
-    olderMembers = List.of(names);
-  }
-
-  @Override
-  public List<String> olderMembers() {
-    return olderMembers;
   }
 
   /** Deletes a user. The name can log in again at once, as a new user. */

@@ -143,7 +143,7 @@ class WideSubscriptionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"#", "$share/g/#"})
-  void forbiddenMessagesThatAnOlderNodeHasQueuedAreNotSent(String filter) {
+  void forbiddenMessagesInTheQueueAreNotSent(String filter) {
     subscribed("ann", 0, filter).drop();
     broker.store().filterBy((_, _) -> true);
     publishAll(2);
@@ -225,41 +225,6 @@ class WideSubscriptionTest {
 
     assertThat(login("ann", CLEAN).request("#", 0).request("site/2/ann/+", 0).received())
         .containsExactly("CONNACK", "SUBACK 1 80", "SUBACK 1 00");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"#, 0", "$share/g/#, 0", "$share/g/#, 2"})
-  void wideSubscriptionIsNotStoredWhileAMemberIsOlder(String filter, int flags) {
-    broker.store().setOlderMembers("old");
-    TestClient ann = login("ann", flags).request(filter, 1);
-    assertThat(ann.received()).containsExactly("CONNACK", "SUBACK 1 80");
-    publishAll(2);
-    assertThat(queued()).isZero();
-
-    broker.store().setOlderMembers();
-
-    assertThat(ann.request(filter, 1).received()).containsExactly("SUBACK 1 01");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"#, 2", "site/2/ann/#, 0", "$share/g/site/2/ann/#, 0"})
-  void olderMemberPreventsNoOtherSubscription(String filter, int flags) {
-    broker.store().setOlderMembers("old");
-
-    assertThat(login("ann", flags).request(filter, 1).received())
-        .containsExactly("CONNACK", "SUBACK 1 01");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"#", "$share/g/#"})
-  void storedWideSubscriptionKeepsItsQueueWhenAnOlderMemberJoins(String filter) {
-    subscribed("ann", 0, filter).drop();
-    publishAll(2);
-
-    broker.store().setOlderMembers("old");
-
-    assertThat(topicsOf(login("ann", 0))).containsExactly("site/1/ann/temp", "site/2/ann");
-    assertThat(broker.store().losses()).isEmpty();
   }
 
   @Test
@@ -428,7 +393,7 @@ class WideSubscriptionTest {
         .matches(entry -> !TopicFilter.isLegal(entry.filter()), "cannot be unsubscribed")
         .matches(
             entry -> !entry.pattern().uri().isValid(entry.pattern().match().rule(false)),
-            "is refused by an older node");
+            "matches no topic");
   }
 
   @ParameterizedTest

@@ -352,7 +352,6 @@ final class RealmProcedures {
     RealmDifference difference = compare(draft, call, whole, passwords);
     guard.lossesOf(call, List.of(difference)).warnInPreview(call);
     List<Map<String, String>> items = new ArrayList<>(apply(draft, call, difference));
-    context.changes().check(existing(draft, difference.definition().uri()).definition());
     sections.compare(call, whole).forEach(section -> items.addAll(section.items()));
     return told(call, items);
   }

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -331,30 +330,6 @@ class PartialDocumentTest {
     assertThat(call("realm.apply", Map.of("prune", true), document).remarks().toString())
         .contains("trust_levels_by_authid still lists ann");
     assertThat(trustLevels()).containsOnlyKeys("ann");
-  }
-
-  @Test
-  void diffRefusesADefinitionThatCannotBeStored() {
-    Changes refusing =
-        new Changes() {
-          @Override
-          public <T extends @Nullable Object> T call(Function<SecurityDirectory, T> change) {
-            throw new AssertionError("a comparison changes nothing");
-          }
-
-          @Override
-          public void check(RealmDefinition definition) {
-            throw AdminException.invalid(
-                "an older node ignores " + definition.routing().compatibility());
-          }
-        };
-    procedures = procedures(refusing);
-
-    assertThat(
-            call("realm.diff", Map.of(), Map.of("uri", "com.new", "compatibility", "bondy"))
-                .answer())
-        .asString()
-        .contains("an older node ignores BONDY");
   }
 
   private void applyWithTrustedUsers() {

@@ -1,6 +1,5 @@
 package io.starling.security.directory;
 
-import io.starling.security.model.RealmDefinition;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
@@ -25,9 +24,6 @@ public interface Changes {
    *     changed
    */
   <T extends @Nullable Object> T call(Function<SecurityDirectory, T> change);
-
-  /** Throws what a change that stores this definition would throw for it. Changes nothing. */
-  default void check(RealmDefinition definition) {}
 
   /** Carries a change without a result out. */
   default void run(Consumer<SecurityDirectory> change) {

@@ -11,7 +11,6 @@ import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.PasswordMaker;
 import io.starling.security.model.RealmContent;
-import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.User;
 import io.starling.security.password.KnownPasswords;
 import io.starling.security.token.BuiltMemory;
@@ -27,7 +26,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +33,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -75,7 +72,6 @@ public final class DurableDirectory implements Changes {
       new CopyOnWriteArrayList<>();
 
   private volatile HistoryCreation onNewHistory = (_, _, _) -> {};
-  private volatile Consumer<RealmDefinition> definitionCheck = _ -> {};
   private volatile @Nullable StoreQuota quota;
   private volatile BuiltMemory builtMemory = BuiltMemory.UNLIMITED;
   private volatile LongSupplier clockLeadMillis = () -> 0;
@@ -251,7 +247,6 @@ public final class DurableDirectory implements Changes {
   private <T extends @Nullable Object> T propose(
       Proposal proposal, BiFunction<SecurityDirectory, Proposal, T> change) {
     SecurityDirectory draft = following.draft(proposal);
-    draft.onChange(made -> checkDefinition(made, draft));
     draft.onChange(made -> follows(made, proposal));
     draft.onChange(made -> recordRemovedHistories(made, draft, proposal));
     draft.onChange(made -> recordNewHistories(made, draft, proposal));
@@ -358,24 +353,6 @@ public final class DurableDirectory implements Changes {
           .map(it -> Objects.requireNonNull(it.after()))
           .filter(it -> !HistoryRemovals.isIn(proposal.seen(), realm, it))
           .forEach(it -> onNewHistory.record(realm, it, proposal));
-    }
-  }
-
-  /** Sets a check of each realm that this node creates or edits. It refuses by throwing. */
-  public void checkDefinitions(Consumer<RealmDefinition> check) {
-    definitionCheck = check;
-  }
-
-  @Override
-  public void check(RealmDefinition definition) {
-    definitionCheck.accept(definition);
-  }
-
-  private void checkDefinition(Change change, SecurityDirectory draft) {
-    if (change instanceof Change.DefinitionChanged || change instanceof Change.RealmAdded) {
-      Optional.ofNullable(draft.realm(change.realm()))
-          .map(Realm::definition)
-          .ifPresent(this::check);
     }
   }
 

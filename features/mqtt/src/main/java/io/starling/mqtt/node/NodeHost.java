@@ -2,10 +2,8 @@ package io.starling.mqtt.node;
 
 import io.starling.kit.ClusterNodes;
 import io.starling.kit.Messaging;
-import io.starling.kit.NodeEndpoints;
 import io.starling.kit.RealmStore;
 import io.starling.kit.data.ClusterContact;
-import io.starling.kit.member.StoredCapability;
 import io.starling.mqtt.persistent.Host;
 import io.starling.mqtt.persistent.Loss;
 import io.starling.mqtt.persistent.replica.Placement;
@@ -17,7 +15,6 @@ import io.starling.router.heap.NodeMemory;
 import io.starling.router.port.Access;
 import io.starling.router.port.Authorizer;
 import io.starling.router.port.Authorizer.Action;
-import io.starling.router.port.Capability;
 import io.starling.router.port.MemoryAccount;
 import io.starling.router.port.MemoryHolder;
 import io.starling.router.port.Principal;
@@ -39,7 +36,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.UUID;
@@ -59,7 +55,6 @@ final class NodeHost implements Host {
   private static final int HEAP_DIVISOR = 3;
 
   private final QueueLosses losses;
-  private final StoredCapability versions;
   private final ClusterNodes cluster;
   private final RealmStore realms;
   private final JournalKeys journalKeys;
@@ -81,7 +76,6 @@ final class NodeHost implements Host {
       RealmStore realms,
       JournalKeys journalKeys,
       Messaging messaging,
-      NodeEndpoints endpoints,
       Path folder,
       Executor storeThread) {
     this.cluster = cluster;
@@ -90,14 +84,6 @@ final class NodeHost implements Host {
     this.messaging = messaging;
     this.origin = Placement.newOrigin(cluster.nodeName(), new SecureRandom());
     this.losses = new QueueLosses(realms);
-    this.versions =
-        new StoredCapability(
-            cluster,
-            realms,
-            Capability.MQTT_QUEUE_OPTIONS,
-            "mqtt_node",
-            () -> endpoints.serves("mqtt"),
-            Thread::startVirtualThread);
     this.storeThread = storeThread;
     this.folder = folder;
     NodeMemory memory = messaging.values().node();
@@ -106,7 +92,6 @@ final class NodeHost implements Host {
 
   void connect(Router started, SessionPeers counterpart) {
     router = started;
-    versions.start();
     grants = new DirectoryAuthorizer(realms.directory());
     services = started.keepSessions(counterpart);
   }
@@ -254,11 +239,6 @@ final class NodeHost implements Host {
   @Override
   public int incarnation(String realm) {
     return realms.secrets().incarnation(Uri.of(realm));
-  }
-
-  @Override
-  public List<String> olderMembers() {
-    return versions.older();
   }
 
   @Override

@@ -99,13 +99,7 @@ public final class StoreThread implements StoreExecutor {
     this.endpoints = endpoints;
     this.host =
         new NodeHost(
-            cluster,
-            realms,
-            journalKeys,
-            messaging,
-            endpoints,
-            folder,
-            task -> execute(_ -> task.run()));
+            cluster, realms, journalKeys, messaging, folder, task -> execute(_ -> task.run()));
     this.store = new SessionStore(settings, host, JOURNAL_SLACK_BYTES);
   }
 

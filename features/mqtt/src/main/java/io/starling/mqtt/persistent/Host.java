@@ -14,7 +14,6 @@ import io.starling.store.log.Journal;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.io.IOException;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +35,6 @@ public interface Host extends Environment {
   /** Returns false if an owner belongs to a recreated realm that this node has not heard of yet. */
   default boolean knowsRealmOf(Owner owner) {
     return owner.incarnation() <= incarnation(owner.realm());
-  }
-
-  /** Returns the members that may run an older version, even if down. Safe for all threads. */
-  default List<String> olderMembers() {
-    return List.of();
   }
 
   /** Returns whether an owner's realm was deleted, even if the name is in use again. */

@@ -92,7 +92,7 @@ final class MemberAgreement {
   private boolean canPropose() {
     return !replica.peers().isAlone()
         && replica.peers().reachesAll()
-        && replica.peers().allReadClaimMessages();
+        && replica.peers().areAllIntroduced();
   }
 
   private void flushed(long started, boolean hasPassed) {

@@ -114,11 +114,9 @@ final class Quotas {
     return hasRoom || (mailbox.bytes() < RESERVE_BYTES && isRead(mailbox));
   }
 
-  /** An older node trims no queue, and does not release the QoS 2 id of a dropped message. */
   private boolean canTrim(long excess) {
     return settings.overflow() == SessionSettings.Overflow.DROP_OLDEST
-        && excess <= Math.max(settings.queueSize() / 4, UNTRIMMED_BYTES_MIN)
-        && host.olderMembers().isEmpty();
+        && excess <= Math.max(settings.queueSize() / 4, UNTRIMMED_BYTES_MIN);
   }
 
   boolean isRead(Mailbox mailbox) {

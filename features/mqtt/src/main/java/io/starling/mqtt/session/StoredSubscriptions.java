@@ -113,19 +113,7 @@ final class StoredSubscriptions {
           ReasonCode.QUOTA_EXCEEDED,
           "the stored subscriptions of a session are limited to " + limit + " bytes of memory");
     }
-    // An older node would refuse the stored filter, and discard the messages queued for it.
-    return host.olderMembers().isEmpty() || !isWide(filter)
-        ? null
-        : Outcome.invalid(
-            ReasonCode.NOT_AUTHORIZED,
-            "the grants allow only part of this filter; persistent sessions and groups cannot use"
-                + " such a filter until all cluster members are upgraded");
-  }
-
-  private boolean isWide(String filter) {
-    TopicFilter whole = TopicFilter.of(Subscription.withoutGroup(filter));
-    return !filter.startsWith(Subscription.PROCEDURE)
-        && session.subscriptions().isFiltered(session.subscriptions().firstChoice(whole));
+    return null;
   }
 
   /** A refused subscription stays stored, so that it works again once the obstacle is gone. */

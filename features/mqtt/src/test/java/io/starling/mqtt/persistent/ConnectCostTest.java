@@ -105,17 +105,4 @@ final class ConnectCostTest {
                 .sum())
         .isLessThanOrEqualTo(30);
   }
-
-  @Test
-  void claimsGoToAllNodesWhileOneIsOlder() {
-    SimulatedCluster cluster = stable(3);
-    SimulatedCluster.Node older = cluster.nodes().getFirst();
-    older.kill();
-    cluster.run(6000);
-    older.downgrade();
-    older.start();
-    cluster.run(300_000);
-
-    assertThat(messagesPerConnect(cluster, 30)).isGreaterThanOrEqualTo(4);
-  }
 }

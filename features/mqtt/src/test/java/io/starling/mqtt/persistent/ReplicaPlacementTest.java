@@ -263,23 +263,6 @@ final class ReplicaPlacementTest extends EightNodes {
   }
 
   @Test
-  void olderNodeMakesAllNodesHoldEverything() {
-    startWithBacklog();
-    Node older = others().getFirst();
-    older.wipe();
-    cluster.run(6000);
-
-    older.downgrade();
-    older.start();
-    cluster.run(10_000);
-    publish(publisher, 1, 0);
-    cluster.run(PROMPT_MILLIS);
-
-    assertThat(cluster.nodes()).allMatch(node -> node.store().table().absentBytes() == 0);
-    assertReaderGetsAllOn(older);
-  }
-
-  @Test
   void backupOnAnyNodeHasAllMessagesAndStoresNone() {
     start(Map.of());
     publish(publisher, MESSAGES, 0);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.kit.data.ClusterContact;
 import io.starling.mqtt.TestSettings;
-import io.starling.mqtt.persistent.replica.OlderFormat;
 import io.starling.mqtt.persistent.replica.Placement;
 import io.starling.security.directory.NameHistory;
 import io.starling.store.disk.SimulatedDisk;
@@ -216,7 +215,6 @@ final class SimulatedCluster {
     private SimulatedDisk disk = new SimulatedDisk(random);
     private @Nullable Process process;
     private boolean isFrozen;
-    private boolean isOlder;
     private boolean isFenced;
     private boolean hasAllChanges = true;
     private @Nullable SimulatedDisk earlyDisk;
@@ -328,11 +326,6 @@ final class SimulatedCluster {
     void wipe() {
       kill();
       disk = new SimulatedDisk(random);
-    }
-
-    /** Makes the node look like a version without revisions to the others, from its next start. */
-    void downgrade() {
-      isOlder = true;
     }
 
     @Override
@@ -504,12 +497,11 @@ final class SimulatedCluster {
     }
 
     @Override
-    public void send(String name, byte[] bytes) {
+    public void send(String name, byte[] message) {
       Node to = nodes.stream().filter(each -> each.name.equals(name)).findAny().orElse(null);
       if (to == null) {
         return;
       }
-      byte[] message = node.isOlder || to.isOlder ? OlderFormat.of(bytes) : bytes;
       Process receiver = to.process;
       if (receiver != null && node.isOnSideOf(to)) {
         traffic++;

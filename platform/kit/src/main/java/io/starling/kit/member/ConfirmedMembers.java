@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The names of the members that are known to have a capability. The replicated store keeps them, so
- * a member stays confirmed while it is down. Backups omit them.
+ * The names of the members for which some fact is confirmed. The replicated store keeps them, so a
+ * member stays confirmed while it is down. Backups omit them.
  *
  * <p>Threads: safe for all.
  */
@@ -19,23 +19,22 @@ public final class ConfirmedMembers {
   private final String kind;
   private final Set<String> names = ConcurrentHashMap.newKeySet();
 
-  /** Creates the set of one capability, whose entries in the store have the type {@code kind}. */
+  /** Creates the set of one fact, whose entries in the store have the type {@code kind}. */
   public ConfirmedMembers(SecretStore store, Uri masterRealm, String kind) {
     this.store = store;
     this.masterRealm = masterRealm;
     this.kind = SecretStore.UNARCHIVED + kind;
   }
 
-  /** Follows the store, and runs {@code onRemoval} when any node has removed a member. */
-  public void open(Runnable onRemoval) {
-    store.follow(kind, changes -> changes.forEach(change -> apply(change, onRemoval)));
+  /** Follows the store. */
+  public void open() {
+    store.follow(kind, changes -> changes.forEach(this::apply));
   }
 
-  private void apply(SecretStore.Kept change, Runnable onRemoval) {
+  private void apply(SecretStore.Kept change) {
     SecretStore.Entry after = change.after();
     if (after == null) {
       names.remove(Objects.requireNonNull(change.before()).id());
-      onRemoval.run();
     } else {
       names.add(after.id());
     }

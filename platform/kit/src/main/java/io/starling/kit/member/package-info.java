@@ -1,8 +1,8 @@
 /**
- * Knows which members of a cluster support a capability, so that a feature can wait for the end of
- * a rolling upgrade, or exchange requests with those members.
+ * Stores sets of cluster members, and exchanges requests with a feature's counterparts on other
+ * nodes.
  *
- * <p>Start here: {@link io.starling.kit.member.StoredCapability}.
+ * <p>Start here: {@link io.starling.kit.member.Peers}.
  *
  * <p>Threads: safe for all.
  */

@@ -82,17 +82,17 @@ public final class DownMembers {
     this.store = store;
     this.nanoTime = nanoTime;
     this.rebuilt = new ConfirmedMembers(store, masterRealm, "rebuilt_member");
-    rebuilt.open(() -> {});
+    rebuilt.open();
     this.covered = new ConfirmedMembers(store, masterRealm, "covered_member");
-    covered.open(() -> {});
+    covered.open();
     this.handingOver = new ConfirmedMembers(store, masterRealm, "handing_over_member");
-    handingOver.open(() -> {});
+    handingOver.open();
     this.handedOver = new ConfirmedMembers(store, masterRealm, "handed_over_member");
-    handedOver.open(() -> {});
+    handedOver.open();
     this.lastHolders = new ConfirmedMembers(store, masterRealm, "last_holder");
-    lastHolders.open(() -> {});
+    lastHolders.open();
     this.outlived = new ConfirmedMembers(store, masterRealm, "outlived_member");
-    outlived.open(() -> {});
+    outlived.open();
     this.unseen = new UnseenHistories(store);
   }
 

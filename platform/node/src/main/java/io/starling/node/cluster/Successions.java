@@ -38,7 +38,7 @@ final class Successions {
   Successions(SecretStore store, Uri masterRealm) {
     this.store = store;
     this.recorded = new ConfirmedMembers(store, masterRealm, "succession");
-    recorded.open(() -> {});
+    recorded.open();
   }
 
   /** Sets the source of the members, before the first link. */

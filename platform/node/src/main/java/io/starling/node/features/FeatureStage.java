@@ -67,10 +67,6 @@ public record FeatureStage(
             administration.masterRealm());
     ScheduledBackups backups = new ScheduledBackups(storage, context, archive, reports);
     all.add(backups);
-    BondyRealmGuard guard =
-        new BondyRealmGuard(context, context.forFeatures().realms(), administration.background());
-    administration.durable().checkDefinitions(guard::check);
-    all.add(guard);
     DiskWatch disk = DiskWatch.of(storage::hasRoom, readiness, reports);
     if (cluster.node() != null) {
       all.add(disk);

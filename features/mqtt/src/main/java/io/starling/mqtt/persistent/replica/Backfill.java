@@ -25,14 +25,12 @@ final class Backfill {
 
   private final Environment environment;
   private final SessionTable table;
-  private final SessionLog log;
   private final Peers peers;
   private final Contents contents;
   private final Queue<Gap> gaps = new ArrayDeque<>();
   private boolean isScanDue = true;
   private boolean mayCopy;
   private long dueSinceMillis;
-  private boolean hasCopied;
   private boolean isRebuilding;
 
   /** The messages that no responsive node has had since the last scan, and since when. */
@@ -40,11 +38,9 @@ final class Backfill {
 
   private long unobtainableMillis;
 
-  Backfill(
-      Environment environment, SessionTable table, SessionLog log, Peers peers, Contents contents) {
+  Backfill(Environment environment, SessionTable table, Peers peers, Contents contents) {
     this.environment = environment;
     this.table = table;
-    this.log = log;
     this.peers = peers;
     this.contents = contents;
   }
@@ -99,11 +95,6 @@ final class Backfill {
     while (!unobtainable.isEmpty() && !isMissing(unobtainable.element())) {
       unobtainable.remove();
     }
-    // A checkpoint without absent contents is a journal that earlier versions can read again.
-    if (hasCopied && table.absentBytes() == 0) {
-      hasCopied = false;
-      log.checkpointSoon();
-    }
   }
 
   private static boolean isMissing(StoredMessage message) {
@@ -133,7 +124,6 @@ final class Backfill {
     while (mayCopy && !gaps.isEmpty() && contents.hasSpareCapacity()) {
       Gap gap = gaps.remove();
       if (isMissing(gap.message()) && peers.isHeldHere(gap.message().origin())) {
-        hasCopied |= !peers.placement().isPartial();
         contents.copy(gap.message(), gap.queue());
       }
     }

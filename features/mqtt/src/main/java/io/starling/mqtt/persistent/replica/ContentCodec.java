@@ -38,7 +38,7 @@ final class ContentCodec {
     return readAll(in, 1).getFirst();
   }
 
-  /** Provenances come last, where older nodes ignore them. Nothing else may follow. */
+  /** Provenances come last, and a stored batch can lack them. Nothing else may follow. */
   static void writeAll(ByteBuf out, List<Content> contents) {
     contents.forEach(content -> writeBody(out, content));
     contents.forEach(content -> writeProvenance(out, content.provenance()));

@@ -151,7 +151,7 @@ final class Dissemination {
     long now = environment.uptimeMillis();
     for (Peer peer : peers.all()) {
       Feed feed = peer.feed();
-      boolean isHolder = !placement.isPartial() || peer.isOlder() || holders.contains(peer.name());
+      boolean isHolder = !placement.isPartial() || holders.contains(peer.name());
       if (!placement.isPartial() || feed.isOverdue(now, weightMax)) {
         feed.flushThrough(latest);
       } else if (isHolder) {
@@ -203,8 +203,8 @@ final class Dissemination {
     /** The peer's status can commit a message, so it gets those that may be on only one disk. */
     @Override
     public boolean needsContent(StoredMessage message) {
-      if (peer.isOlder() || message.isAbsent()) {
-        return peer.isOlder();
+      if (message.isAbsent()) {
+        return false;
       }
       return isTentative(message, committed)
           || !message.isWritten()

@@ -16,9 +16,7 @@ enum EntryKind {
   /** The first byte of a batch or a page. */
   static final int FORMAT = 2;
 
-  /**
-   * Replaces {@link #FORMAT} if a content is omitted, so that earlier versions refuse the entry.
-   */
+  /** Replaces {@link #FORMAT} if a content is omitted. */
   static final int PARTIAL_FORMAT = 3;
 
   private static final int BITS = 2;

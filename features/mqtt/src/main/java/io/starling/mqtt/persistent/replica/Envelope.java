@@ -24,11 +24,10 @@ import java.util.List;
 record Envelope(long origin, long round, long counter, long clock, PeerMessage message) {
 
   /**
-   * Numbers the additions to the format, which a node uses only if its peer has reported them.
-   * Revision 1 has partial vectors in a status, revision 2 has {@link ClaimMessage}, and revision 3
-   * has {@link PlacementMessage} and batches that omit contents.
+   * Is sent in each request. A peer of cluster protocol 11 that reads a lower number stores every
+   * message on every node.
    */
-  static final int REVISION = 3;
+  private static final int REVISION = 3;
 
   private static final int FORMAT = 2;
 
@@ -65,7 +64,7 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
     switch (message) {
       case PeerMessage.Request request -> {
         writeVector(out.writeByte(REQUEST).writeBoolean(request.isIntact()), request.position());
-        Fields.writeString(out.writeByte(request.revision()), request.zone());
+        Fields.writeString(out.writeByte(REVISION), request.zone());
       }
       case PeerMessage.Changes changes ->
           writeBytes(
@@ -150,11 +149,9 @@ record Envelope(long origin, long round, long counter, long clock, PeerMessage m
     return switch (kind) {
       case REQUEST -> {
         boolean isIntact = in.readBoolean();
-        yield new PeerMessage.Request(
-            readVector(in),
-            isIntact,
-            in.isReadable() ? in.readByte() : 0,
-            in.isReadable() ? Fields.readString(in) : "");
+        var position = readVector(in);
+        in.skipBytes(1); // The revision.
+        yield new PeerMessage.Request(position, isIntact, Fields.readString(in));
       }
       case CHANGES -> new PeerMessage.Changes(STAGES.get(in.readByte()), readBytes(in));
       case STATUS ->

@@ -39,7 +39,7 @@ final class HandOver {
     return isLeaving;
   }
 
-  /** Starts this node's hand-over. A node of an earlier version holds all contents anyway. */
+  /** Starts this node's hand-over. */
   void start(Consumer<Boolean> then) {
     waiting.add(then);
     if (waiting.size() == 1) {
@@ -60,7 +60,7 @@ final class HandOver {
     needsAnnouncement = false;
     unconfirmed.clear();
     for (Peer peer : peers.responsive()) {
-      if (peer.canDelayChanges()) {
+      if (peer.hasIntroducedItself()) {
         peer.send(new PlacementMessage.Leave(leaves));
         unconfirmed.add(peer.name());
       }

@@ -30,9 +30,7 @@ final class Peer {
 
     long sentProbe;
 
-    /** The peer's {@link Envelope#REVISION}, and the position that it was last told. */
-    int revision;
-
+    /** The position that the peer was last told. */
     VersionVector reported = VersionVector.EMPTY;
 
     /** After a pause: how many messages a fresh status confirms, and then that status's vector. */
@@ -77,9 +75,7 @@ final class Peer {
   private Round round = new Round(0);
   private long origin;
 
-  /** What the peer has reported last, in any round. The revision is -1 before its first request. */
-  private int revision = -1;
-
+  /** What the peer has reported last, in any round. */
   private String zone = "";
 
   private long heardMillis;
@@ -175,23 +171,9 @@ final class Peer {
     return round.isIntact;
   }
 
-  boolean readsClaimMessages() {
-    return round.revision >= 2;
-  }
-
-  /** Returns whether the peer has said in this round which revision it reads. */
+  /** Returns whether the peer has sent its {@link PeerMessage.Request} in this round. */
   boolean hasIntroducedItself() {
     return round.isFeeding;
-  }
-
-  /** Returns whether the peer is known to need every content, and every change at once. */
-  boolean isOlder() {
-    return revision >= 0 && revision < 3;
-  }
-
-  /** Returns whether the peer takes part in {@link Dissemination}, and reads its messages. */
-  boolean canDelayChanges() {
-    return round.revision >= 3;
   }
 
   Placement.Member asMember() {
@@ -271,7 +253,7 @@ final class Peer {
   void request(VersionVector position, boolean isIntact) {
     round.firstRequested = round.receivedBytes == 0 ? position : null;
     round.awaitsSnapshot = true;
-    send(new PeerMessage.Request(position, isIntact, Envelope.REVISION, environment.zone()));
+    send(new PeerMessage.Request(position, isIntact, environment.zone()));
   }
 
   /**
@@ -309,7 +291,7 @@ final class Peer {
       owesStatus = true;
     }
     if (owesStatus || isPingDue) {
-      VersionVector news = round.revision > 0 ? seen.beyond(round.reported) : seen;
+      VersionVector news = round.isFeeding ? seen.beyond(round.reported) : seen;
       round.reported = seen;
       send(
           new PeerMessage.Status(
@@ -351,10 +333,8 @@ final class Peer {
 
   /** Starts to send a snapshot, and then this node's new batches. */
   void feed(Snapshot snapshot, PeerMessage.Request request) {
-    revision = request.revision();
     zone = request.zone();
     round.isIntact = request.isIntact();
-    round.revision = request.revision();
     round.isFeeding = true;
     round.snapshot = snapshot;
     round.feed.clear();

@@ -25,11 +25,9 @@ public sealed interface PeerMessage
    *
    * @param isIntact false if the sender has started with a damaged or empty disk, and has not
    *     copied an intact node since
-   * @param revision the revision of the format that the sender reads; 0 from an earlier version
-   * @param zone the sender's zone; empty if it has none, and before revision 3
+   * @param zone the sender's zone; empty if it has none
    */
-  record Request(VersionVector position, boolean isIntact, int revision, String zone)
-      implements PeerMessage {}
+  record Request(VersionVector position, boolean isIntact, String zone) implements PeerMessage {}
 
   /** Carries an encoded batch. */
   record Changes(Stage stage, byte[] batch) implements PeerMessage {}

@@ -85,7 +85,7 @@ public final class Peers {
     this.replicas = replicas;
     this.repair = new Repair(table, log, this, listener);
     this.contents = new Contents(environment, table, log, this, listener);
-    this.backfill = new Backfill(environment, table, log, this, contents);
+    this.backfill = new Backfill(environment, table, this, contents);
     this.handOver = new HandOver(environment, this, backfill);
     this.pulls = new Pulls(table, this);
     this.probes = new Probes(this);
@@ -228,14 +228,13 @@ public final class Peers {
     }
   }
 
-  /** Updates the placement. While a node of an earlier version is up, all nodes hold everything. */
+  /** Updates the placement. */
   void place() {
     List<Placement.Member> current = new ArrayList<>(List.of(self()));
     responsive.forEach(peer -> current.add(peer.asMember()));
-    int count = responsive.stream().anyMatch(Peer::isOlder) ? current.size() : replicas;
-    if (!current.equals(members) || placement.isPartial() != current.size() > count) {
+    if (!current.equals(members)) {
       members = current;
-      placement = new Placement(current, count);
+      placement = new Placement(current, replicas);
       backfill.scanSoon();
     }
   }
@@ -390,7 +389,7 @@ public final class Peers {
   /** Tells a node that its clients have messages up to a position. */
   public void hint(String node, VersionVector position) {
     Peer peer = all.get(node);
-    if (peer != null && peer.canDelayChanges()) {
+    if (peer != null && peer.hasIntroducedItself()) {
       VersionVector news = position.with(peer.origin(), 0).beyond(peer.stored());
       if (news.size() > 0) {
         peer.send(new PlacementMessage.Hint(news));
@@ -483,8 +482,8 @@ public final class Peers {
         && turnMillis - incompleteMillis >= VIEW_LAG_MILLIS;
   }
 
-  /** Returns whether all responsive nodes run a version that has {@link ClaimMessage}. */
-  public boolean allReadClaimMessages() {
-    return responsive.stream().allMatch(Peer::readsClaimMessages);
+  /** Returns whether all responsive nodes have sent their request in the current round. */
+  public boolean areAllIntroduced() {
+    return responsive.stream().allMatch(Peer::hasIntroducedItself);
   }
 }

@@ -38,7 +38,7 @@ public final class Pulls {
     wanted = VersionVector.EMPTY;
     for (Peer peer : peers.responsive()) {
       long sequence = missing.get(peer.origin());
-      if (sequence == 0 || !peer.canDelayChanges()) {
+      if (sequence == 0 || !peer.hasIntroducedItself()) {
         continue;
       }
       if (peer.owesProbeAnswer()) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record Provenance(
     long publication, @Nullable Set<String> eligibleRoles, Set<String> excludedRoles) {
 
-  /** The provenance of a message that an older node has stored. */
+  /** The provenance of a message that was stored without one. */
   public static final Provenance UNKNOWN = of(0, Receivers.ALL);
 
   private static final int ROLE_BYTES = 64;

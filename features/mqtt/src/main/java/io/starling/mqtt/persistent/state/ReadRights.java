@@ -18,11 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The roles of a session that has subscribed to more than its grants allow. With them, the
  * publisher's node queues only the messages that the client may read.
  *
- * <p>They are stored as an entry among the session's subscriptions, with an illegal filter. A node
- * of an earlier version queues every matching message, but keeps this entry and cannot subscribe to
- * it. A session with such a refused entry gets a queued message there only through a subscription
- * that this node has authorized itself. No client can unsubscribe from an illegal filter, and the
- * entry stays until the session ends, because forbidden messages may still be in its queue.
+ * <p>They are stored as an entry among the session's subscriptions, with an illegal filter. No
+ * client can unsubscribe from an illegal filter, and the entry stays until the session ends,
+ * because forbidden messages may still be in its queue.
  *
  * @param isVouched whether the roles come from the login, instead of from a stored user
  */
