@@ -82,7 +82,7 @@ public class DocumentBinder extends Binder {
     boolean isNeeded =
         (spec.isRequired() || spec.key().needsValue()) && spec.key().choices().length == 0;
     if (isNeeded && (spec.type() == Expression.class || spec.type() == String.class)) {
-      // Earlier releases started with such files, and took the name to be "null".
+      // A stored document or a starting node keeps running, with the name "null".
       section.report(Severity.UNUSABLE, spec.name() + " is missing");
       return spec.type() == String.class ? "null" : constant;
     }

@@ -32,7 +32,7 @@ public final class Findings {
   /** The texts of the warnings that a strict check accepts. */
   private final Set<String> advice;
 
-  /** Where a document comes from: earlier versions may have taken what is a fault now. */
+  /** Where a document comes from. A stricter check must not stop what already runs. */
   private enum Source {
     CALLER,
     CONFIGURATION,
@@ -92,19 +92,21 @@ public final class Findings {
     add(faults, pointer, text);
   }
 
-  /** Tells of a fault that earlier versions took, and that may open what was meant to be closed. */
+  /**
+   * Reports a fault that may open what was meant to be closed. A stored document gets a warning.
+   */
   public void mistake(String pointer, String text) {
     add(source == Source.STORE ? warnings : faults, pointer, text);
   }
 
-  /** Tells of a value that earlier versions took, and that fails the requests that need it. */
+  /** Reports a value that fails the requests that need it. Only a caller's document is refused. */
   public void unusable(String pointer, String text) {
     add(source == Source.CALLER ? faults : warnings, pointer, text);
   }
 
   /**
-   * Reports a part that earlier releases accepted although it has no effect. It is a fault, unless
-   * the document is already stored. Such a document keeps running, and raises an alarm.
+   * Reports a part that has no effect. It is a fault, unless the document is already stored. Such a
+   * document keeps running, and raises an alarm.
    */
   public void ineffective(String pointer, String text) {
     add(source == Source.STORE ? ineffective : faults, pointer, text);

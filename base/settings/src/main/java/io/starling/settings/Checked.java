@@ -17,8 +17,8 @@ public interface Checked {
   void check();
 
   /**
-   * Returns values that cannot mean what they say, but that an earlier release accepted. A node
-   * starts in spite of them; everything that checks or applies a document refuses them.
+   * Returns values that cannot mean what they say. A node starts in spite of them; everything that
+   * checks or applies a document refuses them.
    *
    * @param written the values as they were written, by key, before the constructor changed any
    * @return problems whose keys are relative to this record

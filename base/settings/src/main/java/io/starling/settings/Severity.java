@@ -1,6 +1,6 @@
 package io.starling.settings;
 
-/** How serious a problem is. What an earlier release accepted must not stop an upgraded node. */
+/** How serious a problem is. A stricter check must not stop a node that is upgraded. */
 public enum Severity {
   /** The document cannot be used. */
   ERROR,

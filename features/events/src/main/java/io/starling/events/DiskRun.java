@@ -39,7 +39,7 @@ record DiskRun(
     /** A replica that {@linkplain LocalLog#startsLateAt starts late}, at the run's first event. */
     LATE_REPLICA(5);
 
-    /** Identifies the source in the run's header. Older nodes read an unknown kind as a replica. */
+    /** Identifies the source in the run's header. An unknown kind is read as a replica. */
     private final byte kind;
 
     Source(int kind) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces the erased events of a history with placeholders. A placeholder keeps only the event's
  * publication id, time and position. It is an ordinary event with an empty topic, for which no
- * session is eligible, so readers and older releases skip it without counting a loss.
+ * session is eligible, so readers skip it without counting a loss.
  *
  * <p>Threads: safe for all.
  */

@@ -97,7 +97,7 @@ final class Generations {
   }
 
   /**
-   * An older version records no generation. If it has written events since the deletion, the folder
+   * A folder can have no recorded generation. If events were written to it since the deletion, it
    * stays: those events were acknowledged for the new history.
    */
   private static boolean isOlder(Path history, long generation) throws IOException {

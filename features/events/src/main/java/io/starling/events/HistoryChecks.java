@@ -30,7 +30,10 @@ record HistoryChecks(
             .causedBy(AlarmCause.LOW_SPACE));
   }
 
-  /** Finds the patterns that a configuration file or an earlier version has let in. */
+  /**
+   * Finds the patterns that are stored, or come from a configuration file, although they are
+   * mistaken.
+   */
   private Map<String, String> mistakenPatterns() {
     Map<String, String> found = new TreeMap<>();
     for (Realm realm : directory.realms()) {

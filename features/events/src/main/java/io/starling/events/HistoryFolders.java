@@ -61,8 +61,8 @@ record HistoryFolders(Path folder, FolderCase letterCase) {
   }
 
   /**
-   * Renames the folders that were named for the other {@link FolderCase}, by an older release or on
-   * another machine. Call it before any folder is used.
+   * Renames the folders that were named for the other {@link FolderCase}, for example on another
+   * machine. Call it before any folder is used.
    */
   void migrate() throws IOException {
     for (Uncounted events : uncounted()) {

@@ -53,7 +53,7 @@ final class UsableRuns {
 
   /**
    * Returns whether only a missing member may have the first events of a sequence. A replica can
-   * start at any number. It reports that it started late, unless its node runs an older release.
+   * start at any number. It reports that it started late, unless it has no record of its start.
    * Without that report, the earlier events count as evicted, unless all of their replicas can be
    * missing.
    */

@@ -11,7 +11,7 @@ import java.util.Set;
  * Restricts {@link OperatorEvents} to the sessions that may read the audit log.
  *
  * <p>These events are addressed to no session, and each node makes the exception for its own
- * subscribers. An older node, which does not know the rule, therefore delivers none of them.
+ * subscribers.
  */
 final class OperatorTopics {
 

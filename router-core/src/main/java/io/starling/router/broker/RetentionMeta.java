@@ -54,7 +54,8 @@ final class RetentionMeta {
   /** A writer's removal leaves a tombstone even if the value has not arrived yet. */
   private void clearUpTo(
       ClearRetained request, MetaCall call, Consumer<ClearRetained.Cleared> reply) {
-    if (request.options().revision() instanceof Long revision) {
+    Long revision = request.options().revision();
+    if (revision != null) {
       Uri topic = valid(request.uri(), MatchPolicy.EXACT);
       retained.put(
           RetainedEvents.Change.removal(topic, request.stamp(), revision), call.loop().now());

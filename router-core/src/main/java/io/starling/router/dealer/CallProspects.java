@@ -72,7 +72,7 @@ final class CallProspects {
     LoopPoll.ask(call, questions, then);
   }
 
-  /** The state is in the middle, because nodes of protocol 4 read only the first and last value. */
+  /** The order of the values is part of the cluster protocol. */
   private static Prospect told(LocalCallee callee, Uri procedure) {
     return new Prospect(
         callee.session(),

@@ -76,7 +76,7 @@ public final class CallsFromNodes {
     RemoteCall call =
         new RemoteCall(from, offer, procedure == null ? callee.uri : procedure, calls, loop.now());
     if (callee.isDetached && call.isOfTask()) {
-      return Rejection.GONE; // The caller's node has not heard of it yet, or is older.
+      return Rejection.GONE; // The caller's node has not heard of it yet.
     }
     // Known before the callee is invoked, since an INVOCATION that cannot be sent ends it at once.
     calls.put(call.number, call);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The labels of a callee, by which a call policy splits calls. They come from the option {@code
  * x_labels} of REGISTER, and from {@code meta.labels} of the callee's user, which wins. Other nodes
- * get the result as an attribute of the callee's route, which older nodes ignore.
+ * get the result as an attribute of the callee's route.
  */
 final class Labels {
 

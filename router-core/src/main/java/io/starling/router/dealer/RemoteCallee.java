@@ -12,7 +12,7 @@ import java.util.Set;
 /** A callee whose session is on another node. Immutable, but for its load. */
 final class RemoteCallee extends Callee {
 
-  /** The attribute that marks the route of a detached callee. Older nodes ignore it. */
+  /** The attribute that marks the route of a detached callee. */
   static final String DETACHED = "x_detached";
 
   final RemoteNode node;

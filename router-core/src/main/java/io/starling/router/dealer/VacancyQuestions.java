@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Asks a callee's {@link Vacancies}, on whichever loop or node they are. A node of an older version
- * refuses the question, which counts as no room.
+ * Asks a callee's {@link Vacancies}, on whichever loop or node they are. A refusal counts as no
+ * room.
  *
  * <p>Threads: belongs to one loop.
  */

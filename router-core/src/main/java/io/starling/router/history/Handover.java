@@ -101,7 +101,7 @@ final class Handover {
       target.find(mark.publication(), found -> take(mark, found), () -> miss(mark), otherwise);
     }
 
-    /** The event's own sequence is the marked one. A node of an older version marks none. */
+    /** The event's own sequence is the marked one. A run can have no marks. */
     private void take(Mark mark, Place found) {
       if (found.marks().isEmpty()) {
         miss(mark);

@@ -100,7 +100,7 @@ public final class HistoryUpkeep {
     return match == null ? null : histories.find(match, uri);
   }
 
-  /** A node of an older version refuses to answer, which is no better than silence. */
+  /** A refusal is no better than silence. */
   private static <T> List<Reply<T>> withoutRefusals(List<Reply<T>> replies) {
     return replies.stream().map(reply -> new Reply<T>(reply.node(), reply.result(), null)).toList();
   }

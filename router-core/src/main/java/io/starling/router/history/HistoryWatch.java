@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether a durable history has changed on any node, so that idle followers need not poll
  * it. Each node gets one request, which it holds until its logs change; see {@link WatchRequests}.
  *
- * <p>Any doubt counts as a change. A node that refuses the request, such as one with cluster
- * protocol 4, is therefore polled.
+ * <p>Any doubt counts as a change. A node that refuses the request is therefore polled.
  *
  * <p>Threads: belongs to one loop.
  */

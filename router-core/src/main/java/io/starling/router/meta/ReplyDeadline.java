@@ -18,7 +18,7 @@ import java.util.List;
  * </ol>
  *
  * <p>A node that takes no calls, because its heartbeats are missing or it stops, gets its time but
- * no more. An older node refuses a ping, which proves the same as a reply.
+ * no more. A refused ping proves the same as a reply.
  *
  * <p>Threads: belongs to one loop.
  */

@@ -123,7 +123,7 @@ final class MemoryExchange {
     takeOver(task, task.realms.get().iterator());
   }
 
-  /** Returns the realms in which this node lacks something; an older node has nothing to tell. */
+  /** Returns the realms in which this node lacks something; none without a reply. */
   private List<Uri> others(RetainedSums.@Nullable All sums) {
     List<Uri> others = new ArrayList<>();
     if (sums != null) {

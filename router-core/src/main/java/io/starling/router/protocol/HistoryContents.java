@@ -78,7 +78,7 @@ public record HistoryContents(
     return total;
   }
 
-  /** Counts the largest log of each sequence. An older node reports only its own log's size. */
+  /** Counts the largest log of each sequence. */
   private long readableBytes() {
     if (extents == null) {
       return bytes;

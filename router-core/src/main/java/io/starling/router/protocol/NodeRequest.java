@@ -138,10 +138,9 @@ public sealed interface NodeRequest<R> {
   @Declared("starling.nodes.clear_retained")
   record ClearRetained(Uri uri, Options options, long stamp)
       implements NodeRequest<ClearRetained.Cleared> {
-    /** Version 8 forwards a caller's options unchecked, so only an integer is a revision. */
     @Dict
     public record Options(
-        @Nullable MatchPolicy match, @Nullable Boolean resetRevisions, @Nullable Object revision) {}
+        @Nullable MatchPolicy match, @Nullable Boolean resetRevisions, @Nullable Long revision) {}
 
     public record Cleared(@Trailing @Nullable Long topics) {}
   }
@@ -251,7 +250,7 @@ public sealed interface NodeRequest<R> {
   record WatchHistory(MatchPolicy match, Uri uri, long known, long holdMillis)
       implements NodeRequest<Long> {}
 
-  /** Lists a procedure's callees. Their last fact is the refusal; version 4 has no other. */
+  /** Lists a procedure's callees. The facts of each are its state, and then its refusal. */
   @Declared("starling.nodes.callees")
   record ListCallees(Uri uri) implements NodeRequest<List<ListCallees.Prospect>> {
     public record Prospect(long session, @Spread List<?> facts) {}

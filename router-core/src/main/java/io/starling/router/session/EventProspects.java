@@ -79,7 +79,7 @@ final class EventProspects {
     told.put("authid", session.principal().authid());
     told.put("authrole", session.principal().authrole());
     if (!session.principal().bindingGroups().isEmpty()) {
-      // Older nodes read this key.
+      // The name of this key is part of the cluster protocol.
       told.put("declined_groups", List.copyOf(session.principal().bindingGroups()));
     }
     Rights rights = session.principal().rights();

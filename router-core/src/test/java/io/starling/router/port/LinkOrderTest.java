@@ -31,7 +31,7 @@ class LinkOrderTest {
   }
 
   @Test
-  void anOlderNodesNumberMakesABarrierUnlessItsReplyIsIgnored() {
+  void aNumberWithoutAKeyMakesABarrierUnlessItsReplyIsIgnored() {
     assertThat(LinkOrder.keyOf(new Accepted(1L << 50))).isEqualTo(LinkOrder.BARRIER);
     assertThat(LinkOrder.keyOf(new Replied(64, null, Payload.EMPTY))).isEqualTo(LinkOrder.BARRIER);
     assertThat(LinkOrder.keyOf(new Replied(63, null, Payload.EMPTY))).isEqualTo(LinkOrder.NO_REALM);

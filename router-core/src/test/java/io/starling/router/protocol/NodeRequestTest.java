@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.router.history.api.Place;
-import io.starling.router.protocol.NodeRequest.ClearRetained;
 import io.starling.router.protocol.NodeRequest.ConfirmRetained;
 import io.starling.router.protocol.NodeRequest.Done;
 import io.starling.router.protocol.NodeRequest.Epochs;
@@ -37,7 +36,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the requests compatible with older and newer nodes. */
+/** Keeps the bytes of the requests, so that nodes of two releases can share a cluster. */
 class NodeRequestTest {
 
   private static final Path SAMPLES = Path.of("src/test/resources/node-requests/c000d3fd.txt");
@@ -100,7 +99,7 @@ class NodeRequestTest {
   }
 
   @Test
-  void olderNodesOmitLaterFields() {
+  void optionalFieldsCanBeMissing() {
     assertThat(read(MissingRetained.class, List.of(1L), null))
         .isEqualTo(new MissingRetained(List.of(1L), Optional.empty(), null));
     assertThat(read(MissingRetained.Tombstone.class, "a", 1L, 2L).revision()).isNull();
@@ -120,11 +119,6 @@ class NodeRequestTest {
     assertThat(read(RetainedSums.All.class, List.of("shop", 1L, "new")).realms())
         .containsExactly(new RetainedSums.OfRealm(Uri.of("shop"), 1));
     assertThat(RecordCodec.decode(Long.class, List.of(1L, "new"), Map.of())).isEqualTo(1L);
-  }
-
-  @Test
-  void aReleasedNodeForwardsItsCallersUncheckedOptions() {
-    assertThat(read(ClearRetained.class, "a", Map.of("revision", "latest"), 1L).stamp()).isOne();
   }
 
   @Test

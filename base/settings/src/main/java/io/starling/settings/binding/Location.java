@@ -151,7 +151,7 @@ public final class Location {
     Stream.of(keys).filter(this::names).forEach(key -> error(key, message));
   }
 
-  /** Reports the keys whose strings are empty, although an earlier release started with them. */
+  /** Reports the keys whose strings are empty. A node starts in spite of them. */
   public void refuseEmpty(String... keys) {
     for (String key : keys) {
       if (child(key).value instanceof String text && text.isBlank()) {

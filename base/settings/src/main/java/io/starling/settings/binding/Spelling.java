@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The standard spelling of documents. The binder accepts more spellings than older releases do, so
- * a document is stored in the one that every node of a cluster can read.
+ * The standard spelling of documents. The binder accepts several spellings, and a document is
+ * stored in this one.
  */
 public final class Spelling {
 

@@ -48,7 +48,7 @@ public record Frame(long number, long durable, int kind, ByteBuffer payload) {
     out.putInt(start + CRC_AT, checksum(out, start, length));
   }
 
-  /** Older versions of the program read what has no newer kinds. */
+  /** Returns the first format that has a kind of record. */
   private static int formatOf(int kind) {
     if (kind <= FIRST_KINDS || kind == CheckpointFile.END) {
       return 1;

@@ -44,7 +44,7 @@ public final class Dicts {
     try {
       return read(format, bytes, NESTING_MAX);
     } catch (ProtocolViolation unreadable) {
-      // Earlier releases stored deeper dicts. Their reader costs more.
+      // A stored dict can be deeper than a new one may be. Its reader costs more.
       return read(format, bytes, Serializers.NESTING_LIMIT);
     }
   }

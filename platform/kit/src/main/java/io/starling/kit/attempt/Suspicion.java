@@ -19,7 +19,7 @@ public enum Suspicion {
     this.code = code;
   }
 
-  /** Returns the stored form. Older nodes store a boolean, whose true is 1. */
+  /** Returns the stored form. A record can have a boolean instead, whose true is 1. */
   public int code() {
     return code;
   }

@@ -62,7 +62,7 @@ public record Holding(
         hasRoom);
   }
 
-  /** Reads the result of {@link #toJson}. An older node counts as having room. */
+  /** Reads the result of {@link #toJson}. Without the last field, the node has room. */
   public static Holding fromJson(Object json) {
     List<?> fields = (List<?>) json;
     return new Holding(

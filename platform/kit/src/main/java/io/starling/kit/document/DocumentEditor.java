@@ -198,8 +198,8 @@ public final class DocumentEditor<T> {
 
   /**
    * Loads documents of the configuration. So that a node starts after an upgrade, harmless errors
-   * that earlier releases accepted are warnings. If an edit needs to be forced, the stored document
-   * stays and gets a {@linkplain DocumentStore#problems problem}.
+   * are warnings. If an edit needs to be forced, the stored document stays and gets a {@linkplain
+   * DocumentStore#problems problem}.
    *
    * @param origin names the documents in the log
    */

@@ -145,7 +145,7 @@ final class DocumentSection<T> implements RealmSection {
 
   /**
    * Returns the stored document of which a value is the unedited export. That value is not parsed,
-   * so a document that only an earlier release accepts does not block the rest of a file.
+   * so a stored document that fails today's checks does not block the rest of a file.
    */
   private @Nullable Document<T> exportedAs(Uri realm, @Nullable Object value) {
     Document<T> stored =

@@ -138,7 +138,7 @@ public final class RealmBindings<T> {
     }
   }
 
-  /** Binds the documents that an earlier release has stored. It blocks if there are any. */
+  /** Binds the stored documents that have no binding. It blocks if there are any. */
   public void adopt(Collection<Document<T>> documents) {
     List<Entry> missing = new ArrayList<>();
     for (Document<T> document : documents) {

@@ -52,7 +52,7 @@ final class Restoration {
       return items;
     }
 
-    /** Exports of earlier releases show more of a URL. */
+    /** An export can show more of a URL than the redaction does. */
     Set<Object> identities() {
       return value instanceof String text
           ? new HashSet<>(

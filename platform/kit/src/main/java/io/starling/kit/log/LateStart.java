@@ -9,7 +9,7 @@ import java.io.IOException;
  * earlier entries were evicted looks the same otherwise, but a new reader can start at that one.
  *
  * <p>The record is an empty file whose name ends with the replica's first number, or with 0 if it
- * did not begin late. A replica from a backup or an older release has no record.
+ * did not begin late. A replica can lack the record, for example if it comes from a backup.
  *
  * <p>Threads: one at a time writes; {@link #isAt} is safe for all.
  */

@@ -18,8 +18,7 @@ import java.util.List;
  *   scrubber   0        the range's end    for replacements of damaged entries
  * </pre>
  *
- * <p>A repair sends -1 if its sender knows of unexpired entries before the batch. Older nodes read
- * that as 0.
+ * <p>A repair sends -1 if its sender knows of unexpired entries before the batch.
  *
  * @param oldest the number of the origin's oldest entry
  * @param latest the number of the origin's last synced entry

@@ -33,7 +33,7 @@ public record JobStatus(
 
   /**
    * Completes a row that was put together from the nodes' reports. A report lacks fields if its
-   * node is older, or is still starting the job.
+   * node is still starting the job.
    *
    * @param backlog the row's field that counts the waiting messages
    */

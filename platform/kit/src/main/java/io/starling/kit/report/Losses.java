@@ -50,7 +50,7 @@ public final class Losses implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Losses.class);
   private static final String KIND = "losses";
 
-  /** Older nodes would take a skip in {@link #KIND} for a loss. */
+  /** Skips are stored apart, because each count in {@link #KIND} is a loss. */
   private static final String SKIPS = "skips";
 
   /** Each subject and cause is logged once in this interval. */

@@ -167,7 +167,7 @@ class InventoryTest {
   }
 
   @Test
-  void aHoldingOfAnOlderNodeHasRoom() {
+  void aHoldingWithoutTheLastFieldHasRoom() {
     Holding holding = holds(stored(1, 2)).getFirst();
 
     assertThat(Holding.fromJson(holding.toJson().subList(0, 6))).isEqualTo(holding);

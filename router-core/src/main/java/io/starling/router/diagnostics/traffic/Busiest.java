@@ -45,15 +45,15 @@ public final class Busiest {
     SESSION("sessions", "session", OF_CLIENTS, List.of(Measure.CALLS, Measure.EVENTS)),
     USER("users", "authid", OF_CLIENTS, List.of(Measure.CALLS, Measure.EVENTS)),
     ADDRESS("addresses", "address", OF_CLIENTS, List.of(Measure.CALLS, Measure.EVENTS)),
-    /** One user's calls of one procedure, as the caller saw them. Older nodes ignore these. */
+    /** One user's calls of one procedure, as the caller saw them. */
     CALLER(
         "callers",
         "uri",
         List.of(Measure.CALLS, Measure.ERRORS, Measure.TIME),
         List.of(Measure.CALLS)),
-    /** The memory that a realm holds now. Older nodes ignore these. */
+    /** The memory that a realm holds now. */
     REALM_MEMORY("realm_memory", "realm", List.of(Measure.BYTES), List.of(Measure.BYTES)),
-    /** The memory that a user's sessions hold now. Older nodes ignore these. */
+    /** The memory that a user's sessions hold now. */
     USER_MEMORY("user_memory", "authid", List.of(Measure.BYTES), List.of(Measure.BYTES));
 
     private final String list;

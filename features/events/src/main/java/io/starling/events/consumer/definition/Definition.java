@@ -192,7 +192,7 @@ public record Definition(
     return withCreator(new Creator(Creator.Kind.REMOVED, creator.name()), role);
   }
 
-  /** The position is stored as the document's {@code start}, where older nodes look for it. */
+  /** The position is stored as the document's {@code start}. */
   public Entry entry() {
     Map<String, @Nullable Object> written = document.write();
     Map<String, @Nullable Object> form = new LinkedHashMap<>();

@@ -26,7 +26,7 @@ public record Activity(long inFlight, long delayed, long processed, long atMilli
     return List.of(inFlight, delayed, processed, atMillis);
   }
 
-  /** Nodes with cluster protocol 4 write none. */
+  /** A stored report can lack it. */
   static Activity read(@Nullable Object written) {
     return written instanceof List<?> row
         ? new Activity((Long) row.get(0), (Long) row.get(1), (Long) row.get(2), (Long) row.get(3))

@@ -28,7 +28,7 @@ public record Backlog(long unread, long oldestUnreadMillis, long expiredOpen, lo
     return List.of(unread, oldestUnreadMillis, expiredOpen, countedAhead);
   }
 
-  /** Nodes with cluster protocol 4 write none. */
+  /** A stored report can lack it. */
   static Backlog read(@Nullable Object written) {
     return written instanceof List<?> row
         ? new Backlog((Long) row.get(0), (Long) row.get(1), (Long) row.get(2), (Long) row.get(3))

@@ -85,7 +85,7 @@ public record Retry(Tally tally, long dueMillis, long requestedMillis) {
     return retries;
   }
 
-  /** Writes the attempts that do not count. This must end a blob, where older nodes ignore it. */
+  /** Writes the attempts that do not count. They are optional, and so must end a blob. */
   static void writeExcused(Map<EventNumber, Retry> retries, DataOutput out) throws IOException {
     for (Map.Entry<EventNumber, Retry> entry : inOrder(retries)) {
       out.writeInt(entry.getValue().tally.crashes());
@@ -103,7 +103,7 @@ public record Retry(Tally tally, long dueMillis, long requestedMillis) {
       }
       return completed;
     } catch (EOFException _) {
-      return retries; // An older node has written the blob, and has counted every attempt.
+      return retries; // The blob excuses no attempt.
     }
   }
 

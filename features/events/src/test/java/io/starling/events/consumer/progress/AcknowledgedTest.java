@@ -21,7 +21,7 @@ class AcknowledgedTest {
   }
 
   @Test
-  void excusedAttemptsAreSavedWhereOlderNodesIgnoreThem() {
+  void excusedAttemptsAreSavedAtTheEndOfTheBlob() {
     EventNumber event = new EventNumber(1, 4);
     Acknowledged open = upTo(1, 9, 4L, 5L);
     Map<EventNumber, Retry> retries =
