@@ -12,7 +12,6 @@ import io.starling.kit.job.JobRunner;
 import io.starling.kit.report.Evidence;
 import io.starling.kit.report.Status;
 import io.starling.kit.report.Subject;
-import io.starling.router.port.Capability;
 import io.starling.security.directory.Realm;
 import io.starling.security.token.SecretStore;
 import io.starling.wamp.uri.Uri;
@@ -49,7 +48,6 @@ final class Outboxes implements DocumentHandler<OutboxKeys> {
     this.databases = databases;
     this.documents = new DocumentStore<>(new OutboxKind(), realms.documents(), this);
     this.runner = new JobRunner<>(cluster, realms, OutboxKind.NAME, (outbox, _) -> run(outbox));
-    runner.require(Capability.POSTGRES_OUTBOXES);
     runner.includePaused(); // A paused outbox reserves its table.
     documents.open();
   }

@@ -4,7 +4,6 @@ import io.starling.kit.ClusterNodes;
 import io.starling.kit.member.Attendance;
 import io.starling.kit.member.Peers;
 import io.starling.router.Router;
-import io.starling.router.port.Capability;
 import io.starling.router.port.RemoteNode;
 import io.starling.tasks.run.Machine;
 import io.starling.wamp.uri.Uri;
@@ -26,18 +25,16 @@ final class NodeView {
   private final ClusterNodes cluster;
   private final Router router;
   private final Peers peers;
-  private final OlderMembers older;
   private final Attendance attendance;
   private final long startNanos = System.nanoTime();
   private volatile long restartUntil;
   private volatile boolean isStopping;
   private volatile long freeSpace = Long.MAX_VALUE;
 
-  NodeView(ClusterNodes cluster, Router router, Peers peers, OlderMembers older) {
+  NodeView(ClusterNodes cluster, Router router, Peers peers) {
     this.cluster = cluster;
     this.router = router;
     this.peers = peers;
-    this.older = older;
     this.attendance = new Attendance(cluster, peers);
     cluster.followNodes(
         live ->
@@ -103,11 +100,6 @@ final class NodeView {
       @Override
       public boolean mayMemberReturn() {
         return attendance.mayMemberReturn();
-      }
-
-      @Override
-      public boolean hasOlderMember() {
-        return older.lack(Capability.TASK_REPAIRS);
       }
 
       @Override

@@ -59,7 +59,7 @@ final class StartProcedure implements Services.Service {
     this.loginSecret = loginSecret;
     this.features = features;
     this.requests = requests;
-    this.scopes = new KeyScopes(loginSecret, requests.storage().olderMembers());
+    this.scopes = new KeyScopes(loginSecret);
   }
 
   @Override

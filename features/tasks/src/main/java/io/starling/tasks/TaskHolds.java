@@ -6,7 +6,6 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminException;
 import io.starling.administration.AdminProcedure;
-import io.starling.router.port.Capability;
 import io.starling.security.token.SecretStore;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
@@ -34,14 +33,12 @@ final class TaskHolds {
   private static final int HOLDS_MAX = 50;
 
   private final SecretStore store;
-  private final OlderMembers older;
   private final BiPredicate<Uri, Uri> isDurable;
   private final Map<Uri, Set<String>> byRealm = new ConcurrentHashMap<>();
 
   /** {@code isDurable} takes a realm and a procedure. */
-  TaskHolds(SecretStore store, OlderMembers older, BiPredicate<Uri, Uri> isDurable) {
+  TaskHolds(SecretStore store, BiPredicate<Uri, Uri> isDurable) {
     this.store = store;
-    this.older = older;
     this.isDurable = isDurable;
     store.follow(KIND, changes -> changes.forEach(this::apply));
   }
@@ -105,10 +102,6 @@ final class TaskHolds {
   private @Nullable Object hold(AdminCall call) {
     Uri realm = call.realm().uri();
     String id = idOf(call);
-    if (older.lack(Capability.TASK_REPAIRS)) {
-      throw AdminException.invalid(
-          "a member runs an older version, which would ignore the hold; finish the upgrade first");
-    }
     if (!id.equals(ALL) && !of(realm).contains(id)) {
       if (!isDurable.test(realm, Uri.of(id))) {
         throw AdminException.invalid("no active call policy makes " + id + " durable");

@@ -16,7 +16,6 @@ import io.starling.kit.member.Peers;
 import io.starling.kit.report.Subject;
 import io.starling.router.Router;
 import io.starling.router.policy.CallPolicies;
-import io.starling.router.port.Capability;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.NodeChannel;
@@ -84,7 +83,6 @@ final class TaskStorage implements StoredData {
   private final DataFolders dataFolders;
   private final MemoryBudget budget;
   private final OtherFeatures features;
-  private final OlderMembers olderMembers;
   private final TaskHolds holds;
   private final Path folder;
   private final OpenFiles files;
@@ -121,12 +119,9 @@ final class TaskStorage implements StoredData {
     this.features = features;
     this.folder = folder;
     this.files = new OpenFiles(folder, OPEN_FILES);
-    this.olderMembers = new OlderMembers(cluster.versions(), cluster::awaitedMembers);
     this.holds =
         new TaskHolds(
-            realmStore.secrets(),
-            olderMembers,
-            (realm, procedure) -> policies().tasks(realm, procedure) != null);
+            realmStore.secrets(), (realm, procedure) -> policies().tasks(realm, procedure) != null);
   }
 
   long lost(Uri realm) {
@@ -158,10 +153,6 @@ final class TaskStorage implements StoredData {
     return features.extensions().get(CallPolicies.class, NO_POLICIES);
   }
 
-  OlderMembers olderMembers() {
-    return olderMembers;
-  }
-
   TaskHolds holds() {
     return holds;
   }
@@ -176,8 +167,8 @@ final class TaskStorage implements StoredData {
 
   synchronized void start(Router router) {
     NodeChannel channel = router.channel(CHANNEL);
-    Peers peers = new Peers(channel, node -> node.has(Capability.TASKS), this::serve);
-    view = new NodeView(cluster, router, peers, olderMembers);
+    Peers peers = new Peers(channel, this::serve);
+    view = new NodeView(cluster, router, peers);
     channel.listen(peers);
     boolean hasFiles = Files.exists(folder);
     for (Realm realm : realmStore.directory().realms()) {

@@ -9,7 +9,6 @@ import io.starling.kit.rule.BrokerRuleJob;
 import io.starling.kit.rule.BrokerRuleKind;
 import io.starling.kit.rule.RuleContext;
 import io.starling.kit.rule.RuleLosses;
-import io.starling.router.port.Capability;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -72,11 +71,6 @@ final class MqttBridge implements BrokerDriver<MqttRule> {
   @Override
   public int buffer() {
     return settings.buffer().toIntBytes();
-  }
-
-  @Override
-  public Capability capability() {
-    return Capability.MQTT_BRIDGES;
   }
 
   @Override

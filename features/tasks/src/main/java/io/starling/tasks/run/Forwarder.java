@@ -1,7 +1,6 @@
 package io.starling.tasks.run;
 
 import io.starling.router.heap.UserTurns;
-import io.starling.router.port.Capability;
 import io.starling.router.port.RemoteNode;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -65,10 +64,6 @@ final class Forwarder {
     boolean mayBeLarge = large.contains(pending);
     if (runner != null) {
       runner.handle(pending.request, mayBeLarge, reply -> answered(pending, reply));
-    } else if (leader != null
-        && pending.request.needsRepairs()
-        && !leader.has(Capability.TASK_REPAIRS)) {
-      finish(pending, Reply.needsUpgrade(leader));
     } else if (leader != null) {
       context
           .machine()

@@ -35,7 +35,7 @@ record LastError(String uri, String message, Tally tally) {
     }
   }
 
-  /** Older nodes write and read only the flag. */
+  /** A stored error can have only the flag. */
   private static Suspicion readSuspicion(Fields in) {
     Suspicion flagged = in.flag() ? Suspicion.WEAK : Suspicion.NONE;
     return in.hasNext() ? Suspicion.of(in.count()) : flagged;

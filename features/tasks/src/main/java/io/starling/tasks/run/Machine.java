@@ -31,9 +31,6 @@ public interface Machine {
   /** Returns whether a member is down that could bring tasks, even if it is no longer awaited. */
   boolean mayMemberReturn();
 
-  /** Returns whether an awaited member runs cluster protocol 8, the first with tasks. */
-  boolean hasOlderMember();
-
   /** See {@link io.starling.kit.ClusterNodes#isFenced}. */
   boolean isFenced();
 

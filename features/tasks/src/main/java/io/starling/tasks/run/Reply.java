@@ -1,6 +1,5 @@
 package io.starling.tasks.run;
 
-import io.starling.router.port.RemoteNode;
 import io.starling.router.port.TaskUris;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
@@ -36,13 +35,6 @@ public record Reply(@Nullable Uri error, Object value) {
 
   public static Reply of(Object result) {
     return new Reply(null, result);
-  }
-
-  /** Refuses a request that a node of an older version would not understand. */
-  public static Reply needsUpgrade(RemoteNode older) {
-    return new Reply(
-        WampUris.INVALID_ARGUMENT,
-        "node " + older.name() + " runs an older version; finish the upgrade first");
   }
 
   /** Returns the reply of a realm that has no tasks. */

@@ -1,7 +1,5 @@
 package io.starling.tasks.run;
 
-import io.starling.administration.TimeRange;
-import io.starling.router.port.Capability;
 import io.starling.tasks.state.Caller;
 import io.starling.tasks.state.Fields;
 import io.starling.tasks.state.Input;
@@ -22,19 +20,6 @@ public sealed interface Request {
 
   default Request withoutWait() {
     return this;
-  }
-
-  /**
-   * Returns whether only a runner that {@linkplain Capability#TASK_REPAIRS repairs tasks} can
-   * answer.
-   */
-  default boolean needsRepairs() {
-    return switch (this) {
-      case Delete _, Repair _, MarkRead _ -> true;
-      case Search search ->
-          search.selection.isUnread() || !search.selection.period().equals(TimeRange.ALL);
-      default -> false;
-    };
   }
 
   static Request from(Fields in) {
@@ -64,7 +49,7 @@ public sealed interface Request {
   /**
    * Stores a task, unless one has its id.
    *
-   * @param plainId the id that older nodes derive from the key, without its endpoint or source
+   * @param plainId the id of the key without its endpoint or source, which a stored task can have
    */
   record Start(
       UUID id, Mandate mandate, long delayMillis, Duration deadline, Input input, UUID plainId)
@@ -75,14 +60,13 @@ public sealed interface Request {
     }
 
     private static Start from(Fields in) {
-      UUID id = in.id();
       return new Start(
-          id,
+          in.id(),
           Mandate.from(in.nested()),
           in.number(),
           Duration.ofMillis(in.number()),
           Input.from(in.nested()),
-          in.hasNext() ? in.id() : id);
+          in.id());
     }
 
     @Override
@@ -163,15 +147,15 @@ public sealed interface Request {
     }
   }
 
-  /** Lists tasks, newest first. Older nodes know only three conditions of the selection. */
+  /** Lists tasks, newest first. The format has three conditions of the selection twice. */
   record Search(Caller caller, Selection selection, int limit, String after) implements Request {
 
     private static Search from(Fields in) {
       Caller caller = Caller.from(in.nested());
-      Selection basic = new Selection(in.text(), in.text(), in.text(), TimeRange.ALL, false);
+      in.skip(3);
       int limit = in.count();
       String after = in.text();
-      return new Search(caller, in.hasNext() ? Selection.from(in.nested()) : basic, limit, after);
+      return new Search(caller, Selection.from(in.nested()), limit, after);
     }
 
     @Override

@@ -103,8 +103,7 @@ final class Room {
     if (table.usage().disk() + own.disk() + bytes > settings.realmSize() * DISK_FOR_NEW_TASKS) {
       return "tasks.realm-size";
     }
-    long expectedOutput =
-        own.unpackedHeap().growth() == 0 ? 0 : (long) own.unfinished() * Task.OUTPUT_MEMORY;
+    long expectedOutput = own.withOutput() == 0 ? 0 : (long) own.unfinished() * Task.OUTPUT_MEMORY;
     return hasMemory(own, 0, expectedOutput) ? null : "limits.memory-budget";
   }
 
@@ -150,7 +149,7 @@ final class Room {
   /** Tasks with little or no output also run if other realms have shrunk this realm's share. */
   private boolean mayGrow(String user, double partOfReserve) {
     Usage own = table.usageOf(user);
-    Usage.Bytes heap = heapOf(own);
+    Usage.Bytes heap = own.heap();
     boolean hasLittleOutput = heap.growth() <= heap.total() * MEMORY_RESERVE * FOR_ATTEMPTS;
     return machine.freeSpace() >= settings.spaceLeft() / 2
         && hasDisk(own, partOfReserve)
@@ -163,16 +162,11 @@ final class Room {
   }
 
   private boolean hasMemory(Usage own, double partOfReserve, long bytes) {
-    long restOfReserve = (long) (heapOf(own).total() * MEMORY_RESERVE * (1 - partOfReserve));
+    long restOfReserve = (long) (own.heap().total() * MEMORY_RESERVE * (1 - partOfReserve));
     update();
-    boolean fits = index.tryResize(heapOf(table.usage()).total() + 1 + bytes + restOfReserve);
+    boolean fits = index.tryResize(table.usage().heap().total() + 1 + bytes + restOfReserve);
     update();
     return fits;
-  }
-
-  /** Every node stores every task, so the tasks must also fit on a member that packs none. */
-  private Usage.Bytes heapOf(Usage usage) {
-    return machine.hasOlderMember() ? usage.unpackedHeap() : usage.heap();
   }
 
   void close() {

@@ -92,7 +92,9 @@ public record Caller(
         || (authmethod.equals("anonymous") && !authprovider.equals("dynamic"));
   }
 
-  /** Returns the HTTP bridge endpoint that calls. Empty for none, or if an older node serves it. */
+  /**
+   * Returns the HTTP bridge endpoint that calls. Empty for none, or if a stored task names none.
+   */
   public String endpoint() {
     return NodeLogins.isOwn(authmethod) ? credential : "";
   }

@@ -20,6 +20,13 @@ public final class Fields {
     return values.hasNext();
   }
 
+  /** Passes over some fields. */
+  public void skip(int count) {
+    for (int i = 0; i < count; i++) {
+      values.next();
+    }
+  }
+
   public long number() {
     return ((Number) values.next()).longValue();
   }

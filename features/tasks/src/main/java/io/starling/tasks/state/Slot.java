@@ -19,7 +19,7 @@ public record Slot(long run, int first, int end) {
 
   private static final long OUTCOME = -3;
 
-  /** Holds how the latest attempt has failed. To older nodes, it is an outcome that never wins. */
+  /** Holds how the latest attempt has failed. It is stored as an outcome that never wins. */
   public static final Slot LAST_ERROR = ofOutcome(0);
 
   private static final List<Slot> CONSTANTS = List.of(NONE, INPUT, CHECKPOINT);

@@ -3,12 +3,12 @@ package io.starling.tasks.state;
 /**
  * What some tasks take.
  *
- * @param unpackedHeap the heap on a node of cluster protocol 8, which packs no task
  * @param unfinished the number of tasks that can still grow
+ * @param withOutput the number of tasks that have grown since they were accepted
  */
-public record Usage(Bytes heap, Bytes unpackedHeap, Bytes files, int unfinished) {
+public record Usage(Bytes heap, Bytes files, int unfinished, int withOutput) {
 
-  static final Usage NONE = new Usage(Bytes.NONE, Bytes.NONE, Bytes.NONE, 0);
+  static final Usage NONE = new Usage(Bytes.NONE, Bytes.NONE, 0, 0);
 
   /**
    * An amount of heap or disk space.
@@ -32,14 +32,13 @@ public record Usage(Bytes heap, Bytes unpackedHeap, Bytes files, int unfinished)
   static Usage of(Task task, long memory) {
     return new Usage(
         Bytes.of(memory, Task.MEMORY),
-        Bytes.of(task.memory(), Task.MEMORY),
         Bytes.of(task.bytes(), task.sizeOf(Slot.INPUT)),
-        task.isUnfinished() ? 1 : 0);
+        task.isUnfinished() ? 1 : 0,
+        task.memory() > Task.MEMORY ? 1 : 0);
   }
 
   static Usage ofMandate(long memory) {
-    Bytes heap = new Bytes(memory, 0);
-    return new Usage(heap, heap, Bytes.NONE, 0);
+    return new Usage(new Bytes(memory, 0), Bytes.NONE, 0, 0);
   }
 
   public long memory() {
@@ -54,8 +53,8 @@ public record Usage(Bytes heap, Bytes unpackedHeap, Bytes files, int unfinished)
   Usage plus(int sign, Usage more) {
     return new Usage(
         heap.plus(sign, more.heap),
-        unpackedHeap.plus(sign, more.unpackedHeap),
         files.plus(sign, more.files),
-        unfinished + sign * more.unfinished);
+        unfinished + sign * more.unfinished,
+        withOutput + sign * more.withOutput);
   }
 }

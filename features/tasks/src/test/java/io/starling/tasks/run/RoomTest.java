@@ -120,17 +120,13 @@ class RoomTest {
 
   @Test
   @LongTier
-  void fourTimesAsManyFinishedTasksFitOnceNoOlderMemberHasToHoldThem() {
+  void finishedTasksArePackedIntoLittleMemory() {
     cluster.settings = new TaskSettings(1 << 30, 1 << 20, 1 << 20, 1 << 20);
     cluster.memory = 256 << 10;
     cluster.startNodes(1);
     application.worker = call -> call.complete("");
-    cluster.hasOlderMember = true;
-    int unpacked = fillWithFinishedTasks();
-    cluster.hasOlderMember = false;
 
-    assertThat(unpacked).isBetween(250, 280);
-    assertThat(unpacked + fillWithFinishedTasks()).isGreaterThan(4 * unpacked);
+    assertThat(fillWithFinishedTasks()).isGreaterThan(1100);
     assertThatAnotherUsersTaskCompletes();
   }
 

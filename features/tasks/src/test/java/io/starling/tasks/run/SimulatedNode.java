@@ -6,7 +6,6 @@ import io.starling.kit.log.LogFiles;
 import io.starling.kit.log.LogHost;
 import io.starling.kit.log.StubPeer;
 import io.starling.kit.log.VirtualTime;
-import io.starling.router.port.Capability;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.RemoteNode;
 import io.starling.store.disk.SimulatedFolder;
@@ -36,7 +35,6 @@ final class SimulatedNode {
   long clockOffset;
   boolean expectsPeer;
   boolean isFenced;
-  boolean repairsTasks = true;
 
   SimulatedNode(SimulatedCluster cluster, int tag) {
     this.cluster = cluster;
@@ -95,13 +93,7 @@ final class SimulatedNode {
 
   void connect(SimulatedNode other) {
     if (other != this && isUp() && other.isUp() && !process.links.containsValue(other)) {
-      RemoteNode link =
-          new StubPeer(other.tag, other.process.id, "", "", 0) {
-            @Override
-            public boolean has(Capability capability) {
-              return other.repairsTasks || capability != Capability.TASK_REPAIRS;
-            }
-          };
+      RemoteNode link = new StubPeer(other.tag, other.process.id, "", "", 0);
       process.links.put(link, other);
       other.connect(this);
     }
@@ -237,11 +229,6 @@ final class SimulatedNode {
     @Override
     public boolean mayMemberReturn() {
       return missingMembers() > 0;
-    }
-
-    @Override
-    public boolean hasOlderMember() {
-      return cluster.hasOlderMember;
     }
 
     @Override

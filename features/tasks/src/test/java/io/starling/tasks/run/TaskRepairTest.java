@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.administration.TimeRange;
 import io.starling.tasks.state.Caller;
-import io.starling.tasks.state.Fields;
 import io.starling.testing.FullTier;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
@@ -147,30 +146,6 @@ class TaskRepairTest {
     cluster.time.advance(10_000);
 
     assertThat(get(id)).contains("no_such_task");
-  }
-
-  @Test
-  void anOlderRunnerGetsNoRequestThatItWouldMisread() {
-    cluster.startNodes(2);
-    UUID id = fail("a", 1).getFirst();
-    cluster.runner().repairsTasks = false;
-    SimulatedNode other = cluster.nodes.get(1 - cluster.nodes.indexOf(cluster.runner()));
-
-    assertThat(
-            List.of(
-                new Request.Delete(id),
-                new Request.MarkRead(id, 0),
-                new Request.Repair(Remedy.RETRY, Selection.ALL, ""),
-                new Request.Search(
-                    Caller.OPERATOR, Selection.ALL.within(TimeRange.ALL, true), 9, "")))
-        .allSatisfy(
-            request ->
-                assertThat(cluster.ask(other, request).toString()).contains("finish the upgrade"));
-    Request list = new Request.Search(Caller.OPERATOR, inState("failed"), 9, "");
-    assertThat(cluster.ask(other, list).toString()).contains(TaskIds.text(id));
-    assertThat(Request.from(new Fields(list.toValues().subList(0, 7))))
-        .as("from an older node")
-        .isEqualTo(list);
   }
 
   private List<UUID> fail(String user, int count) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class CallerTest {
 
-  private static final Caller OF_OLDER_NODE = stored("starling", "");
+  private static final Caller WITHOUT_ENDPOINT = stored("starling", "");
   private static final Caller NORTH = stored("starling", "/north[]");
 
   private static Caller stored(String authmethod, String credential) {
@@ -29,8 +29,8 @@ class CallerTest {
 
   @Test
   void anEndpointKeepsItsTasksAcrossVersions() {
-    assertThat(NORTH.isSameAs(OF_OLDER_NODE)).isTrue();
-    assertThat(OF_OLDER_NODE.isSameAs(NORTH)).isTrue();
+    assertThat(NORTH.isSameAs(WITHOUT_ENDPOINT)).isTrue();
+    assertThat(WITHOUT_ENDPOINT.isSameAs(NORTH)).isTrue();
   }
 
   @Test

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Exchanges questions and answers with a feature's counterparts on other nodes. A linked node
@@ -43,17 +42,14 @@ public final class Peers implements NodeChannel.Listener {
       RemoteNode to, long deadline, Consumer<List<?>> answer, AtomicBoolean isWatched) {}
 
   private final NodeChannel channel;
-  private final Predicate<RemoteNode> hasFeature;
   private final Handler handler;
-  private final Set<RemoteNode> linked = new CopyOnWriteArraySet<>();
   private final Set<RemoteNode> listening = new CopyOnWriteArraySet<>();
   private final Map<Long, Question> open = new ConcurrentHashMap<>();
   private final AtomicLong numbers = new AtomicLong();
 
-  /** Creates the listener of a channel. Nodes without the feature get no message. */
-  public Peers(NodeChannel channel, Predicate<RemoteNode> hasFeature, Handler handler) {
+  /** Creates the listener of a channel. */
+  public Peers(NodeChannel channel, Handler handler) {
     this.channel = channel;
-    this.hasFeature = hasFeature;
     this.handler = handler;
   }
 
@@ -62,11 +58,10 @@ public final class Peers implements NodeChannel.Listener {
     return listening.stream().filter(RemoteNode::isReachable).toList();
   }
 
-  /** Returns those of some nodes that could have the feature, but are not peers. */
+  /** Returns those of some nodes that are not peers. */
   public Set<String> missingOf(Set<String> names) {
     Set<String> missing = new HashSet<>(names);
     all().forEach(peer -> missing.remove(peer.name()));
-    linked.stream().filter(hasFeature.negate()).forEach(older -> missing.remove(older.name()));
     return missing;
   }
 
@@ -107,8 +102,7 @@ public final class Peers implements NodeChannel.Listener {
 
   @Override
   public void linked(RemoteNode node) {
-    linked.add(node);
-    if (hasFeature.test(node) && !listening.contains(node)) {
+    if (!listening.contains(node)) {
       channel.send(node, List.of(HELLO));
     }
   }
@@ -134,7 +128,6 @@ public final class Peers implements NodeChannel.Listener {
 
   @Override
   public void lost(RemoteNode node) {
-    linked.remove(node);
     listening.remove(node);
     expire();
   }

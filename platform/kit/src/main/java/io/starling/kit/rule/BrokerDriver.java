@@ -3,7 +3,6 @@ package io.starling.kit.rule;
 import io.starling.kit.DocumentFiles;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.Edit;
-import io.starling.router.port.Capability;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +29,6 @@ public interface BrokerDriver<R extends BrokerRule> {
 
   /** Returns the bytes that each entry may hold. */
   int buffer();
-
-  /** Returns what a node needs to run a rule; null if all nodes can. */
-  default @Nullable Capability capability() {
-    return null;
-  }
 
   /** Returns whether this node's configuration has a connection. */
   boolean hasConnection(String name);

@@ -27,7 +27,6 @@ import io.starling.wamp.uri.Uri;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -73,7 +72,6 @@ final class BrokerRules<R extends BrokerRule> implements DocumentHandler<R> {
     this.clearings = new Clearings(realms);
     this.runner = new JobRunner<>(cluster, realms, kind.name(), this::run);
     this.documents = new DocumentStore<>(kind, realms.documents(), this);
-    Optional.ofNullable(bridge.capability()).ifPresent(runner::require);
     documents.open();
   }
 

@@ -17,33 +17,30 @@ import org.junit.jupiter.api.Test;
 /** The channel returns each message to its sender, so one instance plays both nodes. */
 class PeersTest implements NodeChannel {
 
-  private final RemoteNode older = new StubPeer(1);
-  private final RemoteNode current = new StubPeer(2);
+  private final RemoteNode other = new StubPeer(2);
   private final Queue<Runnable> inFlight = new ArrayDeque<>();
   private final Queue<Runnable> deadlines = new ArrayDeque<>();
-  private final Peers peers =
-      new Peers(this, current::equals, (_, _, message, answer) -> answer.accept(message));
+  private final Peers peers = new Peers(this, (_, _, message, answer) -> answer.accept(message));
 
   @Test
-  void aNodeWithTheFeatureIsMissingUnlessItListens() {
-    Set<String> members = Set.of(older.name(), current.name());
-    peers.linked(older);
-    peers.linked(current);
-    assertThat(peers.missingOf(members)).containsExactly(current.name());
+  void aNodeIsMissingUnlessItListens() {
+    Set<String> members = Set.of(other.name());
+    peers.linked(other);
+    assertThat(peers.missingOf(members)).containsExactly(other.name());
 
     deliver();
-    assertThat(peers.all()).containsExactly(current);
+    assertThat(peers.all()).containsExactly(other);
     assertThat(peers.missingOf(members)).isEmpty();
 
-    peers.lost(current);
-    assertThat(peers.missingOf(members)).containsExactly(current.name());
+    peers.lost(other);
+    assertThat(peers.missingOf(members)).containsExactly(other.name());
   }
 
   @Test
   void eachQuestionGetsOneAnswer() {
     List<List<?>> answers = new ArrayList<>();
-    peers.ask(current, Uri.of("shop"), List.of("patient"), 600_000, answers::add);
-    peers.ask(current, Uri.of("shop"), List.of("late"), 0, answers::add);
+    peers.ask(other, Uri.of("shop"), List.of("patient"), 600_000, answers::add);
+    peers.ask(other, Uri.of("shop"), List.of("late"), 0, answers::add);
 
     peers.expire();
     deadlines.remove().run();
@@ -55,7 +52,7 @@ class PeersTest implements NodeChannel {
   @Test
   void aLateAnswerCountsUntilTheChannelCallsItOverdue() {
     List<List<?>> answers = new ArrayList<>();
-    peers.ask(current, Uri.of("shop"), List.of("late"), 0, answers::add);
+    peers.ask(other, Uri.of("shop"), List.of("late"), 0, answers::add);
 
     peers.expire();
     peers.expire();
