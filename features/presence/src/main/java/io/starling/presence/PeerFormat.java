@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  *   ["changes", [[realm, topic, session, user, client id, state], ...],
  *               [[realm, topic, session], ...], needs ack]
  * </pre>
- *
- * <p>Older nodes omit {@code messages} and {@code needs ack}, which then are 1 and true.
  */
 final class PeerFormat {
 
@@ -63,13 +61,13 @@ final class PeerFormat {
   static @Nullable PeerMessage read(List<?> values) {
     return switch ((String) values.getFirst()) {
       case "hello" -> new Hello();
-      case "ack" -> new Ack(values.size() > 1 ? (Long) values.get(1) : 1);
+      case "ack" -> new Ack((Long) values.get(1));
       case "resend" -> new Resend();
       case "changes" ->
           new Changes(
               readAll((List<?>) values.get(1), PeerFormat::readMember),
               readAll((List<?>) values.get(2), PeerFormat::readId),
-              values.size() <= 3 || (Boolean) values.get(3));
+              (Boolean) values.get(3));
       default -> null;
     };
   }

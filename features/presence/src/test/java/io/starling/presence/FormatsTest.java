@@ -57,13 +57,6 @@ class FormatsTest {
   }
 
   @Test
-  void anOlderNodeAcknowledgesEachMessageAndExpectsTheSame() {
-    assertThat(PeerFormat.read(List.of("ack"))).isEqualTo(new PeerMessage.Ack(1));
-    assertThat(PeerFormat.read(List.of("changes", List.of(), List.of())))
-        .isEqualTo(new PeerMessage.Changes(List.of(), List.of(), true));
-  }
-
-  @Test
   void aStateKeepsItsValuesForAJsonWatcher() {
     List<?> values =
         Arrays.asList(1L << 31, 1L << 53, 12345678.5, new byte[] {1}, null, List.of(), "a\0é");

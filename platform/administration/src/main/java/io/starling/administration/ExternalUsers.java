@@ -7,13 +7,11 @@ import io.starling.security.model.Role;
 import io.starling.security.model.Source;
 import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds the groups of users that a token, a certificate or a dynamic authenticator admits. The
@@ -62,23 +60,19 @@ public record ExternalUsers(MetaApi meta) {
     if (outcome instanceof CallOutcome.Failure failure) {
       throw AdminException.of(failure);
     }
-    boolean isStored = realm.userByNameOrAlias(user) != null;
     return Untyped.list(((Map<?, ?>) outcome.args().getFirst()).get("sessions")).stream()
         .<Map<?, ?>>map(session -> (Map<?, ?>) session)
         .filter(session -> user.equals(session.get("authid")))
-        .filter(session -> session.get("is_external") instanceof Boolean is ? is : !isStored)
+        .filter(session -> Boolean.TRUE.equals(session.get("is_external")))
         .map(ExternalUsers::groupsOf)
         .distinct()
         .toList();
   }
 
-  /** An older node reports only the authrole, which lists the groups. */
   private static Set<String> groupsOf(Map<?, ?> session) {
-    Stream<?> groups =
-        session.get("groups") instanceof List<?> list
-            ? list.stream()
-            : Arrays.stream(String.valueOf(session.get("authrole")).split(","));
-    return groups.map(String::valueOf).collect(Collectors.toCollection(TreeSet::new));
+    return Untyped.list(session.get("groups")).stream()
+        .map(String::valueOf)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static Set<String> parse(Realm realm, Object given) {

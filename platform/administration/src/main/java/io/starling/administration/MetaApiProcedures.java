@@ -9,7 +9,6 @@ import io.starling.router.port.CallOutcome;
 import io.starling.security.model.User;
 import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -266,22 +265,15 @@ final class MetaApiProcedures {
     return self;
   }
 
-  /** Nodes of an older version name the sessions of all users, whoever is asked for. */
   private Object sessions(AdminCall call) {
-    String authid = call.textKeyword(AUTHID);
     return Pages.ofIds(
         call,
         "session",
         (after, limit) -> asIds(ids(call, SESSION, after, limit)),
-        id -> {
-          Map<String, @Nullable Object> session = describeSession(call, id);
-          return session == null || authid == null || authid.equals(session.get(AUTHID))
-              ? session
-              : null;
-        });
+        id -> describeSession(call, id));
   }
 
-  /** Returns null if the session has closed. An older node does not report {@code joined_at}. */
+  /** Returns null if the session has closed. */
   private @Nullable Map<String, @Nullable Object> describeSession(AdminCall call, Long id) {
     Map<String, @Nullable Object> session =
         asObject(find(call, SESSION + "get", id, Map.of("x_joined_at", true)));
@@ -300,16 +292,11 @@ final class MetaApiProcedures {
         route -> subscription(call, route));
   }
 
-  /** An older node ignores {@code after}, and always returns the same unsorted batch. */
   private List<Map<?, ?>> subscriptionsAfter(AdminCall call, long after) {
     Map<String, ?> keywords = after == 0 ? Map.of() : Map.of("after", after);
     Object session =
         answer(meta.call(call.realm().uri(), Uri.of(INSPECT), List.of(id(call)), keywords));
-    return itemsOf(session, "subscriptions")
-        .<Map<?, ?>>map(Map.class::cast)
-        .filter(route -> idOf(route) > after)
-        .sorted(Comparator.comparingLong(MetaApiProcedures::idOf))
-        .toList();
+    return itemsOf(session, "subscriptions").<Map<?, ?>>map(Map.class::cast).toList();
   }
 
   private static long idOf(Map<?, ?> route) {

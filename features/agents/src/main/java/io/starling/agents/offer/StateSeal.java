@@ -54,8 +54,7 @@ public final class StateSeal {
           && Json.read(new String(sealed, StandardCharsets.UTF_8)) instanceof List<?> values
           && (Long) values.get(1) > clock.millis()
           && whose(agent, of).equals(values.get(2))
-          && (values.size() == 3 // An older node has sealed it.
-              || agent.holder().text().equals(values.get(3)))) {
+          && agent.holder().text().equals(values.get(3))) {
         return String.valueOf(values.getFirst());
       }
     } catch (IllegalArgumentException malformed) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * types, annotations and more.
  *
  * <p>The agent's call has the option {@link Told#MCP_RESULT}, and the response has the result in a
- * keyword of that name. An older node ignores the option, and responds with WAMP values.
+ * keyword of that name.
  */
 public final class OriginalResult {
 

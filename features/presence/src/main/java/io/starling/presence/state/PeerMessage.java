@@ -24,12 +24,12 @@ public sealed interface PeerMessage {
   /**
    * The latest state of some of the sender's members.
    *
-   * @param needsAck whether the sender waits for an {@link Ack}. Older nodes always do
+   * @param needsAck whether the sender waits for an {@link Ack}
    */
   record Changes(List<Member> present, List<MemberId> gone, boolean needsAck)
       implements PeerMessage {}
 
-  /** The sender has applied this many further {@link Changes}. Older nodes acknowledge each one. */
+  /** The sender has applied this many further {@link Changes}. */
   record Ack(long messages) implements PeerMessage {}
 
   /** The sender had no memory for some members, and asks for all of them again. */

@@ -2,7 +2,6 @@ package io.starling.presence.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.starling.presence.state.PeerMessage.Changes;
 import io.starling.router.port.MemoryBudget;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
@@ -47,9 +46,6 @@ final class SimulatedCluster {
     final List<Batch> undelivered = new ArrayList<>();
     boolean isListening;
 
-    /** Whether it asks for an acknowledgement of each message, and gives one, as older nodes do. */
-    final boolean isOlder = random.nextInt(4) == 0;
-
     Node(String name) {
       this.name = name;
     }
@@ -79,10 +75,7 @@ final class SimulatedCluster {
     @Override
     public void send(PeerMessage message) {
       if (!isCut) {
-        other.inbox.add(
-            message instanceof Changes changes && (owner.isOlder || other.owner.isOlder)
-                ? new Changes(changes.present(), changes.gone(), true)
-                : message);
+        other.inbox.add(message);
       }
     }
 

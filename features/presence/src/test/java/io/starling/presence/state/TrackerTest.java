@@ -203,12 +203,12 @@ class TrackerTest {
 
   @Test
   void aNodeThatNeverAnswersGetsNoMembers() {
-    RecordingLink older = new RecordingLink();
-    tracker.linked(older);
+    RecordingLink silent = new RecordingLink();
+    tracker.linked(silent);
     join(1, "alice", 0);
     run();
 
-    assertThat(older.sent).containsExactly(new Hello());
+    assertThat(silent.sent).containsExactly(new Hello());
   }
 
   @Test
@@ -262,7 +262,7 @@ class TrackerTest {
   }
 
   @Test
-  void aFullWindowWaitsUntilAnOlderNodeHasAcknowledgedEachMessage() {
+  void aFullWindowWaitsUntilAllItsMessagesAreAcknowledged() {
     RecordingLink link = linkTo(1);
     for (int session = 0; session < 500; session++) {
       join(session, "user" + session, 0);

@@ -14,19 +14,13 @@ import java.util.function.ToLongFunction;
  * @param subjects sorted by name
  * @param answered the nodes whose holdings are included
  * @param unknown the running nodes whose holdings are not included, each with the reason
- * @param outdated those of {@code unknown} whose version cannot list its holdings
  * @param missing the members that are down, unless their replicas have been rebuilt
  */
 public record DataReport(
-    List<Row> subjects,
-    Set<String> answered,
-    Map<String, String> unknown,
-    Set<String> outdated,
-    List<String> missing) {
+    List<Row> subjects, Set<String> answered, Map<String, String> unknown, List<String> missing) {
 
   /** The report of no node. */
-  public static final DataReport EMPTY =
-      new DataReport(List.of(), Set.of(), Map.of(), Set.of(), List.of());
+  public static final DataReport EMPTY = new DataReport(List.of(), Set.of(), Map.of(), List.of());
 
   /**
    * The state of one subject. Counts are estimates for a subject whose numbering has gaps, but are
@@ -64,11 +58,6 @@ public record DataReport(
   /** Returns the number of items that lack a replica which some disk can take. */
   public long repairableItems() {
     return subjects.stream().mapToLong(Row::repairable).sum();
-  }
-
-  /** Returns whether a running node has not listed its holdings, although its version can. */
-  public boolean hasSilentNode() {
-    return !outdated.containsAll(unknown.keySet());
   }
 
   /** Returns what has too few replicas, although enough nodes have answered. */
@@ -126,16 +115,6 @@ public record DataReport(
   /** Returns whether anything is under-replicated or may be unreachable. */
   public boolean hasRisks() {
     return subjects.stream().anyMatch(row -> row.underReplicated > 0 || row.isUncertain);
-  }
-
-  /**
-   * Returns whether histories may lack replicas that this report cannot count. Nodes of an older
-   * version repair no history while a member is missing.
-   */
-  public boolean mayBlockOlderNodes() {
-    return !outdated.isEmpty()
-        && !missing.isEmpty()
-        && subjects.stream().anyMatch(row -> row.subject.kind().equals("history"));
   }
 
   private List<Risk> risks(ToLongFunction<Row> items) {

@@ -62,7 +62,7 @@ public record Holding(
         hasRoom);
   }
 
-  /** Reads the result of {@link #toJson}. Without the last field, the node has room. */
+  /** Reads the result of {@link #toJson}. */
   public static Holding fromJson(Object json) {
     List<?> fields = (List<?>) json;
     return new Holding(
@@ -70,6 +70,6 @@ public record Holding(
         ((Number) fields.get(3)).intValue(),
         (Boolean) fields.get(4),
         ((List<?>) fields.get(5)).stream().map(Span::fromJson).toList(),
-        fields.size() <= 6 || (Boolean) fields.get(6));
+        (Boolean) fields.get(6));
   }
 }

@@ -65,20 +65,6 @@ class InventoryTest {
   }
 
   @Test
-  void aMissingMemberBlocksTheRepairByOlderNodes() {
-    List<DataReport.Row> rows = List.of(row(new Inventory(Map.of("a", holds())), 1));
-    Map<String, String> unknown = Map.of("b", "it runs an older version");
-
-    assertThat(
-            new DataReport(rows, Set.of("a"), unknown, Set.of("b"), List.of("c"))
-                .mayBlockOlderNodes())
-        .isTrue();
-    assertThat(
-            new DataReport(rows, Set.of("a"), unknown, Set.of("b"), List.of()).mayBlockOlderNodes())
-        .isFalse();
-  }
-
-  @Test
   void removedItemsNeedNoReplica() {
     Span evicted = Span.of(Span.State.REMOVED, SEQUENCE, 1, 50);
     Inventory all =
@@ -164,13 +150,6 @@ class InventoryTest {
 
     assertThat(row(all, 0).underReplicated()).isEqualTo(9);
     assertThat(row(all, 0).repairable()).isEqualTo(2);
-  }
-
-  @Test
-  void aHoldingWithoutTheLastFieldHasRoom() {
-    Holding holding = holds(stored(1, 2)).getFirst();
-
-    assertThat(Holding.fromJson(holding.toJson().subList(0, 6))).isEqualTo(holding);
   }
 
   private static DataReport.Row row(Inventory all, int absent) {

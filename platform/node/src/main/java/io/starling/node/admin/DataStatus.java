@@ -86,7 +86,6 @@ record DataStatus(String node, Supplier<Set<String>> members, DataSurvey data) {
    */
   private Set<String> justFailed(DataReport report) {
     Set<String> names = new TreeSet<>(report.unknown().keySet());
-    names.removeAll(report.outdated());
     data.members().justFailed().forEach(member -> names.add(member.name()));
     return names;
   }

@@ -20,7 +20,7 @@ final class Departure {
 
   static final String QUERY = "cluster.departure";
 
-  /** The query's flag for a leave that any problem refuses. An older node does not send it. */
+  /** The query's flag for a leave that any problem refuses. */
   static final String UNFORCED = "unforced";
 
   private static final long DECISION_SECONDS = 120;

@@ -134,7 +134,7 @@ final class MemberRemoval {
       HandOver handOver = prepare();
       List<String> problems = new ArrayList<>(handOver.problems);
       show("checking the replicas");
-      List<Risk> risks = leftBehind(problems.isEmpty());
+      List<Risk> risks = leftBehind();
       if (handOver.isDiskFull && risks.isEmpty()) { // It accepts nothing more, so the count holds.
         problems.forEach(problem -> call.warn("the hand-over from a full disk failed: " + problem));
         problems.clear();
@@ -201,18 +201,12 @@ final class MemberRemoval {
   }
 
   /** Returns what only the member stores. New items get a moment to reach their replicas. */
-  private List<Risk> leftBehind(boolean isHandedOver) {
+  private List<Risk> leftBehind() {
     if (cluster.members().stream().filter(it -> !it.replaced()).count() == 1) {
       call.warn(member.name() + " is the last member, so all data stays in its data directory");
       return List.of();
     }
     DataReport report = survey.report();
-    if (isHandedOver && !report.outdated().isEmpty() && report.missing().isEmpty()) {
-      call.warn(
-          "the replicas were not counted, because these nodes run an older version: "
-              + String.join(", ", report.outdated()));
-      return List.of();
-    }
     for (int i = 1; i < ATTEMPTS && !report.isSafeWithout(member.name()); i++) {
       pause();
       report = survey.report();

@@ -176,8 +176,7 @@ public final class DataMonitor {
 
   private boolean isDue(View now) {
     long age = System.nanoTime() - checkedNanos;
-    boolean isAtRisk =
-        !isReady || latest.hasSilentNode() || (latest.outdated().isEmpty() && latest.hasRisks());
+    boolean isAtRisk = !isReady || !latest.unknown().isEmpty() || latest.hasRisks();
     if (isAtRisk || age < ROUTINE.toNanos()) {
       return isAtRisk && age >= pause.toNanos();
     }

@@ -10,14 +10,10 @@ public final class DataRisks {
 
   private DataRisks() {}
 
-  /**
-   * Returns what may be stored only on members that are down or silent. Nodes of an older version
-   * cannot list their replicas, but they serve them, so they do not count as absent.
-   */
+  /** Returns what may be stored only on members that are down or silent. */
   public static List<Risk> unreachable(DataReport report) {
-    int absent = report.missing().size() + report.unknown().size() - report.outdated().size();
     return report.subjects().stream()
-        .filter(row -> row.isUncertain() && (report.outdated().isEmpty() || absent >= row.copies()))
+        .filter(DataReport.Row::isUncertain)
         .map(row -> new Risk(row.subject(), row.unreachable()))
         .toList();
   }

@@ -42,8 +42,7 @@ public final class DataSurvey {
   private record Round(
       List<ClusterMember> members,
       Map<String, List<Holding>> holdings,
-      Map<String, String> unknown,
-      Set<String> outdated) {}
+      Map<String, String> unknown) {}
 
   private final NodeReports reports;
   private final DownMembers members;
@@ -148,7 +147,7 @@ public final class DataSurvey {
         .map(ClusterMember::name)
         .filter(node -> !up.contains(node))
         .forEach(holdings::remove);
-    return new Round(all, holdings, unknown, Set.copyOf(answers.outdated()));
+    return new Round(all, holdings, unknown);
   }
 
   private synchronized DataReport reportOf(Round round, Round earlier) {
@@ -167,7 +166,6 @@ public final class DataSurvey {
             inventoryOf(round).rows(inventoryOf(earlier), absence),
             round.holdings.keySet(),
             round.unknown,
-            round.outdated,
             missing.stream().map(ClusterMember::name).toList());
     if (report.reachesAllReplicatedItems()) {
       missing.forEach(member -> accountedFor.add(member.id()));

@@ -50,7 +50,7 @@ final class ExistingCluster {
         || (!cluster.isStranded() && cluster.members().size() == 1);
   }
 
-  /** Asks all nodes, and blocks. An older version cannot answer, and is assumed to have data. */
+  /** Asks all nodes, and blocks. */
   private boolean hasCaughtUpWithData(ClusterNode cluster) {
     NodeAnswers answers;
     try {
@@ -61,9 +61,6 @@ final class ExistingCluster {
     return cluster.members().stream()
         .filter(member -> cluster.hasCaughtUpWith(member.id()))
         .map(ClusterMember::name)
-        .anyMatch(
-            name ->
-                Boolean.TRUE.equals(answers.byNode().get(name))
-                    || answers.outdated().contains(name));
+        .anyMatch(name -> Boolean.TRUE.equals(answers.byNode().get(name)));
   }
 }

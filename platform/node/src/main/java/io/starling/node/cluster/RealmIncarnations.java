@@ -36,7 +36,7 @@ record RealmIncarnations(Supplier<Map<String, Long>> current) {
         });
   }
 
-  /** Returns a query that also asks for incarnations. An older node ignores that. */
+  /** Returns a query that also asks for incarnations. */
   Map<String, Object> addTo(Map<String, Object> query) {
     Map<String, Object> extended = new HashMap<>(query);
     extended.put(KEY, List.copyOf(reusedAnd(Set.of()).keySet()));

@@ -44,19 +44,15 @@ public final class ReplicaWait {
     long missing = report.repairableItems();
     if (!report.hasPartialReplicas()) {
       // The node has fetched such data during its start, unless its disk is full.
-      return !report.outdated().isEmpty()
-          || report.subjects().stream()
-              .noneMatch(row -> row.repairable() < row.underReplicated() && isOnOneOtherNode(row));
+      return report.subjects().stream()
+          .noneMatch(row -> row.repairable() < row.underReplicated() && isOnOneOtherNode(row));
     }
     if (missing < fewestMissing) {
       fewestMissing = missing;
       progressNanos = nowNanos;
     }
-    if (report.hasSilentNode()) {
+    if (!report.unknown().isEmpty()) {
       return false;
-    }
-    if (!report.outdated().isEmpty()) { // The counts omit the replicas on those nodes.
-      return !hasNewDisk || !report.mayBlockOlderNodes();
     }
     boolean isStalled = !isRepairing || nowNanos - progressNanos >= PATIENCE.toNanos();
     return !dependsOnOneOtherNode(report) && (missing == 0 || (isStalled && !hasNewDisk));

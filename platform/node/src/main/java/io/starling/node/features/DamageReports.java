@@ -121,7 +121,6 @@ final class DamageReports implements Feature {
     Map<String, List<Holding>> holdings = survey.holdings();
     NodeAnswers answers = reports.ask(REPORT);
     Map<String, Object> damaged = new HashMap<>(answers.byNode());
-    answers.outdated().forEach(node -> damaged.put(node, List.of()));
     damaged.keySet().retainAll(holdings.keySet()); // The others may not have opened their files.
     boolean isComplete = includesAllHolders(damaged.keySet());
     for (Damage damage : undecided) {

@@ -105,7 +105,7 @@ class DownMembersTest {
     Subject subject = new Subject(Uri.of("com.shop"), "history", "orders");
     DataReport.Row row = new DataReport.Row(subject, 2, true, 1, 0, 0, true, 0, Map.of(), Map.of());
     setUp(true, false, false);
-    alarms.show(new DataReport(List.of(row), Set.of("0"), Map.of(), Set.of(), List.of("1", "2")));
+    alarms.show(new DataReport(List.of(row), Set.of("0"), Map.of(), List.of("1", "2")));
     assertThat(unreachable.wrong().get().get(subject.toString())).endsWith("start 1, 2");
 
     setUp(true, true, true);
@@ -123,6 +123,6 @@ class DownMembersTest {
   }
 
   private static DataReport reportOf(String... answered) {
-    return new DataReport(List.of(), Set.of(answered), Map.of(), Set.of(), List.of());
+    return new DataReport(List.of(), Set.of(answered), Map.of(), List.of());
   }
 }

@@ -37,13 +37,6 @@ class NodeReportsTest {
     assertThat(ask(onA, onB).byNode()).isEqualTo(BOTH);
   }
 
-  @Test
-  void anOlderNodeAnswersWithoutIncarnations() {
-    NodeReports a = node("a", Map.of("shop", 1L), _ -> "of b");
-
-    assertThat(a.askAboutRealms("status", Map.of()).byNode()).isEqualTo(BOTH);
-  }
-
   private static NodeAnswers ask(Map<String, Long> onA, Map<String, Long> onB) {
     NodeReports b = node("b", onB, null);
     return node("a", onA, request -> b.report(request).toCompletableFuture().join())

@@ -56,11 +56,7 @@ class ReplicaWaitTest {
     Inventory all = new Inventory(byNode);
     DataReport report =
         new DataReport(
-            all.rows(all, _ -> new Absence(0, 0, 0, false)),
-            byNode.keySet(),
-            Map.of(),
-            Set.of(),
-            List.of());
+            all.rows(all, _ -> new Absence(0, 0, 0, false)), byNode.keySet(), Map.of(), List.of());
     ReplicaWait wait = new ReplicaWait("a", hasNewDisk);
 
     assertThat(wait.isOver(report, true, 0)).isEqualTo(atOnce);
@@ -69,16 +65,14 @@ class ReplicaWaitTest {
 
   /** Its disk may be reverted, and only the other member would know of the lost items. */
   @Test
-  void aRestartedNodeWaitsForASilentMemberButNotForADeadOrOlderOne() {
+  void aRestartedNodeWaitsForASilentMemberButNotForADeadOne() {
     Inventory own = new Inventory(Map.of("a", List.of(Holding.replicated(ORDERS, 2, List.of()))));
     List<DataReport.Row> rows = own.rows(own, _ -> new Absence(1, 1, 1, false));
     Map<String, String> unknown = Map.of("b", "it did not answer");
-    DataReport silent = new DataReport(rows, Set.of("a"), unknown, Set.of(), List.of());
-    DataReport older = new DataReport(rows, Set.of("a"), unknown, Set.of("b"), List.of());
-    DataReport dead = new DataReport(rows, Set.of("a"), Map.of(), Set.of(), List.of("b"));
+    DataReport silent = new DataReport(rows, Set.of("a"), unknown, List.of());
+    DataReport dead = new DataReport(rows, Set.of("a"), Map.of(), List.of("b"));
     ReplicaWait wait = new ReplicaWait("a", false);
 
-    assertThat(wait.isOver(older, true, 0)).isTrue();
     assertThat(wait.isOver(dead, false, 0)).isTrue();
     assertThat(wait.isOver(silent, true, ReplicaWait.PATIENCE.toNanos())).isFalse();
   }

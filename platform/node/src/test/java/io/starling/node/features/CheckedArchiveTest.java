@@ -48,8 +48,7 @@ class CheckedArchiveTest {
     Subject orders = new Subject(SHOP, "history", "orders");
     DataReport.Row row =
         new DataReport.Row(orders, 2, true, 200, 0, 0, true, 100, Map.of(), Map.of());
-    DataReport report =
-        new DataReport(List.of(row), Set.of("a", "b"), Map.of(), Set.of(), List.of("a", "b"));
+    DataReport report = new DataReport(List.of(row), Set.of("a", "b"), Map.of(), List.of("a", "b"));
 
     assertThat(gaps(report, true))
         .containsExactly(
