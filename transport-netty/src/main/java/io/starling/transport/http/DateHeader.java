@@ -4,13 +4,12 @@ import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
+import java.util.Date;
 
 /**
  * Tells in each answer when it was made (RFC 9110, section 6.6.1), unless the answer says it
@@ -23,10 +22,6 @@ import java.util.Locale;
 final class DateHeader extends ChannelOutboundHandlerAdapter {
 
   static final DateHeader INSTANCE = new DateHeader();
-
-  private static final DateTimeFormatter FORMAT =
-      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
-          .withZone(ZoneOffset.UTC);
 
   /** A second of the clock, whose text all answers in it share. */
   private record Second(long number, String text) {}
@@ -50,7 +45,7 @@ final class DateHeader extends ChannelOutboundHandlerAdapter {
     Instant time = Instant.now();
     Second present = latest;
     if (present.number != time.getEpochSecond()) {
-      present = new Second(time.getEpochSecond(), FORMAT.format(time));
+      present = new Second(time.getEpochSecond(), DateFormatter.format(Date.from(time)));
       latest = present;
     }
     return present.text;
