@@ -1,16 +1,17 @@
 package io.starling.transport.tls;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
+import org.bouncycastle.openssl.jcajce.JcaMiscPEMGenerator;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+import org.bouncycastle.util.io.pem.PemObjectGenerator;
+import org.bouncycastle.util.io.pem.PemWriter;
 
 /**
  * A self-signed certificate for this host, kept in a directory so that a developer has to accept it
@@ -56,24 +57,18 @@ record DevelopmentCertificate(Path certificate, Path key) {
             "CN=localhost, O=Starling development",
             VALID,
             List.of("localhost", "127.0.0.1", "::1"));
-    byte[] encoded;
-    try {
-      encoded = made.certificate().getEncoded();
-    } catch (CertificateEncodingException impossible) {
-      throw new IllegalStateException(impossible);
-    }
     Files.deleteIfExists(key);
     if (key.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.createFile(
           key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
-    Files.writeString(key, pem("PRIVATE KEY", made.key().getEncoded()));
-    Files.writeString(certificate, pem("CERTIFICATE", encoded));
+    write(key, new JcaPKCS8Generator(made.key(), null));
+    write(certificate, new JcaMiscPEMGenerator(made.certificate()));
   }
 
-  private static String pem(String type, byte[] der) {
-    String lines =
-        Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(der);
-    return "-----BEGIN " + type + "-----\n" + lines + "\n-----END " + type + "-----\n";
+  private static void write(Path file, PemObjectGenerator content) throws IOException {
+    try (PemWriter out = new PemWriter(Files.newBufferedWriter(file))) {
+      out.writeObject(content);
+    }
   }
 }
