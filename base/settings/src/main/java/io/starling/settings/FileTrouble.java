@@ -1,5 +1,6 @@
 package io.starling.settings;
 
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -19,6 +20,7 @@ public final class FileTrouble {
       case NoSuchFileException _ -> "no such file";
       case AccessDeniedException _ -> "permission denied";
       case FileAlreadyExistsException _ -> "another file with this name exists";
+      case CharacterCodingException _ -> "it is not UTF-8 text; save it as UTF-8";
       case FileSystemException known when known.getReason() != null -> known.getReason();
       default -> text(trouble);
     };

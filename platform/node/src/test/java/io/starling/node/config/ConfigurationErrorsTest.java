@@ -251,10 +251,7 @@ class ConfigurationErrorsTest {
         .hasMessage(missing + ": cannot be read: no such file");
     assertThatThrownBy(() -> load(binary))
         .isInstanceOf(ConfigException.class)
-        .hasMessage(
-            binary
-                + ": cannot be read: it is not UTF-8 text, but perhaps Latin-1 (line 2); save it as"
-                + " UTF-8");
+        .hasMessage(binary + ": cannot be read: it is not UTF-8 text; save it as UTF-8");
     assertThatThrownBy(() -> load(folder))
         .isInstanceOf(ConfigException.class)
         .hasMessage(folder + ": cannot be read: Is a directory");
