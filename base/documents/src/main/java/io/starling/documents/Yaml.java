@@ -42,7 +42,6 @@ final class Yaml extends YamlLoader<@Nullable Object> {
   private static final Pattern LEADING_BLANKS =
       Pattern.compile("[|>][-+]? *+(?:\\r?\\n *+(?=[\\r\\n]))++");
 
-  private final String source;
   private final boolean isForeign;
   private final TextKeys textKeys;
   private final LongConsumer memory;
@@ -56,7 +55,6 @@ final class Yaml extends YamlLoader<@Nullable Object> {
 
   private Yaml(String source, TextKeys textKeys, LongConsumer memory, boolean isForeign) {
     super(new StringReader(source), LENGTH_MAX);
-    this.source = source;
     this.isForeign = isForeign;
     this.textKeys = textKeys;
     this.memory = memory;
@@ -85,8 +83,7 @@ final class Yaml extends YamlLoader<@Nullable Object> {
     try {
       load(document -> Optional.ofNullable(document).ifPresent(documents::add));
     } catch (YamlException e) {
-      throw new SyntaxException(
-          "is not valid YAML: " + e.explain(new StringReader(source)), e.line(), e.column());
+      throw new SyntaxException("is not valid YAML: " + e.getMessage(), e.line(), e.column());
     }
     if (documents.isEmpty()) {
       throw new IllegalArgumentException("is empty");

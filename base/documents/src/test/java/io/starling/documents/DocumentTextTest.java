@@ -57,8 +57,8 @@ class DocumentTextTest {
           {"a": 1}\\n{}             | more text after the first value (line 2
           a:\\n\tb: 1               | YAML: indent with spaces, not with tabs (line 2
           a:\\n  b: 1\\n c: 2       | YAML: unexpected text; check the indentation and the quotes (line 3
-          a: 1\\nb:\u200B 2\\nc: 3  | line 2 has the invisible character U+200B
-          a: 1\\nb: x\u0007y        | line 2 has the invisible character U+0007
+          a: 1\\nb:\u200B 2\\nc: 3  | a key needs a colon and a space after it (line 3
+          a: 1\\nb: x\u0007y        | character 10 of the text is U+0007
           a: 1\\nkey: {{event.id}}  | put quotes around an {{expression}} (line 2
           a: 1\\na: 2               | duplicate key 'a' (line 2
           a: *.example.com          | is not valid YAML

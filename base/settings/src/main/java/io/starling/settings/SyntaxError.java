@@ -28,7 +28,7 @@ public final class SyntaxError {
     {"mapping values are not", "unexpected ':'; check the indentation, or quote the value"},
     {"could not find expected ':'", "a key needs a colon and a space after it"},
     {"expected the node content", "a value is missing"},
-    {"special characters|Illegal character", "control characters are not allowed"},
+    {"Illegal character", "control characters are not allowed"},
   };
 
   /** How Jackson quotes a character or a word. */

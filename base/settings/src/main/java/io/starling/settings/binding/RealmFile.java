@@ -3,7 +3,6 @@ package io.starling.settings.binding;
 import io.starling.settings.ConfigException;
 import io.starling.settings.ConfigProblem;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -248,7 +247,7 @@ public final class RealmFile implements AutoCloseable {
     }
 
     private Pass(YamlReader source) throws IOException {
-      super(source, text(), source.problems());
+      super(source, TextFile.reader(file.fromStart()), source.problems());
     }
 
     abstract void item(Place realm, String list, int index, Value item);
@@ -269,7 +268,7 @@ public final class RealmFile implements AutoCloseable {
         if (e.getCause() != null && e.getCause().getCause() instanceof IOException unreadable) {
           throw unreadable;
         }
-        source.report(e, text());
+        source.report(e);
       }
       problems.throwIfAny();
     }
@@ -307,10 +306,6 @@ public final class RealmFile implements AutoCloseable {
     private static boolean isAnchored(@Nullable YamlNode node) {
       return node != null && (node.anchor() != null || isAnchored(node.parent));
     }
-  }
-
-  private Reader text() throws IOException {
-    return TextFile.reader(file.fromStart());
   }
 
   @Override

@@ -1,11 +1,12 @@
 package io.starling.settings.binding;
 
+import io.starling.settings.OddCharacter;
 import io.starling.settings.SyntaxError;
-import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** A YAML text is malformed or too large. The message is for its author. */
@@ -31,12 +32,7 @@ public final class YamlException extends RuntimeException {
   }
 
   YamlException(YamlEngineException cause) {
-    super(
-        SyntaxError.explain(
-            cause instanceof MarkedYamlEngineException marked
-                ? marked.getProblem()
-                : String.valueOf(cause.getMessage())),
-        cause);
+    super(explain(cause), cause);
     List<Mark> marks = new ArrayList<>();
     if (cause instanceof MarkedYamlEngineException marked) {
       marked.getProblemMark().ifPresent(marks::add);
@@ -47,9 +43,17 @@ public final class YamlException extends RuntimeException {
     this.suspects = marks.stream().map(Mark::getLine).distinct().toList();
   }
 
-  /** Returns the message, with anything in the text that could have confused the parser. */
-  public String explain(Reader text) {
-    return getMessage() + (getCause() == null ? "" : ForeignText.hint(text));
+  private static String explain(YamlEngineException cause) {
+    return switch (cause) {
+      case MarkedYamlEngineException marked -> SyntaxError.explain(marked.getProblem());
+      // The parser knows no line for this error.
+      case ReaderException invalid ->
+          "control characters are not allowed, and character "
+              + (invalid.getPosition() + 1)
+              + " of the text is "
+              + OddCharacter.code(invalid.getCodePoint());
+      default -> SyntaxError.explain(String.valueOf(cause.getMessage()));
+    };
   }
 
   /** Returns the line, from 1. */

@@ -1,7 +1,6 @@
 package io.starling.settings.binding;
 
 import io.starling.settings.Origin;
-import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +73,7 @@ record YamlReader(Origin origin, KeyPath root, TextKeys textKeys, Problems probl
         case Value.Mapping mapping -> new Value.Mapping(mapping.entries(), origin, text);
       };
     } catch (YamlException e) {
-      return new Value.Scalar(text, origin, fault(e, new StringReader(text)));
+      return new Value.Scalar(text, origin, fault(e));
     }
   }
 
@@ -86,8 +85,8 @@ record YamlReader(Origin origin, KeyPath root, TextKeys textKeys, Problems probl
     } catch (YamlException e) {
       RepairedYaml repaired = RepairedYaml.of(text, e);
       if (repaired.failure() != null) { // Any of them may be what somebody has to mend.
-        repaired.faults().values().forEach(why -> report(why, new StringReader(text)));
-        report(repaired.failure(), new StringReader(text));
+        repaired.faults().values().forEach(this::report);
+        report(repaired.failure());
         return null;
       }
       documents = documents(repaired.text(), repaired.faults());
@@ -102,7 +101,7 @@ record YamlReader(Origin origin, KeyPath root, TextKeys textKeys, Problems probl
   /** Reports problems only if the whole text is YAML, because it is read again otherwise. */
   List<Value> documents(String text, Map<Integer, YamlException> faults) {
     ValueLoader loader = new ValueLoader(this, new StringReader(text), new Problems(false));
-    faults.forEach((line, why) -> loader.faults.put(line, fault(why, new StringReader(text))));
+    faults.forEach((line, why) -> loader.faults.put(line, fault(why)));
     List<Value> documents = new ArrayList<>();
     loader.documents(documents::add);
     problems.addErrors(loader.problems);
@@ -110,12 +109,12 @@ record YamlReader(Origin origin, KeyPath root, TextKeys textKeys, Problems probl
   }
 
   /** Reports a text that is not YAML. */
-  void report(YamlException e, Reader text) {
-    Value.Fault fault = fault(e, text);
+  void report(YamlException e) {
+    Value.Fault fault = fault(e);
     problems.error(fault.origin(), root, fault.message());
   }
 
-  private Value.Fault fault(YamlException e, Reader text) {
-    return new Value.Fault(place(e.line(), e.column()), "cannot be read: " + e.explain(text));
+  private Value.Fault fault(YamlException e) {
+    return new Value.Fault(place(e.line(), e.column()), "cannot be read: " + e.getMessage());
   }
 }

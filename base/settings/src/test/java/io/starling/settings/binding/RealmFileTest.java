@@ -111,7 +111,7 @@ class RealmFileTest {
         .hasMessageContaining(name + ":4:10: [2].x: is set twice");
     assertThatThrownBy(() -> open("uri: a\nusers:\n- [\n// all of them\n"))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("line 4 has a comment that does not begin with #");
+        .hasMessageContaining(name + ":5:1: cannot be read: ");
   }
 
   /** A template that had no value for an address would let in everybody. */

@@ -203,8 +203,8 @@ class ConfigurationErrorsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          `// mine\\nlimits: {nesting: 9}`     | c:2:7: cannot be read: unexpected ':'; check the indentation, or quote the value; line 1 has a comment that does not begin with #
-          `limits:\\n  nesting:\u00a09\\n  x: 1` | c:3:4: cannot be read: unexpected ':'; check the indentation, or quote the value; line 2 has a no-break space instead of a space
+          `// mine\\nlimits: {nesting: 9}`     | c:2:7: cannot be read: unexpected ':'; check the indentation, or quote the value
+          `limits:\\n  nesting:\u00a09\\n  x: 1` | c:3:4: cannot be read: unexpected ':'; check the indentation, or quote the value
           `limits:\\n\u00a0\u00a0nesting: 9` | c:2:1: \u00a0\u00a0nesting: unknown key
           `limits: {nesting: 9}\\n---\\na: b` | c:3:1: a second YAML document begins here, after ---; expected only one
           `log: {level: "info\u00a0"}`       | c:1:14: log.level: 'info\u00a0' is not allowed; did you mean 'info'?; it has U+00A0, a no-break space, which is not a normal keyboard character
