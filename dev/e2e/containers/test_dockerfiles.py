@@ -78,7 +78,6 @@ def test_the_image_names_a_locale_that_it_does_not_have(image):
         refused = node.starling('publish', 'com.example.news', TEXT, check=False)
 
         assert (refused.returncode, 'set LC_ALL' in refused.stderr) == (2, True), refused.stderr
-        until(lambda: 'files with non-ASCII names cannot be opened' in node.logs(), node.logs, DEADLINE, pause=1)
 
 
 def test_a_project_with_accounts_is_deployed(image, build):

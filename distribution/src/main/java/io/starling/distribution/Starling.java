@@ -33,14 +33,14 @@ public final class Starling {
   private static List<String> undecodedInput(String[] line) {
     List<String> problems = new ArrayList<>();
     for (int i = 0; i < line.length; i++) {
-      Optional<String> cause = ProcessText.argumentProblem(line[i]);
+      Optional<String> cause = ProcessText.problem(line[i]);
       if (cause.isPresent()) {
         problems.add("starling: cannot decode argument " + (i + 1) + ": " + cause.get());
       }
     }
     for (Map.Entry<String, String> variable : System.getenv().entrySet()) {
       if (variable.getKey().startsWith("STARLING_")) {
-        ProcessText.variableProblem(variable.getValue())
+        ProcessText.problem(variable.getValue())
             .map(cause -> "starling: cannot decode " + variable.getKey() + ": " + cause)
             .ifPresent(problems::add);
       }

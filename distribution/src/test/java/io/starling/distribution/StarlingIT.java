@@ -258,10 +258,10 @@ class StarlingIT {
           "$starling" publish a "$latin"             | 2 | cannot decode argument 3: it is not valid UTF-8
           STARLING_AUTHID=$latin "$starling" call a  | 2 | cannot decode STARLING_AUTHID: it is not valid UTF-8
           KEY=$latin start --set secrets.key.env=KEY | 2 | cannot decode KEY: it is not valid UTF-8
-          in_ascii publish a "$utf8"                 | 2 | instead of UTF-8; set LC_ALL
-          in_ascii config check file.yaml            | 2 | instead of UTF-8; set LC_ALL
+          in_ascii publish a "$utf8"                 | 2 | set LC_ALL
+          in_ascii config check file.yaml            | 2 | node.data-dir
           OTHER=$latin "$starling" version           | 0 | ``
-          "$starling" config show --data-dir "$fffd" | 0 | ``
+          "$starling" config show --data-dir "$fffd" | 2 | contains U+FFFD
           """)
   void textThatCannotBeDecodedIsRefusedWithTheCause(String line, int exitCode, String error)
       throws Exception {

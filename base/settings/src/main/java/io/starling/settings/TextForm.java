@@ -197,8 +197,7 @@ public record TextForm(String noun, Function<String, Object> parse) {
         return HomePath.of(text);
       }
     } catch (InvalidPathException e) {
-      String locale = ProcessText.localeProblem().map(cause -> "; " + cause).orElse("");
-      throw new IllegalArgumentException("is not a path: " + e.getReason() + locale, e);
+      throw new IllegalArgumentException("is not a path: " + e.getReason(), e);
     }
     throw new IllegalArgumentException("is not a path; to use the default, omit the key");
   }

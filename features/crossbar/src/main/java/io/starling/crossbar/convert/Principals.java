@@ -40,7 +40,7 @@ final class Principals {
       return null;
     }
     Optional<String> undecoded =
-        secret.equals(written) ? Optional.empty() : ProcessText.variableProblem(secret);
+        secret.equals(written) ? Optional.empty() : ProcessText.problem(secret);
     if (undecoded.isPresent()) {
       principal.omit(
           "a principal whose " + key + " " + written + " cannot be decoded: " + undecoded.get(),

@@ -46,7 +46,7 @@ public record SecretSettings(
       if (value.isBlank()) {
         throw ConfigException.of(key + ".env", "the variable " + env + " is not set, or is empty");
       }
-      Optional<String> cause = ProcessText.variableProblem(value);
+      Optional<String> cause = ProcessText.problem(value);
       if (cause.isPresent()) {
         throw ConfigException.of(key + ".env", "cannot decode " + env + ": " + cause.get());
       }

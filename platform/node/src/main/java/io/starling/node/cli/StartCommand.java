@@ -9,7 +9,6 @@ import io.starling.node.ServiceNotifier;
 import io.starling.node.config.EffectiveConfiguration;
 import io.starling.node.host.Banner;
 import io.starling.node.host.HeapShareCheck;
-import io.starling.node.host.LocaleCheck;
 import io.starling.node.host.Logging;
 import io.starling.node.host.NodeException;
 import io.starling.node.host.ReadyFile;
@@ -73,7 +72,6 @@ final class StartCommand implements Callable<Integer> {
     ServiceNotifier serviceNotifier = ServiceNotifier.of(System.getenv());
     Node started = start(serviceNotifier); // Which leaves nothing of the configuration behind.
     HeapShareCheck.run();
-    LocaleCheck.run();
     signals.warnOfIgnoredHangup();
     started.reloadFrom(node::reload);
     ReloadSocket socket =
