@@ -259,8 +259,8 @@ class RevocationTest {
     String list = pem(root.revoke(stolen));
 
     assertRefused("", "it is empty");
-    assertRefused(pem(root.certificate()), "it has certificates only");
-    assertRefused(list + list.substring(0, 100), "revocation list 2 of the file is damaged");
+    assertRefused(pem(root.certificate()), "has no revocation list in PEM or DER format");
+    assertRefused(list + list.substring(0, 100), "has a damaged block");
     assertRefused(pem(TestIdentity.root("root").revoke()), "that no certificate authority in");
   }
 

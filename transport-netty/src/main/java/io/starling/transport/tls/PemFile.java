@@ -4,55 +4,46 @@ import io.starling.settings.FileTrouble;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.cert.CRLException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.regex.Pattern;
-import org.bouncycastle.asn1.ASN1Integer;
-import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.ASN1Sequence;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.sec.ECPrivateKey;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PEMEncryptedKeyPair;
+import org.bouncycastle.openssl.PEMException;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.openssl.jcajce.JceOpenSSLPKCS8DecryptorProviderBuilder;
 import org.bouncycastle.openssl.jcajce.JcePEMDecryptorProviderBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 import org.bouncycastle.pkcs.PKCSException;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A file with certificates, revocation lists or a key in PEM format. Where it is something else,
- * the error tells what it is and the command that makes PEM of it.
- */
+/** A file with certificates, revocation lists or a key in PEM format. */
 final class PemFile {
 
-  private static final Pattern CERTIFICATE =
-      Pattern.compile(
-          "-----BEGIN ((?:X509 |TRUSTED )?CERTIFICATE)-----(.*?)-----END \\1-----", Pattern.DOTALL);
+  private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END) [A-Z0-9 ]+-----");
+  private static final Pattern END = Pattern.compile("-----END ");
 
-  private static final Pattern REVOCATION_LIST =
-      Pattern.compile("-----BEGIN X509 CRL-----([^-]*)(-----END X509 CRL-----)?");
-
-  private static final int PKCS_12_VERSION = 3;
+  private static final Set<String> CERTIFICATE =
+      Set.of(
+          PEMParser.TYPE_CERTIFICATE,
+          PEMParser.TYPE_X509_CERTIFICATE,
+          PEMParser.TYPE_TRUSTED_CERTIFICATE);
 
   private final Path path;
   private final byte[] bytes;
@@ -61,10 +52,10 @@ final class PemFile {
   private PemFile(Path path, byte[] bytes) {
     this.path = path;
     this.bytes = bytes;
-    // Joined files often lack the end of a line between two blocks.
-    this.text =
-        new String(bytes, StandardCharsets.ISO_8859_1)
-            .replace("----------BEGIN", "-----\n-----BEGIN");
+    // The parser skips a block whose boundaries do not have lines of their own, as after a
+    // byte-order mark or in joined files. PEM is ASCII, which UTF-16 only pads with NUL.
+    String ascii = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
+    this.text = BOUNDARY.matcher(ascii).replaceAll("\n$0\n");
   }
 
   static PemFile read(Path path) throws IOException {
@@ -83,51 +74,59 @@ final class PemFile {
   /** Returns all certificates, in the order of the file: at least one. */
   List<X509Certificate> certificates() throws IOException {
     List<X509Certificate> found = new ArrayList<>();
-    Matcher blocks = CERTIFICATE.matcher(text);
-    while (blocks.find()) {
+    for (byte[] der : blocks(CERTIFICATE)) {
       try {
-        byte[] der = Base64.getMimeDecoder().decode(blocks.group(2));
-        found.add(
-            (X509Certificate)
-                CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(der)));
-      } catch (CertificateException | IllegalArgumentException damaged) {
+        found.add((X509Certificate) x509().generateCertificate(new ByteArrayInputStream(der)));
+      } catch (CertificateException damaged) {
         throw new IOException(
             path + ": certificate " + (found.size() + 1) + " of the file is damaged", damaged);
       }
     }
     if (found.isEmpty()) {
-      throw new IOException(path + " has no certificate in PEM format: " + instead("certificate"));
+      throw missing("certificate", "CERTIFICATE");
     }
     return found;
   }
 
   /** Returns all revocation lists of a PEM file, or the one of a DER file: at least one. */
   List<X509CRL> revocationLists() throws IOException {
+    List<byte[]> blocks = blocks(Set.of(PEMParser.TYPE_X509_CRL));
     List<X509CRL> found = new ArrayList<>();
-    Matcher blocks = REVOCATION_LIST.matcher(text);
-    try {
-      while (blocks.find()) {
-        if (blocks.group(2) == null) {
-          throw new CRLException("the block has no end");
-        }
-        found.add(revocationList(Base64.getMimeDecoder().decode(blocks.group(1))));
+    for (byte[] der : blocks.isEmpty() ? List.of(bytes) : blocks) {
+      try {
+        found.add((X509CRL) x509().generateCRL(new ByteArrayInputStream(der)));
+      } catch (GeneralSecurityException damaged) {
+        throw new IOException(
+            blocks.isEmpty()
+                ? path + " has no revocation list in PEM or DER format"
+                : path + ": revocation list " + (found.size() + 1) + " of the file is damaged",
+            damaged);
       }
-    } catch (GeneralSecurityException | IllegalArgumentException damaged) {
-      throw new IOException(
-          path + ": revocation list " + (found.size() + 1) + " of the file is damaged", damaged);
     }
-    try {
-      return found.isEmpty() ? List.of(revocationList(bytes)) : found;
-    } catch (GeneralSecurityException notDer) {
-      throw new IOException(
-          path + " has no revocation list in PEM or DER format: " + instead("list"), notDer);
-    }
+    return found;
   }
 
-  private static X509CRL revocationList(byte[] der) throws GeneralSecurityException {
-    return (X509CRL)
-        CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(der));
+  private static CertificateFactory x509() throws CertificateException {
+    return CertificateFactory.getInstance("X.509");
+  }
+
+  /** Returns the content of the blocks that have one of the types. */
+  private List<byte[]> blocks(Set<String> types) throws IOException {
+    List<PemObject> all = new ArrayList<>();
+    try (PemReader reader = new PemReader(new StringReader(text))) {
+      for (PemObject block; (block = reader.readPemObject()) != null; ) {
+        all.add(block);
+      }
+    } catch (IOException | RuntimeException e) {
+      throw damaged(e);
+    }
+    if (all.size() < END.matcher(text).results().count()) { // The reader has skipped a block.
+      throw new IOException(path + " has a damaged block: its BEGIN line is missing or malformed");
+    }
+    return all.stream()
+        .filter(block -> types.contains(block.getType()))
+        .map(PemObject::getContent)
+        .toList();
   }
 
   /**
@@ -136,40 +135,26 @@ final class PemFile {
    * @param password null when there is none
    */
   PrivateKey key(@Nullable String password) throws IOException {
-    PrivateKeyInfo found = null;
-    try (PEMParser blocks = new PEMParser(new StringReader(text))) {
-      for (Object block = blocks.readObject();
-          block != null && found == null;
-          block = blocks.readObject()) {
-        found = keyIn(block, password);
+    try (PEMParser parser = new PEMParser(new StringReader(text))) {
+      for (Object block; (block = next(parser)) != null; ) {
+        PrivateKeyInfo key = keyIn(block, password);
+        if (key != null) {
+          return new JcaPEMKeyConverter().getPrivateKey(key);
+        }
       }
-    } catch (IOException | RuntimeException damaged) {
-      if (found == null) {
-        throw damaged instanceof Refusal refusal
-            ? refusal
-            : new IOException(path + " has a damaged block: " + damaged.getMessage(), damaged);
-      }
-    }
-    if (found == null) {
-      throw new IOException(path + " has no private key in PEM format: " + instead("key"));
-    }
-    try {
-      return KeyFactory.getInstance(found.getPrivateKeyAlgorithm().getAlgorithm().getId())
-          .generatePrivate(new PKCS8EncodedKeySpec(withoutCurve(found).getEncoded()));
-    } catch (GeneralSecurityException unknown) {
+    } catch (PEMException unknown) {
       throw new IOException(
           path + " has a key that TLS cannot use here: " + unknown.getMessage(), unknown);
     }
+    throw missing("private key", "PRIVATE KEY");
   }
 
-  /** OpenSSL names the curve of a key twice; Java does not read one that does. */
-  private static PrivateKeyInfo withoutCurve(PrivateKeyInfo key) throws IOException {
-    if (!key.getPrivateKeyAlgorithm().getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)) {
-      return key;
+  private @Nullable Object next(PEMParser parser) throws IOException {
+    try {
+      return parser.readObject();
+    } catch (IOException | RuntimeException e) {
+      throw damaged(e);
     }
-    BigInteger number = ECPrivateKey.getInstance(key.parsePrivateKey()).getKey();
-    return new PrivateKeyInfo(
-        key.getPrivateKeyAlgorithm(), new ECPrivateKey(number.bitLength(), number));
   }
 
   private @Nullable PrivateKeyInfo keyIn(Object block, @Nullable String password)
@@ -183,21 +168,20 @@ final class PemFile {
     };
   }
 
-  private char[] secret(@Nullable String password) throws Refusal {
+  private char[] secret(@Nullable String password) throws IOException {
     if (password == null || password.isEmpty()) {
-      throw new Refusal(
+      throw new IOException(
           path
               + " is encrypted and no password is configured: set key-password, or"
               + " decrypt it with 'openssl pkey -in "
               + path
-              + " -out key.pem'",
-          null);
+              + " -out key.pem'");
     }
     return password.toCharArray();
   }
 
   private PrivateKeyInfo opened(PKCS8EncryptedPrivateKeyInfo sealed, char[] password)
-      throws Refusal {
+      throws IOException {
     try {
       return sealed.decryptPrivateKeyInfo(
           new JceOpenSSLPKCS8DecryptorProviderBuilder()
@@ -208,7 +192,7 @@ final class PemFile {
     }
   }
 
-  private PrivateKeyInfo opened(PEMEncryptedKeyPair sealed, char[] password) throws Refusal {
+  private PrivateKeyInfo opened(PEMEncryptedKeyPair sealed, char[] password) throws IOException {
     try {
       return sealed
           .decryptKeyPair(
@@ -221,69 +205,17 @@ final class PemFile {
     }
   }
 
-  private Refusal wrongPassword(Exception cause) {
-    return new Refusal(path + " cannot be decrypted: the password is wrong", cause);
+  private IOException wrongPassword(Exception cause) {
+    return new IOException(path + " cannot be decrypted: the password is wrong", cause);
   }
 
-  /** Returns what the file has instead, and what helps. */
-  private String instead(String wanted) {
-    if (bytes.length == 0) {
-      return "it is empty";
-    }
-    if (text.indexOf('\0') >= 0 && text.contains("-\0-")) {
-      return "it is UTF-16; save it as ASCII or UTF-8";
-    }
-    if (text.contains("-----BEGIN PKCS7-----")) {
-      return command("it is PKCS#7", "openssl pkcs7 -print_certs -in " + path, wanted);
-    }
-    if (text.contains("CERTIFICATE REQUEST-----")) {
-      return "it is a certificate signing request; use the certificate that the authority"
-          + " issued for it";
-    }
-    if (text.contains("PRIVATE KEY-----")) {
-      return "it has a private key";
-    }
-    if (CERTIFICATE.matcher(text).find()) {
-      return "it has certificates only";
-    }
-    if (text.lastIndexOf("-----BEGIN") > text.lastIndexOf("-----END")) {
-      return "it is incomplete: its last PEM block has no END line";
-    }
-    return binary(wanted);
+  private IOException damaged(Exception cause) {
+    return new IOException(path + " has a damaged block: " + cause.getMessage(), cause);
   }
 
-  private String binary(String wanted) {
-    ASN1Sequence content;
-    try {
-      content = ASN1Sequence.getInstance(bytes);
-    } catch (RuntimeException none) {
-      return "it does not begin with -----BEGIN or any other known header";
-    }
-    boolean isNumbered = content.size() > 1 && content.getObjectAt(0) instanceof ASN1Integer;
-    if (isNumbered
-        && ((ASN1Integer) content.getObjectAt(0)).hasValue(PKCS_12_VERSION)
-        && content.getObjectAt(1) instanceof ASN1Sequence) {
-      String part = wanted.equals("key") ? " -nocerts -nodes" : " -nokeys";
-      return command("it is PKCS#12", "openssl pkcs12" + part + " -in " + path, wanted);
-    }
-    boolean isKey =
-        isNumbered || (content.size() == 2 && content.getObjectAt(1) instanceof ASN1OctetString);
-    return isKey
-        ? command("it is a key in DER", "openssl pkey -inform der -in " + path, "key")
-        : command(
-            "it is a certificate in DER", "openssl x509 -inform der -in " + path, "certificate");
-  }
-
-  private static String command(String what, String command, String made) {
-    return what + "; convert it with '" + command + " -out " + made + ".pem'";
-  }
-
-  /** Tells all that there is to tell. */
-  private static final class Refusal extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    Refusal(String message, @Nullable Exception cause) {
-      super(message, cause);
-    }
+  private IOException missing(String what, String type) {
+    return new IOException(
+        "%s has no %s in PEM format (-----BEGIN %s-----); convert DER, PKCS#7 or PKCS#12 with openssl"
+            .formatted(path, what, type));
   }
 }

@@ -105,6 +105,39 @@ class CredentialsTest {
   }
 
   @Test
+  void noBlockIsLostInFilesAsPeopleSaveThem() throws Exception {
+    String first = pem(own.certificate());
+    String rest = pem(issuer.certificate()) + pem(pkcs8(own.key()));
+    String parameters = "-----BEGIN DH PARAMETERS-----\nMAA=\n-----END DH PARAMETERS-----\n";
+    List<Path> files =
+        List.of(
+            file("marked.pem", "\uFEFF" + first + "\uFEFF" + rest),
+            file("crlf.pem", (first + rest).replace("\n", "\r\n")),
+            file("indented.pem", (first + rest).indent(4)),
+            file("one-line.pem", (first + rest).replace('\n', ' ')),
+            file("annotated.pem", "subject: Zoë\n" + first + "\nBag Attributes\n" + rest),
+            file("haproxy.pem", first + rest + parameters),
+            Files.writeString(directory.resolve("utf16.pem"), first + rest, UTF_16));
+
+    for (Path file : files) {
+      assertThat(Credentials.read(file, file, null).chain())
+          .as("%s", file)
+          .containsExactly(own.certificate(), issuer.certificate());
+    }
+  }
+
+  @Test
+  void aDamagedBlockIsNotSkipped() throws Exception {
+    String whole = pem(issuer.certificate());
+    for (String damaged :
+        List.of(whole.substring(0, 200), whole.substring(1), whole.replaceFirst("-\n", "\n"))) {
+      Path chain = file("chain.crt", pem(own.certificate()) + damaged);
+
+      refusal(chain, key, null).hasMessageStartingWith(chain + " has a damaged block");
+    }
+  }
+
+  @Test
   void keysOfAllKindsAreRead() throws Exception {
     for (String kind : List.of("RSA", "Ed25519", "EC")) {
       PrivateKey made =
@@ -172,7 +205,7 @@ class CredentialsTest {
   }
 
   @Test
-  void whatIsNoPemIsCalledByItsName() throws Exception {
+  void otherFormatsAreRefused() throws Exception {
     Path der = Files.write(directory.resolve("own.der"), own.certificate().getEncoded());
     Path keyDer = Files.write(directory.resolve("key.der"), own.key().getEncoded());
     KeyStore store = KeyStore.getInstance("PKCS12");
@@ -182,16 +215,14 @@ class CredentialsTest {
     try (OutputStream out = Files.newOutputStream(pkcs12)) {
       store.store(out, new char[0]);
     }
-    Path wide = Files.write(directory.resolve("wide.crt"), pem(own.certificate()).getBytes(UTF_16));
 
-    refusal(der, key, null).hasMessageContaining("openssl x509 -inform der -in " + der);
-    refusal(certificate, keyDer, null).hasMessageContaining("openssl pkey -inform der");
-    refusal(pkcs12, key, null).hasMessageContaining("openssl pkcs12 -nokeys -in " + pkcs12);
-    refusal(certificate, pkcs12, null).hasMessageContaining("openssl pkcs12 -nocerts");
-    refusal(wide, key, null).hasMessageContaining("UTF-16");
-    refusal(key, certificate, null).hasMessageContaining("own.key has no certificate");
-    refusal(certificate, certificate, null).hasMessageContaining("it has certificates only");
-    refusal(file("empty", ""), key, null).hasMessageContaining("it is empty");
+    for (Path other : List.of(der, pkcs12, key, file("empty", ""))) {
+      refusal(other, key, null).hasMessageStartingWith(other + " has no certificate in PEM format");
+    }
+    for (Path other : List.of(keyDer, pkcs12, certificate)) {
+      refusal(certificate, other, null)
+          .hasMessageStartingWith(other + " has no private key in PEM format");
+    }
     refusal(directory.resolve("nocert.pem"), key, null)
         .hasMessage(directory.resolve("nocert.pem") + " cannot be read: no such file");
   }
