@@ -18,8 +18,6 @@ public final class Body {
   /** Longer bodies are parsed and encoded on a worker, because HTTP takes no turns on a loop. */
   private static final int LARGE = 16 << 10;
 
-  private static final char REPLACEMENT = '\uFFFD';
-
   private final Runnable release;
   private volatile byte @Nullable [] octets;
 
@@ -68,15 +66,11 @@ public final class Body {
    * @throws ApiError when they are not UTF-8
    */
   public static String text(byte[] octets) {
-    String text = new String(octets, StandardCharsets.UTF_8);
-    if (text.indexOf(REPLACEMENT) >= 0) { // It was sent, or stands for what is malformed.
-      try {
-        StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(octets));
-      } catch (CharacterCodingException malformed) {
-        throw ApiError.invalid("the body is not UTF-8");
-      }
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(octets)).toString();
+    } catch (CharacterCodingException malformed) {
+      throw ApiError.invalid("the body is not UTF-8");
     }
-    return text;
   }
 
   /** Returns whether it takes a while to read it, or to encode what is made of it. */
