@@ -14,6 +14,7 @@ module io.starling.kit {
   requires transitive io.netty.codec.http;
   requires transitive io.netty.common;
   requires transitive io.netty.handler;
+  requires io.netty.handler.proxy;
   requires com.github.benmanes.caffeine;
   requires io.netty.buffer;
   requires java.management;

@@ -52,7 +52,7 @@ final class ConnectProxy implements AutoCloseable {
       }
       List<String> lines = request.toString().lines().toList();
       requests.add(lines.getFirst());
-      if (!lines.contains("Proxy-Authorization: " + LOGIN)) {
+      if (!lines.contains("proxy-authorization: " + LOGIN)) {
         answer(client, "407 Proxy Authentication Required");
         return;
       }

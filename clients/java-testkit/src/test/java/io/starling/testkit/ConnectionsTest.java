@@ -1,5 +1,6 @@
 package io.starling.testkit;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,6 +24,8 @@ import io.starling.transport.tls.TlsSettings;
 import io.starling.wamp.message.SerializerFormat;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -137,10 +140,53 @@ class ConnectionsTest {
       assertWorks(config.proxy(HttpProxy.at(proxy.url("plant:secret%3A1@"))).build());
 
       assertThat(proxy.requests()).containsExactly("CONNECT " + place + " HTTP/1.1");
-      assertThatThrownBy(
-              () -> get(WampClient.connect(config.proxy(HttpProxy.at(proxy.url(""))).build())))
-          .hasMessageContaining("the proxy answers \"HTTP/1.1 407 Proxy Authentication Required\"");
+      for (String login : List.of("", "plant@", "plant:hush@")) {
+        ClientConfig refused = config.proxy(HttpProxy.at(proxy.url(login))).build();
+        assertThatThrownBy(() -> get(WampClient.connect(refused)))
+            .hasMessageContainingAll(
+                "the proxy opened no tunnel", "407 Proxy Authentication Required")
+            .hasMessageNotContaining("hush");
+      }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ws", "wss", "rs"})
+  void aProxyThatHangsUpIsReportedAtOnce(String scheme) throws Exception {
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var connecting = WampClient.connect(through(proxy, scheme, Duration.ofHours(1)));
+
+      try (Socket accepted = proxy.accept()) {
+        accepted.shutdownOutput();
+
+        assertThatThrownBy(() -> get(connecting))
+            .hasMessageContaining("the proxy opened no tunnel");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ws", "wss", "rs"})
+  void theConnectTimeoutClosesTheConnectionToASilentProxy(String scheme) throws Exception {
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var connecting = WampClient.connect(through(proxy, scheme, Duration.ofMillis(300)));
+
+      try (Socket accepted = proxy.accept()) {
+        accepted.setSoTimeout(30_000);
+
+        assertThat(accepted.getInputStream().readAllBytes())
+            .asString(US_ASCII)
+            .startsWith("CONNECT ");
+        assertThatThrownBy(() -> get(connecting)).hasMessageContaining("cannot connect to");
+      }
+    }
+  }
+
+  private static ClientConfig through(ServerSocket proxy, String scheme, Duration timeout) {
+    return ClientConfig.builder(scheme + "://router.invalid:1/ws", "realm1")
+        .proxy(HttpProxy.at("http://127.0.0.1:" + proxy.getLocalPort()))
+        .connectTimeout(timeout)
+        .build();
   }
 
   @Test

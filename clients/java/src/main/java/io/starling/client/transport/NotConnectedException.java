@@ -41,8 +41,9 @@ public final class NotConnectedException extends IOException {
   }
 
   /** The proxy on the way does not connect to it. */
-  static NotConnectedException byProxy(Endpoint endpoint, String status) {
-    return new NotConnectedException(endpoint, "the proxy answers \"" + status + '"', null);
+  static NotConnectedException byProxy(Endpoint endpoint, Throwable cause) {
+    return new NotConnectedException(
+        endpoint, "the proxy opened no tunnel: " + cause.getMessage(), cause);
   }
 
   /** Who has accepted it speaks something else. */

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
+import io.netty.handler.proxy.ProxyHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
@@ -50,6 +51,8 @@ public final class Dialer {
 
   private static final AttributeKey<BooleanSupplier> IS_OUTDATED =
       AttributeKey.valueOf(Dialer.class, "isOutdated");
+
+  private static final String UNTIL_READY = "untilReady";
 
   private final OutboundPolicy policy;
   private final Resolver resolver;
@@ -178,6 +181,7 @@ public final class Dialer {
     }
 
     private Channel connect(Route route, Promise<Channel> ready) {
+      ProxyHandler tunnel = route.proxy == null ? null : route.proxy.tunnel(route.address);
       ChannelFuture connecting =
           new Bootstrap()
               .group(loop)
@@ -185,34 +189,13 @@ public final class Dialer {
               .channelFactory(IoBackend.of(loop)::socketChannel)
               .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
               .option(ChannelOption.SO_KEEPALIVE, true) // An event stream may be silent for hours.
-              .handler(new ChannelInboundHandlerAdapter())
-              .connect(route.address);
+              .disableResolver()
+              .handler(tunnel == null ? new ChannelInboundHandlerAdapter() : tunnel)
+              .connect(
+                  tunnel == null
+                      ? route.address
+                      : InetSocketAddress.createUnresolved(route.target, upstream.port()));
       Channel channel = connecting.channel();
-      Promise<Channel> open = loop.newPromise();
-      then(open, ready, () -> handshake(channel, ready));
-      then(
-          connecting,
-          ready,
-          () -> {
-            if (route.proxy == null) {
-              open.trySuccess(channel);
-            } else {
-              channel
-                  .closeFuture()
-                  .addListener(
-                      _ -> open.tryFailure(new IOException("the proxy closed the connection")));
-              route.proxy.tunnel(channel, route.target, upstream.port(), open);
-            }
-          });
-      return channel;
-    }
-
-    private void handshake(Channel channel, Promise<Channel> ready) {
-      if (tls == null) {
-        ready.trySuccess(channel);
-        return;
-      }
-      SslHandler handler = tls.newHandler(channel.alloc(), upstream.host(), upstream.port());
       ChannelHandler untilReady =
           new ChannelInboundHandlerAdapter() {
             @Override
@@ -221,13 +204,43 @@ public final class Dialer {
             }
           };
       then(
-          handler.handshakeFuture(),
+          connecting,
           ready,
           () -> {
-            channel.pipeline().remove(untilReady);
-            ready.trySuccess(channel);
+            channel.pipeline().addLast(UNTIL_READY, untilReady);
+            if (tunnel == null) {
+              handshake(channel, ready);
+              return;
+            }
+            tunnel
+                .connectFuture()
+                .addListener(
+                    done -> {
+                      if (done.isSuccess()) {
+                        handshake(channel, ready);
+                      } else {
+                        ready.tryFailure(
+                            new IOException(
+                                "the proxy opened no tunnel: " + done.cause().getMessage()));
+                      }
+                    });
           });
-      channel.pipeline().addLast(handler, untilReady);
+      return channel;
+    }
+
+    private void handshake(Channel channel, Promise<Channel> ready) {
+      Runnable finish =
+          () -> {
+            channel.pipeline().remove(UNTIL_READY);
+            ready.trySuccess(channel);
+          };
+      if (tls == null) {
+        finish.run();
+        return;
+      }
+      SslHandler handler = tls.newHandler(channel.alloc(), upstream.host(), upstream.port());
+      then(handler.handshakeFuture(), ready, finish);
+      channel.pipeline().addBefore(UNTIL_READY, null, handler);
     }
 
     private static void then(Future<?> step, Promise<Channel> ready, Runnable next) {

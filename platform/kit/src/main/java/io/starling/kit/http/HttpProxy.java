@@ -1,18 +1,10 @@
 package io.starling.kit.http;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.util.concurrent.Promise;
-import java.io.IOException;
+import io.netty.handler.proxy.HttpProxyHandler;
+import io.netty.handler.proxy.ProxyHandler;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class HttpProxy {
 
   private static final String NEVER_PROXIED = "localhost,127.0.0.0/8,::1,";
-  private static final int RESPONSE_MAX = 16 << 10;
 
   private static final String UNSUPPORTED =
       "the proxy (outbound.proxy or HTTPS_PROXY) must be a URL such as"
@@ -29,18 +20,13 @@ final class HttpProxy {
   /** Null if the environment names a proxy that the node cannot use. */
   private final @Nullable Upstream address;
 
-  private final String authorization;
+  private final @Nullable String login;
   private final HostList bypassed;
 
   private HttpProxy(@Nullable Upstream address, @Nullable String login, String noProxy) {
     this.address = address;
     this.bypassed = new HostList(List.of((NEVER_PROXIED + noProxy).split("[,\\s]")));
-    this.authorization =
-        login == null
-            ? ""
-            : "Proxy-Authorization: Basic "
-                + Base64.getEncoder().encodeToString(login.getBytes(UTF_8))
-                + "\r\n";
+    this.login = login;
   }
 
   /**
@@ -89,45 +75,16 @@ final class HttpProxy {
     return upstream.isTls() && !bypassed.contains(upstream);
   }
 
-  /**
-   * Asks for a tunnel on a new connection to the proxy, and completes the promise when it is up.
-   */
-  @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
-  void tunnel(Channel channel, String host, int port, Promise<Channel> tunnel) {
-    String target = (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
-    String request =
-        "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n" + authorization + "\r\n";
-    channel.pipeline().addLast(new TunnelResponse(tunnel));
-    channel.writeAndFlush(Unpooled.copiedBuffer(request, US_ASCII));
-  }
-
-  private static final class TunnelResponse extends ByteToMessageDecoder {
-
-    private final Promise<Channel> tunnel;
-
-    TunnelResponse(Promise<Channel> tunnel) {
-      this.tunnel = tunnel;
+  /** Returns a handler that tunnels one connection through one of this proxy's addresses. */
+  ProxyHandler tunnel(InetSocketAddress via) {
+    ProxyHandler tunnel;
+    if (login == null) {
+      tunnel = new HttpProxyHandler(via);
+    } else {
+      String[] parts = login.split(":", 2);
+      tunnel = new HttpProxyHandler(via, parts[0], parts.length > 1 ? parts[1] : "");
     }
-
-    @Override
-    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-      String head = in.toString(US_ASCII);
-      if (!head.contains("\r\n\r\n") && head.length() <= RESPONSE_MAX) {
-        return;
-      }
-      in.skipBytes(in.readableBytes());
-      String status = head.substring(0, Math.min(head.length(), 80)).split("\r\n", -1)[0];
-      if (status.matches("HTTP/1\\.[01] 2\\d\\d\\b.*")) {
-        context.pipeline().remove(this);
-        tunnel.trySuccess(context.channel());
-      } else {
-        tunnel.tryFailure(new IOException("the proxy responded with " + status));
-      }
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      tunnel.tryFailure(cause);
-    }
+    tunnel.setConnectTimeoutMillis(0); // The dialer limits the whole attempt.
+    return tunnel;
   }
 }

@@ -106,8 +106,13 @@ class OutboundPolicyTest {
       head.append((char) in.read());
     }
     tunnels.add(head.toString());
-    for (byte b : ("HTTP/1.1 " + proxyStatus + "\r\n\r\n").getBytes(US_ASCII)) {
+    String status = proxyStatus;
+    for (byte b : ("HTTP/1.1 " + status + "\r\n\r\n").getBytes(US_ASCII)) {
       client.getOutputStream().write(b);
+    }
+    if (!status.startsWith("200")) {
+      client.close(); // A refusal without Content-Length ends with the connection.
+      return;
     }
     Socket server = new Socket(LOCAL, port());
     copy(client, server);
@@ -181,7 +186,7 @@ class OutboundPolicyTest {
         .singleElement()
         .asString()
         .startsWith("CONNECT 127.0.0.1:" + port() + " ")
-        .contains("Proxy-Authorization: Basic YW5uOnNAZmU=");
+        .contains("proxy-authorization: Basic YW5uOnNAZmU=");
   }
 
   @Test
@@ -218,7 +223,11 @@ class OutboundPolicyTest {
     await()
         .pollInterval(Duration.ofMillis(1))
         .untilAsserted(() -> assertUnreachable(client, "shop.test", "circuit breaker is open"));
-    assertThat(client.lost().values()).singleElement().asString().contains("407");
+    assertThat(client.lost().values())
+        .singleElement()
+        .asString()
+        .contains("the proxy opened no tunnel", "407")
+        .doesNotContain("s@fe", "YW5u");
     assertThat(tunnels).hasSizeGreaterThanOrEqualTo(5).hasSize(lookups.get());
 
     proxyStatus = "200 OK";
