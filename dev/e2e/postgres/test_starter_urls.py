@@ -130,10 +130,3 @@ def test_a_service_accepts_what_an_older_psql_lacks(service, hosted, tmp_path):
 def test_typescript_keeps_accepting_the_urls_of_pg(hosted, tmp_path):
     queries = ['sslmode=verify-full', 'sslmode=verify-ca', 'ssl=true', 'sslmode=require&uselibpqcompat=true', 'sslmode=require&channel_binding=require']
     assert typescript(map(hosted.url_with, queries), tmp_path, hosted.directory / 'right.pem') == ['tls'] * len(queries)
-
-
-def test_no_line_of_the_env_file_hides_the_next_variable(tmp_path):
-    node = prepare_node(tmp_path, STARTER / 'common/dev/environment.ts')
-    (tmp_path / '.env').write_text('\ufeffA=1\n  \nB=2\n\t\r\nC="3"\n  # a=b\nD=4\nstray\n\n\nE=5\nF=6\n', encoding='utf-8')
-    script = "(await import('./environment.ts')).loadEnvironment(); for (const name of 'ABCDEF') console.log(process.env[name])"
-    assert run([*node, '--input-type=module', '-e', script], tmp_path, F='kept') == ['1', '2', '3', '4', '5', 'kept']

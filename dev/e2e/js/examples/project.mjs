@@ -1,15 +1,16 @@
 // A project from `starling init`.
 import assert from 'node:assert/strict'
-import { realpathSync, rmSync } from 'node:fs'
+import { cpSync, realpathSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { ROOT, WORKSPACE, workspace } from './workspace.mjs'
 
-/** The project gets the npm packages of examples/workspace, so both must ask for the same versions. */
+/** The project gets the npm packages of examples/workspace and this suite's dotenv, so the versions must agree. */
 export async function init(t, language, options = '') {
   const { folder, openTerminal } = workspace(t, `starter in ${language}${options}`, WORKSPACE)
   for (const stale of ['.package-lock.json', '@starling-wamp']) {
     rmSync(join(folder, 'node_modules', stale), { recursive: true })
   }
+  cpSync(join(ROOT, 'dev/e2e/js/node_modules/dotenv'), join(folder, 'node_modules/dotenv'), { recursive: true })
   const terminal = openTerminal()
   await terminal.run(`starling init . --language ${language} ${options}`)
   assert.match(terminal.output, /npm start/)

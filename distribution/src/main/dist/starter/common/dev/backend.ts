@@ -1,14 +1,14 @@
 // Runs a private Starling node and the service, for `npm start` and for the tests.
 import { spawn } from 'node:child_process'
 import { startNode } from '@starling-wamp/client/testing'
+import dotenv from 'dotenv'
 import { createAccountServer } from './accounts' // @ACCOUNTS@
 import { openDatabase } from './database' // @POSTGRES@
-import { loadEnvironment } from './environment'
 import { generate } from './generate'
 import { providePostgres } from './postgres' // @ACCOUNTS@
 import { prepareService } from './service'
 
-loadEnvironment()
+dotenv.config({ quiet: true })
 
 /** The page's port. The node refuses the pages of other sites. */
 export const port = Number(process.env.PORT ?? 5173)
