@@ -25,6 +25,7 @@ abstract class LibraryRules {
   void onlyTheNodeKnowsItsLibraries() {
     checkUsedOnlyIn("ch.qos.logback..", NODE);
     checkUsedOnlyIn("io.micrometer..", NODE);
+    checkUsedOnlyIn("io.prometheus..", NODE);
   }
 
   @Test

@@ -3,13 +3,18 @@ package io.starling.distribution.node;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.starling.cluster.port.ClusterCounter;
 import io.starling.kit.FeatureProvider;
 import io.starling.kit.Metric;
 import io.starling.node.config.FeatureSettings;
+import io.starling.node.monitoring.MetricNames;
 import io.starling.node.testing.HttpGet;
 import io.starling.node.testing.TestNode;
+import io.starling.router.port.Counter;
 import io.starling.settings.Schema;
+import io.starling.store.StoreCounter;
 import io.starling.testing.QuickTier;
+import io.starling.transport.metrics.TransportCounter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +82,14 @@ class MetricsPageTest {
 
   @Test
   void noTwoCountersShareATimeSeries() {
-    assertThat(lines().map(line -> line.substring(0, line.lastIndexOf(' '))))
+    Stream<Stream<MetricNames>> series =
+        Stream.of(
+            Stream.of(Counter.values()).map(MetricNames::of),
+            Stream.of(TransportCounter.values()).map(MetricNames::of),
+            Stream.of(ClusterCounter.values()).map(MetricNames::of),
+            Stream.of(StoreCounter.values()).map(MetricNames::of));
+
+    assertThat(series.flatMap(each -> each).map(each -> each.metric().name() + " " + each.label()))
         .doesNotHaveDuplicates();
   }
 

@@ -7,6 +7,8 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.starling.cluster.port.ClusterCounter;
 import io.starling.cluster.port.ClusterCounters;
 import io.starling.node.data.Readiness;
@@ -38,9 +40,15 @@ import io.starling.store.StoreCounter;
 import io.starling.transport.NettyTransport;
 import io.starling.transport.metrics.TransportCounter;
 import io.starling.wamp.uri.Uri;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -75,7 +83,17 @@ final class NodeMetrics {
     addRouter(all, router);
     Map<Uri, List<CallTimes>> times = new HashMap<>();
     router.forEachCallTimes(times::put);
-    return jvm.scrape() + all.write() + calls.write(times);
+    MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
+    jvm.getPrometheusRegistry().scrape().forEach(snapshots::metricSnapshot);
+    all.snapshots().forEach(snapshots::metricSnapshot);
+    snapshots.metricSnapshot(calls.snapshot(times));
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    try {
+      PrometheusTextFormatWriter.create().write(text, snapshots.build());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString(StandardCharsets.UTF_8);
   }
 
   static void addReadiness(Samples all, Readiness.State state) {
@@ -117,7 +135,10 @@ final class NodeMetrics {
         "routing.bytes",
         "Memory used out of limits.routing-size, including what event loops have reserved.",
         router.routingBytes());
-    router.forEachRealm(
+    // The Prometheus library sorts each metric's series, which is cheap if they are in order.
+    Map<Uri, Router.RealmTables> realms = new TreeMap<>(Comparator.comparing(Uri::text));
+    router.forEachRealm(realms::put);
+    realms.forEach(
         (uri, tables) -> {
           String[] realm = {"realm", uri.text()};
           all.gauge("registrations", "Distinct registrations.", tables.registrations(), realm);

@@ -1,28 +1,41 @@
 package io.starling.node.monitoring;
 
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.Exemplars;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.CallTimes.Outcome;
 import io.starling.router.port.CallTimes.Part;
 import io.starling.wamp.uri.Uri;
-import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 
 /**
- * Writes the times of calls as a histogram of Prometheus. Micrometer has none for what others have
- * counted.
+ * The durations of calls as a Prometheus histogram.
  *
  * <p>Threads: one at a time.
  */
 public final class CallMetrics {
 
-  static final String NAME = "starling_call_seconds";
+  private static final MetricMetadata METADATA =
+      new MetricMetadata("starling_call_seconds", "Duration of calls.");
+
+  private static final double[] BOUNDS =
+      DoubleStream.concat(
+              LongStream.of(CallTimes.bounds()).mapToDouble(CallMetrics::seconds),
+              DoubleStream.of(Double.POSITIVE_INFINITY))
+          .toArray();
 
   /** So many realms have series of their own: each has about sixty. */
   static final int REALMS_MAX = 50;
@@ -35,44 +48,39 @@ public final class CallMetrics {
   private final Set<Uri> named = new HashSet<>();
 
   /** What has been added to the others of each realm that is among them. */
-  private final Map<Uri, Map<String, long[]>> unnamed = new HashMap<>();
+  private final Map<Uri, Map<Labels, long[]>> unnamed = new HashMap<>();
 
   /** The others together, also those that are gone: counters must not fall. */
-  private final Map<String, long[]> others = new HashMap<>();
+  private final Map<Labels, long[]> others = new HashMap<>();
 
   /**
-   * Returns the lines; none before the first call.
+   * Returns the histogram, which has no series before the first call.
    *
    * @param realms the times of all realms that there are, of each loop
    */
-  public String write(Map<Uri, List<CallTimes>> realms) {
+  public HistogramSnapshot snapshot(Map<Uri, List<CallTimes>> realms) {
     named.retainAll(realms.keySet());
     unnamed.keySet().retainAll(realms.keySet());
-    Map<String, long[]> series = new TreeMap<>();
+    List<HistogramDataPointSnapshot> series = new ArrayList<>();
     realms.forEach(
         (realm, loops) -> {
-          Map<String, long[]> numbers = numbers(loops);
+          Map<Labels, long[]> numbers = numbers(loops);
           if (numbers.isEmpty()) {
             return;
           }
           if (isNamed(realm)) {
-            add(series, Samples.escaped(realm.text()), numbers);
+            add(series, realm.text(), numbers);
           } else {
             addToOthers(realm, numbers);
           }
         });
     add(series, OTHERS, others);
-    StringBuilder text = new StringBuilder();
-    if (!series.isEmpty()) {
-      text.append(Samples.header(NAME, "histogram", "Duration of calls."));
-    }
-    series.forEach((labels, numbers) -> append(text, labels, numbers));
-    return text.toString();
+    return new HistogramSnapshot(METADATA, series);
   }
 
   /** Returns what a realm has counted, by the labels of outcome and part. */
-  private static Map<String, long[]> numbers(List<CallTimes> loops) {
-    Map<String, long[]> all = new HashMap<>();
+  private static Map<Labels, long[]> numbers(List<CallTimes> loops) {
+    Map<Labels, long[]> all = new HashMap<>();
     for (Outcome outcome : Outcome.values()) {
       for (Part part : Part.values()) {
         long[] numbers = new long[CallTimes.NUMBERS];
@@ -85,12 +93,10 @@ public final class CallMetrics {
     return all;
   }
 
-  private static String labels(Outcome outcome, Part part) {
-    return "outcome=\""
-        + outcome.name().toLowerCase(Locale.ROOT)
-        + "\",part=\""
-        + part.name().toLowerCase(Locale.ROOT)
-        + "\"";
+  private static Labels labels(Outcome outcome, Part part) {
+    return Labels.of(
+        "outcome", outcome.name().toLowerCase(Locale.ROOT),
+        "part", part.name().toLowerCase(Locale.ROOT));
   }
 
   /** A realm stays where it was counted first, or the others would fall. */
@@ -102,12 +108,13 @@ public final class CallMetrics {
             && named.add(realm));
   }
 
-  private static void add(Map<String, long[]> series, String realm, Map<String, long[]> numbers) {
-    numbers.forEach((labels, each) -> series.put("realm=\"" + realm + "\"," + labels, each));
+  private static void add(
+      List<HistogramDataPointSnapshot> series, String realm, Map<Labels, long[]> numbers) {
+    numbers.forEach((labels, each) -> series.add(point(labels.add("realm", realm), each)));
   }
 
-  private void addToOthers(Uri realm, Map<String, long[]> numbers) {
-    Map<String, long[]> added = unnamed.getOrDefault(realm, Map.of());
+  private void addToOthers(Uri realm, Map<Labels, long[]> numbers) {
+    Map<Labels, long[]> added = unnamed.getOrDefault(realm, Map.of());
     numbers.forEach(
         (labels, present) -> {
           long[] sums = others.computeIfAbsent(labels, _ -> new long[CallTimes.NUMBERS]);
@@ -120,25 +127,13 @@ public final class CallMetrics {
     unnamed.put(realm, numbers);
   }
 
-  private static void append(StringBuilder text, String labels, long[] numbers) {
-    long[] bounds = CallTimes.bounds();
-    long count = 0;
-    for (int i = 0; i < bounds.length; i++) {
-      count += numbers[i];
-      append(text, "_bucket", labels + ",le=\"" + seconds(bounds[i]) + "\"", count);
-    }
-    count += numbers[bounds.length];
-    append(text, "_bucket", labels + ",le=\"+Inf\"", count);
-    append(text, "_count", labels, count);
-    append(text, "_sum", labels, seconds(numbers[bounds.length + 1]));
+  private static HistogramDataPointSnapshot point(Labels labels, long[] numbers) {
+    var buckets = ClassicHistogramBuckets.of(BOUNDS, Arrays.copyOf(numbers, BOUNDS.length));
+    double sum = seconds(numbers[BOUNDS.length]);
+    return new HistogramDataPointSnapshot(buckets, sum, labels, Exemplars.EMPTY, 0);
   }
 
-  private static void append(StringBuilder text, String suffix, String labels, Object value) {
-    text.append(NAME).append(suffix).append('{').append(labels).append("} ");
-    text.append(value).append('\n');
-  }
-
-  private static String seconds(long nanos) {
-    return BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString();
+  private static double seconds(long nanos) {
+    return nanos / 1e9;
   }
 }

@@ -1,26 +1,37 @@
 package io.starling.node.monitoring;
 
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricMetadata;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.starling.kit.Feature.Measure;
 import io.starling.kit.Metric;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
- * The samples of one scrape, and their Prometheus text format.
+ * The counters and gauges of one scrape. The Prometheus library refuses a series that occurs twice,
+ * and a negative counter. Neither may fail the whole scrape, so a series keeps its first value, and
+ * a counter is at least 0.
  *
  * <p>Threads: belongs to one thread.
  */
 public final class Samples {
 
-  private final Map<Metric, List<Measure>> byMetric =
-      new TreeMap<>(Comparator.comparing(Metric::exportedName));
+  private final Map<Metric, Map<Labels, Number>> byMetric =
+      new TreeMap<>(Comparator.comparing(Metric::name).thenComparing(Metric::kind));
 
   public void add(Measure measure) {
-    byMetric.computeIfAbsent(measure.metric(), _ -> new ArrayList<>()).add(measure);
+    Labels.Builder labels = Labels.builder();
+    measure.tags().forEach(labels::label);
+    add(measure.metric(), labels.build(), measure.value());
   }
 
   /** Adds a gauge's sample. The labels are pairs of name and value. */
@@ -34,47 +45,37 @@ public final class Samples {
   }
 
   private void add(String name, Metric.Kind kind, String help, Number value, String... labels) {
-    Map<String, String> tags = new TreeMap<>();
-    for (int i = 0; i < labels.length; i += 2) {
-      tags.put(labels[i], labels[i + 1]);
-    }
-    add(
-        new Measure(
-            new Metric("starling." + name, kind, help, List.copyOf(tags.keySet())), tags, value));
+    add(new Metric("starling." + name, kind, help, List.of()), Labels.of(labels), value);
   }
 
-  /** Returns the text, sorted by metric. */
-  public String write() {
-    StringBuilder text = new StringBuilder();
-    byMetric.forEach(
-        (metric, series) -> {
-          String name = metric.exportedName();
-          text.append(
-              header(
-                  name, metric.kind() == Metric.Kind.GAUGE ? "gauge" : "counter", metric.help()));
-          series.forEach(measure -> text.append(sample(name, measure)));
-        });
-    return text.toString();
+  private void add(Metric metric, Labels labels, Number value) {
+    byMetric.computeIfAbsent(metric, _ -> new LinkedHashMap<>()).putIfAbsent(labels, value);
   }
 
-  /** Returns the two comment lines that precede a metric's samples. */
-  static String header(String name, String type, String help) {
-    String line = help.replace("\\", "\\\\").replace("\n", "\\n");
-    return "# HELP " + name + " " + line + "\n# TYPE " + name + " " + type + "\n";
+  /** Returns a snapshot of each metric. */
+  public List<MetricSnapshot> snapshots() {
+    return byMetric.entrySet().stream().map(it -> snapshot(it.getKey(), it.getValue())).toList();
   }
 
-  private static String sample(String name, Measure measure) {
-    String labels =
-        new TreeMap<>(measure.tags())
-            .entrySet().stream()
-                .map(tag -> tag.getKey() + "=\"" + escaped(tag.getValue()) + "\"")
-                .collect(Collectors.joining(","));
-    String series = labels.isEmpty() ? name : name + "{" + labels + "}";
-    return series + " " + measure.value().doubleValue() + "\n";
-  }
-
-  /** Escapes a label value. */
-  static String escaped(String text) {
-    return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+  private static MetricSnapshot snapshot(Metric metric, Map<Labels, Number> series) {
+    MetricMetadata metadata = new MetricMetadata(metric.exportedName(), metric.help());
+    return switch (metric.kind()) {
+      case GAUGE -> {
+        List<GaugeDataPointSnapshot> points = new ArrayList<>();
+        series.forEach(
+            (labels, value) ->
+                points.add(new GaugeDataPointSnapshot(value.doubleValue(), labels, null)));
+        yield new GaugeSnapshot(metadata, points);
+      }
+      case COUNTER -> {
+        List<CounterDataPointSnapshot> points = new ArrayList<>();
+        series.forEach(
+            (labels, value) ->
+                points.add(
+                    new CounterDataPointSnapshot(
+                        Math.max(0, value.doubleValue()), labels, null, 0)));
+        yield new CounterSnapshot(metadata, points);
+      }
+    };
   }
 }

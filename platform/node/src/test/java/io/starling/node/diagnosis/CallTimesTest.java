@@ -70,9 +70,9 @@ class CallTimesTest {
     assertThat(HttpAdmin.basic(node.node().listeners(), null, "", "").get("/metrics").body())
         .contains(
             "# TYPE starling_call_seconds histogram",
-            "starling_call_seconds_bucket{realm=\"com.shop\",outcome=\"result\",part=\"callee\",le=\"+Inf\"}"
+            "starling_call_seconds_bucket{outcome=\"result\",part=\"callee\",realm=\"com.shop\",le=\"+Inf\"}"
                 + " ",
-            "starling_call_seconds_count{realm=\"com.shop\",outcome=\"error\",part=\"router\"} 1",
+            "starling_call_seconds_count{outcome=\"error\",part=\"router\",realm=\"com.shop\"} 1",
             "starling_call_errors_total{error=\"wamp.error.no_such_procedure\"} 1.0",
             "starling_call_errors_total{error=\"others\"} 1.0");
   }

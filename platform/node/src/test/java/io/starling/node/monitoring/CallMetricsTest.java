@@ -2,6 +2,8 @@ package io.starling.node.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.CallTimes.Outcome;
 import io.starling.wamp.uri.Uri;
@@ -64,14 +66,10 @@ class CallMetricsTest {
 
   /** Returns how many calls the series of a realm has. */
   private long calls(String realm) {
-    String series =
-        "starling_call_seconds_count{realm=\"%s\",outcome=\"result\",part=\"callee\"} "
-            .formatted(realm);
-    return metrics
-        .write(realms)
-        .lines()
-        .filter(line -> line.startsWith(series))
-        .mapToLong(line -> Long.parseLong(line.substring(series.length())))
+    Labels series = Labels.of("realm", realm, "outcome", "result", "part", "callee");
+    return metrics.snapshot(realms).getDataPoints().stream()
+        .filter(point -> point.getLabels().equals(series))
+        .mapToLong(HistogramDataPointSnapshot::getCount)
         .sum();
   }
 }
