@@ -31,6 +31,9 @@ TOOLS: list[Tool] = [
         'scripts/rolling_upgrade.py', 'A rolling upgrade and downgrade of five nodes under load, with on-demand links',
         Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=8, needs=[NODE, LIBRARIES, RELEASE])),
     Script(
+        'scripts/mixed_restart.py', 'Old nodes restart in a cluster with a new node, with all features in use',
+        Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=2, needs=[NODE, LIBRARIES, NPM, RELEASE])),
+    Script(
         'scripts/mqtt_extensions.py', 'Each MQTT extension through an upgrade, a reconnect, a takeover and the loss of a node',
         Smallest('upgrades', f'{RELEASED_TREE} {TREE}', minutes=3, needs=[NODE, LIBRARIES, RELEASE])),
     Script(

@@ -2,7 +2,7 @@
 
 import pathlib
 
-from runner.long.needs import HELM, LIBRARIES, NAMESPACES, PYTHON_CLIENT, RELEASE, RELEASED_TREE, TREE, program
+from runner.long.needs import HELM, LIBRARIES, NAMESPACES, NPM, PYTHON_CLIENT, RELEASE, RELEASED_TREE, TREE, program
 from runner.long.parts import KEEP_REPORTS, with_providers
 from runner.long.step import Prerequisite, Step
 from runner.tool import ROOT
@@ -71,6 +71,7 @@ def _steps() -> list[Step]:
         Step('installations', f'{BUILD} checksums && {try_files}', 5, [passed(packages), passed(image), PYTHON_CLIENT, program('docker-registry')]),
         _suite('spring', 8, passed(node)),
         Step('rolling-upgrade', f'{USE_BUILD} {upgrade}', 8, [passed(node), RELEASE, LIBRARIES, NAMESPACES]),
+        Step('mixed-restart', f'{USE_BUILD} dev/run mixed-restart {RELEASED_TREE} {SOURCES}/{TREE}', 2, [passed(node), RELEASE, LIBRARIES, NPM]),
         _suite('starter', 8, passed(node), NAMESPACES, prefix=OWN_NETWORK),
         samples,
         _java_tests('fresh-seeds', f"-Dgroups=sweep -Dseeds=3 -Dtest='{SIMULATIONS}'", 5, passed(node), ended(maven), ended(samples)),
