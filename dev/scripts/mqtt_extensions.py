@@ -31,7 +31,7 @@ TAKEOVERS = 300
 CLEAN_CONNECT = b'\x10\x12\x00\x04MQTT\x05\x02\x00\x3c\x00\x00\x05clean'
 SUBSCRIBE = b'\x82\x10\x00\x01\x00\x00\x0a$rpc/clean\x01'
 PROCEDURE = '$rpc/device/echo'
-WORKS, NEEDS_SUBSCRIBE = 'works', 'needs SUBSCRIBE'
+WORKS = 'works'
 REALMS: list[dict[str, Any]] = [
     {'uri': 'open', 'security_enabled': False},
     {
@@ -129,12 +129,8 @@ class Device:
     def check_procedure(self, service: Any) -> str:
         """The first call must succeed, because CONNACK means that all nodes know the procedure."""
         first = ask(service, 'device.echo', 'hello')
-        if first == 'hello':
-            return WORKS
-        assert first == 'wamp.error.no_such_procedure', first
-        self.subscribe(PROCEDURE)
-        assert ask(service, 'device.echo', 'hello') == 'hello'
-        return NEEDS_SUBSCRIBE
+        assert first == 'hello', first
+        return WORKS
 
     def check_presence(self, service: Any) -> str:
         def states() -> list[str]:
@@ -167,7 +163,6 @@ class Trial:
     def __init__(self, cluster: Cluster, old: pathlib.Path, new: pathlib.Path) -> None:
         self.cluster, self.new = cluster, new
         self.devices = [Device(realm['uri']) for realm in REALMS]
-        self.has_failed = False
         for name in 'abc':
             node = cluster.add(name, Node(realms=json.dumps(REALMS)))
             node.command = old / 'bin/starling'
@@ -192,7 +187,7 @@ class Trial:
         for device in self.devices:
             device.drop()
 
-    def move(self, event: str, target: Node, other: Node, *, may_need_subscribe: bool = False) -> None:
+    def move(self, event: str, target: Node, other: Node) -> None:
         """Queues a job for each device, connects it to the target, and checks it from the other node."""
         for device in self.devices:
             with device.service(other) as service:
@@ -200,7 +195,6 @@ class Trial:
                 device.connect(target)
                 cells = [check(device, service) for check in CHECKS.values()]
             print_row(event, device.realm, *cells)
-            self.has_failed |= NEEDS_SUBSCRIBE in cells and not may_need_subscribe
 
     def take_over_clean_sessions(self) -> None:
         """SUBSCRIBE follows CONNECT at once, and races with the removal of the earlier connection's procedure."""
@@ -216,12 +210,12 @@ class Trial:
         for device in self.devices:
             device.connect(a)
         self.upgrade(a)
-        self.move('upgrade, subscribed on an old node', a, b, may_need_subscribe=True)
-        self.move('upgrade, takeover by an old node', b, a, may_need_subscribe=True)
+        self.move('upgrade, subscribed on an old node', a, b)
+        self.move('upgrade, takeover by an old node', b, a)
         c.kill()
         c.start()
         self.await_links()
-        self.move('upgrade, on a restarted old node', c, b, may_need_subscribe=True)
+        self.move('upgrade, on a restarted old node', c, b)
         self.move('upgrade, back on a new node', a, c)
         self.upgrade(b)
         self.upgrade(c)
@@ -248,13 +242,14 @@ def print_row(event: str, *cells: str) -> None:
     print(f'{event:36}' + ''.join(f'{cell:17}' for cell in cells).rstrip(), flush=True)
 
 
-def main(old: str, new: str) -> int:
+def main(old: str, new: str) -> None:
     with Cluster() as cluster:
         trial = Trial(cluster, pathlib.Path(old).resolve(), pathlib.Path(new).resolve())
         print_row('event', 'realm', *CHECKS)
         trial.run()
-        return int(trial.has_failed)
 
 
 if __name__ == '__main__':
-    sys.exit(main(*sys.argv[1:]) if len(sys.argv) == 3 else __doc__)
+    if len(sys.argv) != 3:
+        sys.exit(__doc__)
+    main(*sys.argv[1:])

@@ -4,7 +4,7 @@ After the first step, an old and a new node edit the same grants.
 
     dev/run rolling-upgrade OLD_TREE NEW_TREE [ROUNDS]
 
-Upgraded nodes have two neighbors and on-demand links, as in a large cluster. After the upgrade, their idle links must close and reopen.
+The nodes have two neighbors and on-demand links, as in a large cluster. After the upgrade, their idle links must close and reopen.
 Then a sixth node with the old version joins and stops, and the links must close and reopen again.
 
 A tree is what the build leaves in distribution/target/starling, or an unpacked archive. Exits with 1 if a call between two running nodes
@@ -43,19 +43,18 @@ class Upgraded(HomeNode):
     """A node whose program can be replaced while it is stopped."""
 
     def upgrade(self, tree):
-        """An older version does not read what a newer one has written: its data are kept."""
+        """Keeps a copy of the data, because a rollback needs the data from before the upgrade."""
         self._kept = self.command, self.data.with_suffix('.kept')
         shutil.copytree(self.data, self._kept[1])
-        self.command, self.options = tree / 'bin/starling', ON_DEMAND
+        self.command = tree / 'bin/starling'
 
     def take_back(self):
         self.command, kept = self._kept
-        self.options = []
         shutil.rmtree(self.data)
         kept.rename(self.data)
 
     def is_upgraded(self) -> bool:
-        return self.options == ON_DEMAND
+        return self.data.with_suffix('.kept').exists()
 
     def users(self):
         realm, = json.loads(self.administer('export', 'realm1', '--json'))
@@ -171,8 +170,8 @@ async def visit(nodes, old_node, orders):
         await close_and_reopen(nodes, traffic)
         await await_idle(nodes)
         await asyncio.to_thread(old_node.start)
-        # How many of these links are connected depends on whether the old version opens links on demand.
         await await_metric([*nodes, old_node], 'starling_cluster_links', len(nodes))
+        await await_idle([*nodes, old_node])
     async with traffic_between([*nodes, old_node], orders) as (traffic, _):
         await traffic.exchange()
         await traffic.check_history()
@@ -200,7 +199,7 @@ def main(old, new, rounds='1'):
     with contextlib.ExitStack() as opened:
         opened.callback(home.remove)
         for node in (*nodes, old_node):
-            node.command = pathlib.Path(old).resolve() / 'bin/starling'
+            node.command, node.options = pathlib.Path(old).resolve() / 'bin/starling', ON_DEMAND
             opened.callback(node.remove)
         nodes[0].start()
         for topic in (DURABLE_TOPIC, EXCLUDING_TOPIC):
