@@ -34,6 +34,7 @@ ORDERS = 'plant.orders'
 SECRET = 'open sesame'
 METHODS = ['cookie', 'password', 'ticket']
 MQTT_FILTERS = {'sleeper': 'plant/orders', 'member': '$share/packers/plant/orders'}
+OFFLINE_READERS = {'tasks_blocked', 'consumer_behind'}  # These alarms start after a while, because the workers connect last.
 REALMS: list[dict[str, object]] = [
     {'uri': SHOP, 'authmethods': METHODS, 'groups': [{'name': 'staff'}], 'users': [{'username': 'bob', 'password': SECRET}],
      'sources': [{'usernames': 'all', 'authmethod': method} for method in METHODS],
@@ -166,7 +167,7 @@ class Trial:
                 'realms': [node.call('realm.export', realm['uri']) for realm in REALMS],
                 'policies': [policy['name'] for policy in node.call('policy.list', SHOP)],
                 'MQTT sessions': sorted(session['client_id'] for session in node.call('mqtt.session.list', PLANT)),
-                'alarms': sorted({alarm['name'] for alarm in node.call('alarm.list')}),
+                'alarms': sorted({alarm['name'] for alarm in node.call('alarm.list')} - OFFLINE_READERS),
             }
 
     def baseline(self) -> Facts:
