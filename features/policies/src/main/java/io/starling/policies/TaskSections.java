@@ -19,9 +19,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the section {@code tasks} of each durable policy apart from the policy. An older node
- * refuses an entry with unknown keys, and drops the rest of a policy's entry when it edits or
- * pauses it. Each key that is added to the section therefore gets an entry of its own.
+ * Stores the section {@code tasks} of each durable policy apart from the policy, so that a node can
+ * edit a policy without knowing all keys of the section. For the same reason, each key that is
+ * added to the section gets an entry of its own.
  *
  * @param declaredKeys the keys that a section can have
  */

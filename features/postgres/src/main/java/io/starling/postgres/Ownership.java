@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * database. Another cluster takes over only if that lease has expired, and if it has never seen the
  * owner at work.
  *
- * <p>Older tables and older releases record no lease. A newcomer then looks for their polls in the
+ * <p>A table can lack the columns of the lease. A newcomer then looks for the owner's polls in the
  * database's statistics. A restored cluster also watches a pending row: if the row disappears, the
  * owner is alive.
  *

@@ -39,10 +39,7 @@ public record TableName(String schema, String table) {
     return new TableName(schema, table + "_owner");
   }
 
-  /**
-   * Returns the SQL that creates both tables. It locks them in the same order as the outboxes of
-   * older releases.
-   */
+  /** Returns the SQL that creates both tables. It locks the owner's table first. */
   public String definition() {
     return String.format(
         Locale.ROOT,

@@ -22,7 +22,7 @@ final class Places {
 
   private static final String KIND = "bridge-places";
 
-  /** Names the remote realm that the positions are for. Older nodes omit it. */
+  /** Names the remote realm that the positions are for. A stored entry can lack it. */
   private static final String REMOTE = "remote";
 
   private final RealmStore realms;

@@ -34,7 +34,7 @@ record RemoteRealm(long id, long incarnation) {
     return id != earlier.id || (earlier.incarnation >= 0 && incarnation > earlier.incarnation);
   }
 
-  /** A remote node that lags or runs an older release does not hide what another has reported. */
+  /** A remote node that lags does not hide what another has reported. */
   RemoteRealm after(RemoteRealm earlier) {
     return id == earlier.id && incarnation < earlier.incarnation ? earlier : this;
   }

@@ -146,7 +146,7 @@ final class UserProcedures extends MemberProcedures<User> {
     Realm in = draft.realm(realm);
     String name = user.username();
     if (in != null && in.user(name) == null && context.directory().createdMillis(realm, name) > 0) {
-      // A deletion on an older node, or concurrent with an edit of the realm, leaves the level.
+      // A deletion can leave the level, for example if it is concurrent with an edit of the realm.
       draft.define(in.definition().withTrustLevels(levels -> levels.without(Set.of(name))));
     }
     draft.putUser(realm, user);

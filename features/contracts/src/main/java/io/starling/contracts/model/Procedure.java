@@ -28,9 +28,7 @@ public record Procedure(
     List<Example> examples,
     Map<String, Object> document) {
 
-  /**
-   * Lists the keyword arguments that can also follow the positional ones. Older nodes ignore it.
-   */
+  /** Lists the keyword arguments that can also follow the positional ones. */
   public static final String ALSO_POSITIONAL = "x-also-positional";
 
   /** Returns the names of all arguments that a caller can send by position, in order. */

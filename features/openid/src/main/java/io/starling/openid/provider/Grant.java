@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param refreshToken null if the provider has issued none
  * @param idToken the newest ID token; null unless logouts send it to the provider
  * @param claimValues the values of the groups claim that were mapped when it was issued
- * @param idTokenRules see {@link UserClaims#idTokenRules}; null if an older release wrote the grant
+ * @param idTokenRules see {@link UserClaims#idTokenRules}; null if a stored grant lacks it
  * @param expires when the access token expires
  */
 public record Grant(

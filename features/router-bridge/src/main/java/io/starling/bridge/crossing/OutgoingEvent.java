@@ -68,8 +68,8 @@ abstract sealed class OutgoingEvent implements EventSender.Item permits LiveEven
   }
 
   /**
-   * A deferral without {@code stored: false} is about Kafka, or comes from an older router. One
-   * repetition tells which, because a router acknowledges a bridge's duplicate as soon as its
+   * A deferral without {@code stored: false} is about Kafka, or comes from a router that omits it.
+   * One repetition tells which, because a router acknowledges a bridge's duplicate as soon as its
    * history has the event. The outbox's pauses would slow the bridge for a whole Kafka outage.
    */
   private Step stepAfter(@Nullable Throwable failure, End end, boolean isRepetition) {

@@ -62,12 +62,12 @@ public record Backup(
     boolean hasEvents,
     List<String> gaps) {
 
-  /** The archive whose chunks are the gaps, as text. Older releases skip it. */
+  /** The archive whose chunks are the gaps, as text. */
   static final String GAPS = "gaps";
 
   private static final String FORMAT = "starling-backup";
 
-  /** A backup without events keeps this version, so that an older release can load it. */
+  /** The version of a backup without events. */
   private static final long VERSION = 2;
 
   private static final long VERSION_WITH_EVENTS = 3;
@@ -362,7 +362,7 @@ public record Backup(
   }
 
   private long putValues(Store store, @Nullable Set<String> only, Transaction first) {
-    // An older version may have written what is in it.
+    // Its values can have any stored form.
     Transaction transaction = first.remove(StoredDocuments.FORMS);
     long bytes = 0;
     long restored = 0;

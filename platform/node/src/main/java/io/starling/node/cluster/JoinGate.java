@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *   <li>the documents of the configuration are not loaded.
  * </ul>
  *
- * <p>Older versions served before they had joined. On their disks, the gate is open from the start.
+ * <p>On a disk that has served clients without a gate, the gate is open from the start.
  *
  * <p>The gate never closes again. Threads: safe for all.
  */

@@ -10,8 +10,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
- * Where earlier versions had the {@link LoginSecret}: the file {@value #FILE} of the data
- * directory. What is in it goes to the store, where other nodes of a cluster find it, too.
+ * Moves the {@link LoginSecret} from the file {@value #FILE}, if the data directory has one, to the
+ * store, where the other nodes of a cluster find it too.
  */
 public final class LoginSecretFile {
   static final String FILE = "login-secret";

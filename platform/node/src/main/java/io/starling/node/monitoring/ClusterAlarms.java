@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /**
  * Merges the alarms of all nodes into one list, in which consequences follow their cause. It uses
- * this node's declarations, so it also covers nodes of an older version.
+ * this node's declarations.
  */
 public final class ClusterAlarms {
   /** Each node counts the whole cluster's items for this alarm, but at a different moment. */

@@ -59,7 +59,7 @@ public final class NewDisk {
     }
     OwnGeneration generation = new OwnGeneration(file.load(), file::save);
     if (!isNew && generation.get().kind() == Generation.Kind.EMPTY) {
-      generation.join(Generation.ORIGINAL); // It runs alone, or an older release has filled it.
+      generation.join(Generation.ORIGINAL); // It runs alone, or its data has no generation.
     }
     return generation;
   }
@@ -72,7 +72,9 @@ public final class NewDisk {
     return isNew;
   }
 
-  /** Returns whether the disk was new at the start, and no older version has served from it. */
+  /**
+   * Returns whether the disk was new at the start, and no node has served from it without a gate.
+   */
   public boolean isGated() {
     return isGated;
   }
