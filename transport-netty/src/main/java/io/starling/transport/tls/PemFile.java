@@ -59,11 +59,16 @@ final class PemFile {
   }
 
   static PemFile read(Path path) throws IOException {
+    byte[] bytes;
     try {
-      return new PemFile(path, Files.readAllBytes(path));
+      bytes = Files.readAllBytes(path);
     } catch (IOException e) {
       throw new IOException(path + " cannot be read: " + FileTrouble.reason(e), e);
     }
+    if (bytes.length == 0) {
+      throw new IOException(path + " cannot be used: it is empty");
+    }
+    return new PemFile(path, bytes);
   }
 
   /** Wraps PEM that is not in a file. Errors call it by a name. */

@@ -216,13 +216,14 @@ class CredentialsTest {
       store.store(out, new char[0]);
     }
 
-    for (Path other : List.of(der, pkcs12, key, file("empty", ""))) {
+    for (Path other : List.of(der, pkcs12, key)) {
       refusal(other, key, null).hasMessageStartingWith(other + " has no certificate in PEM format");
     }
     for (Path other : List.of(keyDer, pkcs12, certificate)) {
       refusal(certificate, other, null)
           .hasMessageStartingWith(other + " has no private key in PEM format");
     }
+    refusal(file("empty", ""), key, null).hasMessageContaining("it is empty");
     refusal(directory.resolve("nocert.pem"), key, null)
         .hasMessage(directory.resolve("nocert.pem") + " cannot be read: no such file");
   }
