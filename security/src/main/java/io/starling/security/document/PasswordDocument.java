@@ -11,9 +11,7 @@ import io.starling.settings.Placeholder;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Binder;
 import io.starling.settings.binding.Location;
-import io.starling.wamp.auth.Cra;
 import io.starling.wamp.auth.DeviceSecret;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,8 +53,7 @@ public final class PasswordDocument {
   record CraParams(@Key(fallback = "32", min = "16", max = "1024") int hashLength) {}
 
   private static final String VERSION = "1.2";
-  private static final String SECRET = "secret";
-  private static final int KEY_BYTES = 32;
+  static final String SECRET = "secret";
 
   private PasswordDocument() {}
 
@@ -67,19 +64,11 @@ public final class PasswordDocument {
         : writeDerived(record);
   }
 
-  /**
-   * Older versions require a derived key, and ignore {@code secret}. They get a key that no
-   * password matches, because it was derived with another salt than the record names.
-   */
   private static Map<String, Object> writeUnsalted(String secret) {
-    String key =
-        new String(Cra.saltedKey(secret, "another salt", 1, KEY_BYTES), StandardCharsets.US_ASCII);
-    Map<String, Object> document =
-        writeDerived(new PasswordRecord.Cra(new Kdf.Pbkdf2(1), KEY_BYTES, "unused", key));
-    Map<Object, Object> data =
-        new LinkedHashMap<>((Map<?, ?>) document.getOrDefault("data", Map.of()));
-    data.put(SECRET, secret);
-    document.put("data", data);
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("version", VERSION);
+    document.put("protocol", "cra");
+    document.put("data", Map.of(SECRET, secret));
     return document;
   }
 

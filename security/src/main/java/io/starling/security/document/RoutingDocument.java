@@ -32,41 +32,25 @@ public final class RoutingDocument {
   private static final String ROLE_CHECK = "role_check";
   private static final String URIS = "uri_strictness";
   private static final String DISCLOSURE = "disclosure";
-  private static final String ATTRIBUTES = "relay_custom_attributes";
+  static final String ATTRIBUTES = "relay_custom_attributes";
   private static final String TIMEOUT = "call_timeout_maximum";
   private static final String AUTHIDS = "trust_levels_by_authid";
   private static final String AUTHROLES = "trust_levels_by_authrole";
   private static final String TRANSACTION_HASH = "deduplicate_by_transaction_hash";
   private static final String BREAKERS = "circuit_breakers";
-  private static final String COMPATIBILITY = "compatibility";
+  static final String COMPATIBILITY = "compatibility";
   private static final String HISTORY = "event_history";
-  private static final String DURABLE_HISTORY = "durable_history";
+  static final String DURABLE_HISTORY = "durable_history";
   private static final String COPIES_MISSING = "copies_missing";
   private static final String COPIES = "copies";
   private static final String FULL = "full";
-  private static final String ZONED = "zoned";
   private static final String ZONE_REPLICATION = "zone_replication";
-
-  /** More than a cluster can have. */
-  private static final int UNREACHABLE_COPIES = 10_000;
-
-  /**
-   * Stands for {@code compatibility: bondy} among the relayed options. Older versions fail on an
-   * unknown value and erase an unknown key, but they keep this name, which no option can have.
-   */
-  private static final String BONDY_MARK = "compatibility=bondy";
 
   private RoutingDocument() {}
 
   /** Writes settings. */
   public static Map<String, Object> write(RoutingSettings settings) {
     Map<String, Object> all = all(settings);
-    if (settings.compatibility() == Compatibility.BONDY) {
-      all.remove(COMPATIBILITY);
-      all.put(
-          ATTRIBUTES,
-          Stream.concat(settings.relayCustomAttributes().stream(), Stream.of(BONDY_MARK)).toList());
-    }
     Map<String, Object> usual = all(RoutingSettings.LENIENT);
     all.entrySet().removeIf(entry -> Objects.equals(entry.getValue(), usual.get(entry.getKey())));
     return all;
@@ -132,7 +116,6 @@ public final class RoutingDocument {
         Duration.ofMillis(number(form, "min_timeout")));
   }
 
-  /** Older versions pass over the durable ones, which they would keep in memory. */
   private static List<?> histories(RoutingSettings settings, boolean areDurable) {
     return settings.eventHistory().stream()
         .filter(history -> history.durable() == areDurable)
@@ -150,36 +133,13 @@ public final class RoutingDocument {
     form.put("time", history.time().toMillis());
     if (history.durable()) {
       form.put("durable", true);
-      form.putAll(replication(history));
+      form.put(COPIES, history.copies());
+      form.put(COPIES_MISSING, text(history.copiesMissing()));
+      if (history.zoneReplication() != ZoneReplication.SYNC) {
+        form.put(ZONE_REPLICATION, text(history.zoneReplication()));
+      }
       form.put(FULL, text(history.full()));
     }
-    return form;
-  }
-
-  /**
-   * Older versions ignore the zone setting, so they get settings that promise at least as much, and
-   * the real ones are nested. They refuse to publish to a strict history, and to edit it unless the
-   * edit names {@code copies}. They write the extra replica of an asynchronous one synchronously.
-   */
-  private static Map<String, Object> replication(HistorySettings history) {
-    Map<String, Object> real = copies(history.copies(), history.copiesMissing());
-    Map<String, Object> form =
-        switch (history.zoneReplication()) {
-          case SYNC -> real;
-          case STRICT -> copies(UNREACHABLE_COPIES, MissingCopies.REFUSE);
-          case ASYNC -> copies(history.copies() + 1, history.copiesMissing());
-        };
-    if (history.zoneReplication() != ZoneReplication.SYNC) {
-      real.put(ZONE_REPLICATION, text(history.zoneReplication()));
-      form.put(ZONED, real);
-    }
-    return form;
-  }
-
-  private static Map<String, Object> copies(int copies, MissingCopies missing) {
-    Map<String, Object> form = new LinkedHashMap<>();
-    form.put(COPIES, copies);
-    form.put(COPIES_MISSING, text(missing));
     return form;
   }
 
@@ -194,15 +154,14 @@ public final class RoutingDocument {
    */
   public static RoutingSettings read(Map<String, Object> document) {
     Map<String, Object> all = all(RoutingSettings.LENIENT);
-    all.putAll(document);
-    List<?> relayed = (List<?>) value(all, ATTRIBUTES);
+    all.putAll(DisguisedValues.plainRouting(document));
     return new RoutingSettings(
         constant(Conformance.class, all, CONFORMANCE),
         constant(Conformance.class, all, REQUEST_IDS),
         constant(Conformance.class, all, ROLE_CHECK),
         constant(UriStrictness.class, all, URIS),
         constant(Disclosure.class, all, DISCLOSURE),
-        relayed.stream().map(String::valueOf).filter(name -> !name.equals(BONDY_MARK)).toList(),
+        ((List<?>) value(all, ATTRIBUTES)).stream().map(String::valueOf).toList(),
         Duration.ofMillis(number(all, TIMEOUT)),
         new TrustLevels(levels(all, AUTHIDS), levels(all, AUTHROLES)),
         Stream.of(HISTORY, DURABLE_HISTORY)
@@ -211,9 +170,7 @@ public final class RoutingDocument {
             .toList(),
         Boolean.TRUE.equals(all.get(TRANSACTION_HASH)),
         ((List<?>) value(all, BREAKERS)).stream().map(form -> breaker((Map<?, ?>) form)).toList(),
-        relayed.contains(BONDY_MARK)
-            ? Compatibility.BONDY
-            : constant(Compatibility.class, all, COMPATIBILITY));
+        constant(Compatibility.class, all, COMPATIBILITY));
   }
 
   /**
@@ -221,8 +178,8 @@ public final class RoutingDocument {
    *
    * @throws IllegalArgumentException for what this version does not understand
    */
-  public static HistorySettings history(Map<?, ?> form) {
-    Map<?, ?> replication = form.get(ZONED) instanceof Map<?, ?> zoned ? zoned : form;
+  public static HistorySettings history(Map<?, ?> stored) {
+    Map<?, ?> form = DisguisedValues.plainHistory(stored);
     return new HistorySettings(
         Objects.requireNonNull(MatchPolicy.of(String.valueOf(form.get("match")))),
         Uri.of(String.valueOf(form.get("uri"))),
@@ -230,13 +187,13 @@ public final class RoutingDocument {
         number(form, "size"),
         Duration.ofMillis(number(form, "time")),
         Boolean.TRUE.equals(form.get("durable")),
-        replication.containsKey(COPIES) ? Math.toIntExact(number(replication, COPIES)) : 1,
-        replication.containsKey(COPIES_MISSING)
-            ? constant(MissingCopies.class, replication, COPIES_MISSING)
+        form.containsKey(COPIES) ? Math.toIntExact(number(form, COPIES)) : 1,
+        form.containsKey(COPIES_MISSING)
+            ? constant(MissingCopies.class, form, COPIES_MISSING)
             : MissingCopies.ACCEPT,
         form.containsKey(FULL) ? constant(Full.class, form, FULL) : Full.DROP_OLDEST,
-        replication.containsKey(ZONE_REPLICATION)
-            ? constant(ZoneReplication.class, replication, ZONE_REPLICATION)
+        form.containsKey(ZONE_REPLICATION)
+            ? constant(ZoneReplication.class, form, ZONE_REPLICATION)
             : ZoneReplication.SYNC);
   }
 

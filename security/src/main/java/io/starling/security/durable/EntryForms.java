@@ -4,6 +4,7 @@ import io.starling.router.port.HistorySettings;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RoutingSettings;
 import io.starling.security.directory.RealmUpdate;
+import io.starling.security.document.DisguisedValues;
 import io.starling.security.document.FilterGrants;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.RoutingDocument;
@@ -94,6 +95,24 @@ final class EntryForms {
         fields.put(field, value);
       }
     }
+    return fields;
+  }
+
+  /** Returns the fields without {@link DisguisedValues}, so that another form is not an edit. */
+  static Map<String, byte[]> plainFields(Entry entry) {
+    Map<String, byte[]> fields = fields(entry);
+    fields.computeIfPresent(
+        ROUTING,
+        (_, value) ->
+            Dicts.write(SerializerFormat.CBOR, DisguisedValues.plainRouting(read(value))));
+    fields.computeIfPresent(
+        UserFields.PASSWORD,
+        (_, value) -> {
+          Map<String, Object> form = read(value);
+          form.computeIfPresent(
+              UserFields.FORMS, (_, forms) -> DisguisedValues.plainPassword(forms));
+          return Dicts.write(SerializerFormat.CBOR, form);
+        });
     return fields;
   }
 

@@ -1,5 +1,6 @@
 package io.starling.security.durable;
 
+import io.starling.security.document.DisguisedValues;
 import io.starling.security.document.RealmDocuments;
 import io.starling.security.model.PasswordRecord;
 import io.starling.store.Commit;
@@ -85,12 +86,16 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
     return isSame(form.value(), own.get(form.key()));
   }
 
-  /** The order in which maps are written is another one in each process. */
+  /** Equal objects can differ in the order of their maps, and in {@link DisguisedValues}. */
   private static boolean isSame(byte[] form, byte @Nullable [] other) {
     return Arrays.equals(form, other)
-        || (other != null
-            && other.length > 0
-            && EntryForms.read(form).equals(EntryForms.read(other)));
+        || (other != null && other.length > 0 && EntryForms.read(form).equals(read(other)));
+  }
+
+  private static Map<String, Object> read(byte[] note) {
+    Map<String, Object> form = DisguisedValues.plainRouting(EntryForms.read(note));
+    form.computeIfPresent(UserFields.PASSWORD, (_, forms) -> DisguisedValues.plainPassword(forms));
+    return form;
   }
 
   /**
@@ -104,10 +109,9 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
     }
     Map<String, Object> declared = EntryForms.read(form);
     Object password = declared.remove(UserFields.PASSWORD);
-    Map<String, Object> edited = EntryForms.read(edit);
+    Map<String, Object> edited = read(edit);
     edited.remove(UserFields.PASSWORD);
-    return Objects.equals(password, EntryForms.read(last).get(UserFields.PASSWORD))
-        && declared.equals(edited);
+    return Objects.equals(password, read(last).get(UserFields.PASSWORD)) && declared.equals(edited);
   }
 
   /** Returns whether an edit took an object out of a configuration. */

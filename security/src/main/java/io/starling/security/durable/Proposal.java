@@ -410,7 +410,7 @@ final class Proposal implements Edits, SecretStore.Writing {
   /** Returns the fields that an entry had before the change, and still has. */
   private Map<String, byte[]> fieldsOf(Key key) {
     Entry entry = removedRealms.contains(key.realm()) ? null : seen.get(key);
-    return entry == null ? Map.of() : EntryForms.fields(entry);
+    return entry == null ? Map.of() : EntryForms.plainFields(entry);
   }
 
   /** Writes those fields only that are others: what is not written can be changed elsewhere. */

@@ -29,7 +29,7 @@ final class UserFields {
   /** The same as long as the password is, whatever its stored forms are. */
   private static final String SET = "set";
 
-  private static final String FORMS = "forms";
+  static final String FORMS = "forms";
 
   private UserFields() {}
 

@@ -11,7 +11,6 @@ import io.starling.security.model.PasswordRecord;
 import io.starling.security.model.RealmContent;
 import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Source;
-import io.starling.security.password.Passwords;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.HashMap;
@@ -104,15 +103,18 @@ class ListenerLoginDocumentTest {
   }
 
   @Test
-  void anOlderNodeReadsAnUnsaltedSecretAsARecordThatNoPasswordMatches() {
+  void anUnsaltedSecretIsStoredAloneAndOverridesADerivedKey() {
     PasswordRecord secret = PasswordRecord.Cra.unsalted("open sesame");
     Map<String, Object> stored = PasswordDocument.write(secret);
     assertThat(RealmDocuments.passwords(Map.of("password", stored))).containsExactly(secret);
+    assertThat(stored).containsEntry("data", Map.of("secret", "open sesame"));
 
-    ((Map<?, ?>) stored.get("data")).remove("secret");
-
-    List<PasswordRecord> older = RealmDocuments.passwords(Map.of("password", stored));
-    assertThat(older).hasSize(1);
-    assertThat(Passwords.verify("open sesame", older)).isFalse();
+    Map<String, Object> withKey =
+        Map.of(
+            "protocol", "cra",
+            "params", Map.of("kdf", "pbkdf2"),
+            "data", Map.of("salt", "unused", "salted_password", "AAAA", "secret", "open sesame"));
+    assertThat(RealmDocuments.passwords(Map.of("password", withKey))).containsExactly(secret);
+    assertThat(DisguisedValues.plainPassword(List.of(withKey))).isEqualTo(List.of(stored));
   }
 }

@@ -19,6 +19,7 @@ import io.starling.wamp.serializer.Dicts;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -67,9 +68,9 @@ class RoutingDocumentTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"SYNC, 2, ACCEPT", "ASYNC, 3, ACCEPT", "STRICT, 10000, REFUSE"})
-  void anOlderVersionPromisesAtLeastAsMuchAsTheZoneSetting(
-      ZoneReplication zones, int olderCopies, MissingCopies olderMissing) {
+  @CsvSource({"ASYNC, 3, accept", "STRICT, 10000, refuse"})
+  void nestedZoneSettingsOverrideThoseNextToThem(
+      ZoneReplication zones, int outerCopies, String outerMissing) {
     HistorySettings history =
         new HistorySettings(
             MatchPolicy.EXACT,
@@ -83,13 +84,18 @@ class RoutingDocumentTest {
             Full.DROP_OLDEST,
             zones);
     Map<String, Object> form = RoutingDocument.history(history);
+    assertThat(form).containsEntry("copies", 2).doesNotContainKey("zoned");
     assertThat(RoutingDocument.history(form)).isEqualTo(history);
 
-    form.remove("zoned");
+    Map<String, Object> nested = new HashMap<>(form);
+    Map<String, Object> zoned = new HashMap<>();
+    zoned.put("copies", nested.put("copies", outerCopies));
+    zoned.put("copies_missing", nested.put("copies_missing", outerMissing));
+    zoned.put("zone_replication", nested.remove("zone_replication"));
+    nested.put("zoned", zoned);
 
-    assertThat(RoutingDocument.history(form))
-        .extracting(HistorySettings::copies, HistorySettings::copiesMissing)
-        .containsExactly(olderCopies, olderMissing);
+    assertThat(RoutingDocument.history(nested)).isEqualTo(history);
+    assertThat(DisguisedValues.plainHistory(nested)).isEqualTo(form);
   }
 
   @Test
@@ -99,11 +105,14 @@ class RoutingDocumentTest {
   }
 
   @Test
-  void bondyIsStoredInAFormThatOlderVersionsReadAndKeep() {
+  void bondyIsAlsoReadFromAMarkAmongTheRelayedAttributes() {
     RoutingSettings bondy = RoutingSettings.LENIENT.withCompatibility(Compatibility.BONDY);
+    Map<String, Object> marked = Map.of("relay_custom_attributes", List.of("compatibility=bondy"));
 
     assertThat(RoutingDocument.write(bondy))
-        .isEqualTo(Map.of("relay_custom_attributes", List.of("compatibility=bondy")));
+        .isEqualTo(Map.of("compatibility", "bondy"))
+        .isEqualTo(DisguisedValues.plainRouting(marked));
+    assertThat(RoutingDocument.read(marked)).isEqualTo(bondy);
     assertThat(RoutingDocument.read(RoutingDocument.write(bondy))).isEqualTo(bondy);
   }
 }
