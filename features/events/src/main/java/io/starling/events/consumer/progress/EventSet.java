@@ -140,11 +140,6 @@ public final class EventSet {
     return numbers != null && numbers.getReverseLongIterator().next() > number;
   }
 
-  /** Returns a sequence's numbers in ascending order. Use it only for small sets. */
-  long[] numbers(long sequence) {
-    return bySequence.getOrDefault(sequence, newBitmap()).toArray();
-  }
-
   /** Writes the bitmaps in Roaring's portable format. */
   public void write(DataOutput out) throws IOException {
     out.writeInt(bySequence.size());

@@ -6,8 +6,6 @@ import io.starling.kit.attempt.ErrorText;
 import io.starling.router.history.api.Place;
 import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +38,6 @@ public record Report(
     long retryRequest) {
 
   public static final String KIND = "consumer-report";
-
-  private static final int LISTED_OPEN_MAX = 2_000;
 
   /**
    * How a consumer goes.
@@ -136,25 +132,17 @@ public record Report(
         form.get("retry_request") instanceof Long request ? request : 0);
   }
 
-  /**
-   * Nodes that speak cluster protocol 4 read only {@code read} and {@code open}. If many events are
-   * open, those nodes get the position before the first one.
-   */
+  /** Without open events, the position is enough, and needs no compression. */
   private void writeProgress(Map<String, @Nullable Object> form) {
-    EventSet open = acknowledged.open();
-    List<Object> listed = new ArrayList<>();
-    if (open.size() <= LISTED_OPEN_MAX) {
-      for (long sequence : open.sequences()) {
-        listed.add(List.of(sequence, Arrays.stream(open.numbers(sequence)).boxed().toList()));
-      }
-    }
-    form.put("read", (listed.isEmpty() ? acknowledged.place() : acknowledged.read()).text());
-    form.put("open", listed);
-    if (!open.isEmpty()) {
+    if (acknowledged.open().isEmpty()) {
+      form.put("read", acknowledged.read().text());
+      form.put("open", List.of());
+    } else {
       form.put("progress", acknowledged.toBlob());
     }
   }
 
+  /** A report without {@code progress} lists its open events by sequence. */
   private static Acknowledged readProgress(Map<?, ?> form) {
     if (form.get("progress") instanceof String packed) {
       return Acknowledged.ofBlob(packed);

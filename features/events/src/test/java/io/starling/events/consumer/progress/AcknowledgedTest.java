@@ -7,6 +7,7 @@ import io.starling.kit.attempt.RetrySchedule;
 import io.starling.kit.attempt.Suspicion;
 import io.starling.kit.attempt.Tally;
 import io.starling.router.history.api.Place;
+import io.starling.security.token.SecretStore.Entry;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,24 @@ class AcknowledgedTest {
     assertThat(merged.retries()).isEqualTo(Map.of(fourth, third));
     assertThat(merged.limitedBy(RetrySchedule.DEFAULT.backoff(), 0).retries())
         .containsEntry(fourth, new Retry(third.tally(), 800, 0));
+  }
+
+  @Test
+  void aReportCanListItsOpenEvents() {
+    Acknowledged open = upTo(1, 9, 4L, 7L);
+    String listed =
+        """
+        {"consumer": "billing", "node": "a", "made": 1, "behind_since": 0, "missed": 3,
+         "read": "%s", "open": [[1, [4, 7]]]}\
+        """
+            .formatted(open.read().text());
+
+    Report report = Report.of(new Entry(Uri.of("shop"), Report.KIND, "billing a", listed, null));
+    Entry rewritten = report.entry(Uri.of("shop"));
+
+    assertThat(report.acknowledged()).isEqualTo(open);
+    assertThat(rewritten.value()).contains("\"missed\":3").doesNotContain("\"open\"");
+    assertThat(Report.of(rewritten)).isEqualTo(report);
   }
 
   /** A replica that began after the marked event lacks it, and would pass for a restored log. */

@@ -36,7 +36,10 @@ class EventSetTest {
           expected.add(number);
         }
       }
-      assertThat(set.numbers(5)).isEqualTo(expected.stream().mapToLong(each -> each).toArray());
+      assertThat(set.size()).isEqualTo(expected.size());
+      for (long each : expected) {
+        assertThat(set.contains(new EventNumber(5, each))).isTrue();
+      }
       assertThat(set.isEmpty()).isEqualTo(expected.isEmpty());
       assertThat(set.first(5)).isEqualTo(expected.isEmpty() ? Long.MAX_VALUE : expected.first());
       assertThat(set.hasAfter(5, number)).isEqualTo(expected.higher(number) != null);
