@@ -60,15 +60,15 @@ final class Declarations {
   /** Whether this node has never declared anything. */
   private final boolean isFirst;
 
-  /** Whether it has joined older versions only, which do not tell what they have declared. */
-  private final boolean isAmongOlder;
+  /** Whether the store has realms but no notes, so that any missing object may be a deleted one. */
+  private final boolean lacksNotes;
 
   Declarations(DurableDirectory durable, Store store) {
     this.durable = durable;
     this.store = store;
     this.isFirst =
         !PastDeclarations.hasOwn(store.view()) || store.get(PastDeclarations.UNFINISHED) != null;
-    this.isAmongOlder =
+    this.lacksNotes =
         isFirst
             && !PastDeclarations.hasEdits(store.view())
             && !durable.call(SecurityDirectory::realms).isEmpty();
@@ -201,7 +201,7 @@ final class Declarations {
     if (there == null) {
       return store.view().incarnation(key.realm()) == 0; // Else it was deleted.
     }
-    return !isAmongOlder && !past.edits().containsKey(key) && !isThere(key);
+    return !lacksNotes && !past.edits().containsKey(key) && !isThere(key);
   }
 
   private boolean isThere(Key key) {

@@ -101,15 +101,13 @@ public final class DurableDirectory implements Changes {
    * Lets a directory follow a store, from what that has now.
    *
    * @param directory without realms
-   * @param routing what the router has to know of a realm that an older version has stored, which
-   *     did not store that
+   * @param routing the routing settings of a realm whose entry has none
    * @throws io.starling.security.document.DocumentException when the store has what this version
    *     cannot read
    */
   public static DurableDirectory open(
       Store store, SecurityDirectory directory, Function<Uri, RealmSettings> routing) {
     Migration.run(store, routing);
-    PastDeclarations.takeOutOfRealms(store);
     DurableDirectory made = new DurableDirectory(store, directory);
     made.follower.start();
     new RevocationWatch(store, made.repairs::revoke).start();

@@ -127,7 +127,7 @@ final class EntryForms {
     return form;
   }
 
-  /** Returns how a realm routes; null when an older version wrote it, which did not store that. */
+  /** Returns how a realm routes, or null without that field: in a new realm, or in a backup. */
   static @Nullable RealmSettings routing(Uri realm, Map<String, byte[]> fields) {
     byte[] routing = fields.get(ROUTING);
     return routing == null ? null : new RealmSettings(realm, RoutingDocument.read(read(routing)));

@@ -8,18 +8,20 @@ import io.starling.store.Entry;
 import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.store.Transaction;
+import io.starling.store.View;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.serializer.Dicts;
 import io.starling.wamp.uri.Uri;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes anew what older versions have written in other forms: users as one value each, and realms
- * without what the router has to know of them. It may be cut off at any time; the next start goes
- * on with it.
+ * Converts the store's entries to the forms that the rest of the module reads: users that are one
+ * value each, realms without routing settings, and notes of {@link PastDeclarations} inside realms.
+ * It may be interrupted at any time; the next start continues it.
  *
  * <p>Threads: that which opens the store, before anybody reads or writes objects.
  */
@@ -30,7 +32,7 @@ final class Migration {
   /** In {@link StoredDocuments#FORMS}, when all is in the present forms. */
   private static final String DONE = "forms";
 
-  /** What an older version reads first, takes for the URI of a realm, and tells. */
+  /** A build that reads {@link StoredDocuments#FORMS} as a realm stops, and prints this URI. */
   private static final String TOLD =
       "this data was written by a newer version of Starling: start that version";
 
@@ -59,19 +61,43 @@ final class Migration {
   static void run(Store store, Function<Uri, RealmSettings> routing, int chunkBytes) {
     Migration migration = new Migration(store, chunkBytes);
     Entry mark = store.get(StoredDocuments.FORMS);
-    if (mark != null && EntryForms.read(mark.value()).containsKey(DONE)) {
-      return;
+    if (mark == null || !EntryForms.read(mark.value()).containsKey(DONE)) {
+      migration.renewObjects(routing);
     }
-    migration.mark(Map.of("uri", TOLD));
-    migration.commit();
-    store.view().entries().forEach(entry -> migration.renew(entry, routing));
-    migration.mark(Map.of("uri", TOLD, DONE, 2));
-    migration.commit();
-    if (migration.count > 0) {
+    migration.takeNotesOutOfRealms();
+  }
+
+  private void renewObjects(Function<Uri, RealmSettings> routing) {
+    mark(Map.of("uri", TOLD));
+    commit();
+    store.view().entries().forEach(entry -> renew(entry, routing));
+    mark(Map.of("uri", TOLD, DONE, 2));
+    commit();
+    if (count > 0) {
       LOG.atInfo()
-          .addKeyValue("objects", migration.count)
+          .addKeyValue("objects", count)
           .log("data written by an older version was migrated to the current format");
     }
+  }
+
+  /** A note must outlive its realm. A store that is marked as {@link #DONE} can have such notes. */
+  private void takeNotesOutOfRealms() {
+    View view = store.view();
+    Optional<Entry> next = view.from(new Key("\0", "", "")).findFirst();
+    while (next.isPresent()) {
+      String realm = next.get().key().realm();
+      view.entries(realm, PastDeclarations.OWN).forEach(this::takeOut);
+      next = view.from(new Key(realm + '\0', "", "")).findFirst();
+    }
+    commit();
+  }
+
+  private void takeOut(Entry note) {
+    String[] typeAndId = note.key().id().split(" ", 2);
+    Key object = new Key(note.key().realm(), typeAndId[0], typeAndId[1]);
+    put(PastDeclarations.own(object), Cell.WHOLE, note.value());
+    transaction.remove(note.key());
+    commitIfFull();
   }
 
   private void renew(Entry entry, Function<Uri, RealmSettings> routing) {
@@ -108,6 +134,10 @@ final class Migration {
       }
     }
     count++;
+    commitIfFull();
+  }
+
+  private void commitIfFull() {
     if (bytes > chunkBytes) {
       commit();
     }

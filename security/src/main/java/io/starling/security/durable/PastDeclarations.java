@@ -7,7 +7,6 @@ import io.starling.store.Commit;
 import io.starling.store.Entry;
 import io.starling.store.Key;
 import io.starling.store.Store;
-import io.starling.store.Transaction;
 import io.starling.store.View;
 import io.starling.wamp.uri.Uri;
 import java.util.Arrays;
@@ -15,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +31,7 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
   static final byte[] GONE = {};
 
   /** The type of entries that nodes do not share. */
-  private static final String OWN = "declared";
+  static final String OWN = "declared";
 
   private static final String EDIT = "edited";
 
@@ -48,8 +46,6 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
    * not take the rest for edits when it starts again.
    */
   static final Key UNFINISHED = own(new Key("", "unfinished", ""));
-
-  private static final int CHUNK_BYTES = 2 << 20;
 
   /** Returns what is remembered of a realm. */
   static PastDeclarations of(View view, Uri realm) {
@@ -124,7 +120,7 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
     return view.entries("", OWN).findAny().isPresent();
   }
 
-  /** Returns whether that of any node was; nodes of older versions do not tell. */
+  /** Returns whether any node has noted a declaration. */
   static boolean hasEdits(View view) {
     return view.entries("", EDIT).findAny().isPresent();
   }
@@ -177,30 +173,5 @@ record PastDeclarations(Map<Key, byte[]> own, Map<Key, byte[]> edits) {
     return entry == null || !EntryForms.isWhole(entry) || entry.value().length == 0
         ? List.of()
         : RealmDocuments.passwords(EntryForms.read(entry.value()));
-  }
-
-  /** Older versions had the notes in the realms, where they were lost with them. */
-  static void takeOutOfRealms(Store store) {
-    View view = store.view();
-    Transaction transaction = new Transaction();
-    long bytes = 0;
-    Optional<Entry> next = view.from(new Key("\0", "", "")).findFirst();
-    while (next.isPresent()) {
-      String realm = next.get().key().realm();
-      for (Entry entry : (Iterable<Entry>) view.entries(realm, OWN)::iterator) {
-        String[] typeAndId = entry.key().id().split(" ", 2);
-        transaction
-            .put(own(new Key(realm, typeAndId[0], typeAndId[1])), entry.value())
-            .remove(entry.key());
-        bytes += entry.value().length;
-        if (bytes > CHUNK_BYTES) {
-          store.commit(transaction).join();
-          transaction = new Transaction();
-          bytes = 0;
-        }
-      }
-      next = view.from(new Key(realm + '\0', "", "")).findFirst();
-    }
-    store.commit(transaction).join();
   }
 }

@@ -291,7 +291,7 @@ final class Proposal implements Edits, SecretStore.Writing {
           Map<String, byte[]> before = fieldsOf(key);
           long made = madeOf(before.get(Cell.WHOLE));
           RealmSettings last = EntryForms.routing(definition.uri(), before);
-          List<HistorySettings> histories = // Older versions would lose durable ones there.
+          List<HistorySettings> histories = // Durable ones always have entries of their own.
               last == null
                   ? definition.histories().stream().filter(one -> !one.durable()).toList()
                   : last.histories();

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Makes documents of realms of what a store has of them, for example in a backup. */
+/**
+ * Makes documents of realms from their entries, for example those in a backup. These entries have
+ * not passed through {@link Migration}.
+ */
 public final class StoredDocuments {
 
   /**
