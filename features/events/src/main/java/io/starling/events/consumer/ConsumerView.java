@@ -64,8 +64,8 @@ final class ConsumerView {
       Consumers consumers, Definition definition, Snapshot numbers) {
     State state = numbers.state();
     Map<String, Long> missed = new TreeMap<>(consumers.losses().byCause(definition.subject()));
-    if (state.legacyMissed() > 0) {
-      missed.merge(Missed.EXPIRED.label(), state.legacyMissed(), Long::sum);
+    if (state.carriedExpired() > 0) {
+      missed.merge(Missed.EXPIRED.label(), state.carriedExpired(), Long::sum);
     }
     String error = state.lastError();
     Map<String, @Nullable Object> view = new LinkedHashMap<>();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param consumer its name
  * @param node the name of the node
  * @param made of the {@code Definition}
- * @param epoch of the node's lease; 0 from a node with cluster protocol 4
+ * @param epoch of the node's lease; 0 if the stored report has none
  * @param hasLeft whether the node drives it no more
  * @param acknowledged what is done
  * @param letters the progress in the dead-letter topic; null without such a topic
@@ -44,13 +44,14 @@ public record Report(
    *
    * @param behindSince when the oldest event was published that is not done, in milliseconds since
    *     1970; 0 when all are done
-   * @param legacyMissed the expired events that nodes with cluster protocol 4 have counted
+   * @param carriedExpired the stored key {@code missed}: expired events that the consumer's losses
+   *     do not include. It never rises, and each report passes it on
    * @param waits for what it waits; null when it goes on
    * @param lastError why an event failed last; null when none did
    */
   public record State(
       long behindSince,
-      long legacyMissed,
+      long carriedExpired,
       @Nullable String waits,
       @Nullable String lastError,
       Activity activity) {
@@ -64,11 +65,11 @@ public record Report(
     }
 
     public State waiting(@Nullable String reason) {
-      return new State(behindSince, legacyMissed, reason, lastError, activity);
+      return new State(behindSince, carriedExpired, reason, lastError, activity);
     }
 
     public State withoutOpenEvents() {
-      return new State(0, legacyMissed, waits, lastError, activity);
+      return new State(0, carriedExpired, waits, lastError, activity);
     }
   }
 
@@ -97,7 +98,7 @@ public record Report(
     form.put("left", hasLeft);
     writeProgress(form);
     form.put("behind_since", state.behindSince);
-    form.put("missed", state.legacyMissed);
+    form.put("missed", state.carriedExpired);
     form.put("waits", state.waits);
     form.put("last_error", state.lastError);
     form.put("activity", state.activity.write());

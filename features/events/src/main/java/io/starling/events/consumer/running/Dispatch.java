@@ -385,7 +385,7 @@ final class Dispatch implements Feed.Host, Attempts.Host {
     String error = attempts.lastError();
     return new State(
         window.oldestDueMillis(System.currentTimeMillis()),
-        state.legacyMissed(),
+        state.carriedExpired(),
         state.waits() == null ? obstacle() : state.waits(),
         error == null ? state.lastError() : error,
         attempts.activity());
