@@ -83,7 +83,8 @@ record AbandonedBacklog(Readers readers, Consumer<List<Unread>> losses) {
   }
 
   /**
-   * A position of another history has no unread events here. One of an older release names none.
+   * A position of another history has no unread events here. One that names no history is
+   * recognized by its sequences.
    */
   private static long firstUnread(Start start, TopicPattern history, LocalLog log)
       throws IOException {

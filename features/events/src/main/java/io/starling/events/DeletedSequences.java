@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a deleted history by one of its sequences. Positions that older releases wrote have only
- * sequences, and do not name their history. A position that is only a time is found by its history.
+ * Finds a deleted history by one of its sequences. A position can have only sequences, and not name
+ * its history. A position that is only a time is found by its history.
  *
  * <p>Threads: safe for all.
  */

@@ -58,7 +58,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
       Place start = rewound(request, log, log.equals(mine));
       PageRequest from = new PageRequest(start, request.bytes(), request.topics());
       DiskRun run = events.after(from, keys, log.equals(mine) && !mayEndEarly(log, start), since);
-      if (!place.hasHistory()) { // The reader may be a node of an older release.
+      if (!place.hasHistory()) { // Only a position that names its history has marks.
         runs.add(run.withoutMarks());
       } else {
         runs.add(needsMark(place, run) ? run.withPrevious(events.mark(run.from() - 1)) : run);
@@ -126,7 +126,7 @@ record Searches(LocalLogs files, TopicKeys keys, StampSearch byStamp) {
         || startsAfterLaggingMark(log, request, mark)) {
       return place;
     }
-    // An older release records no starts, so the time is a second bound.
+    // A log may have no record of its starts, so the time is a second bound.
     long unseen = Math.min(log.divergence(mark.lineage()), log.firstSince(mark.unixMillis() + 1));
     return place.with(log.sequence(), Math.min(number, Math.max(unseen, log.first()) - 1));
   }

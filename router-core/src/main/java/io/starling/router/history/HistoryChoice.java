@@ -45,7 +45,7 @@ record HistoryChoice(
   }
 
   private void bySequences(Place place) {
-    if (!place.hasHistory()) { // Saved from an older release.
+    if (!place.hasHistory()) { // Only its sequences show where it belongs.
       List<History> candidates = overlapping();
       recognize(place, candidates.size() > 1 ? candidates : List.of(), () -> open(place));
       return;
