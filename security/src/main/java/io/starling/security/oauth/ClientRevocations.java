@@ -45,7 +45,7 @@ public final class ClientRevocations {
             }
           }
         });
-    // Sessions follow the user's change, because an older node records no revocation.
+    // Sessions follow the user's change, which names the client whose tokens end.
     directory.onChange(
         change -> {
           if (change instanceof Change.UserChanged user) {
@@ -62,7 +62,7 @@ public final class ClientRevocations {
     return nameMark(client) + numbers.last(realm, client);
   }
 
-  /** Returns whether a client was revoked after it got a token. Older nodes' ids have no mark. */
+  /** Returns whether a client was revoked after it got a token. False for an id without a mark. */
   boolean covers(Uri realm, String client, String tokenId) {
     Matcher mark = MARK.matcher(tokenId);
     return mark.find() && Long.parseLong(mark.group(1)) < numbers.last(realm, client);

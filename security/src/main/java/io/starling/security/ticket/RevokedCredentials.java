@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * Without them, a revoked ticket looks like a replaced one, and a revoked token soon looks like an
  * expired one.
  *
- * <p>A transaction that removes a ticket without a record counts as a revocation, because older
- * nodes write none. A logout therefore has a record too, which never overrides the record of a
- * revocation. A node that catches up sees no transactions, and relies on the records alone.
+ * <p>A transaction that removes a ticket without a record counts as a revocation. A logout
+ * therefore has a record too, which never overrides the record of a revocation. A node that catches
+ * up sees no transactions, and relies on the records alone.
  *
  * <p>No quota refuses a record. Records count like tickets, so the quota refuses new tickets
  * instead.
@@ -242,7 +242,7 @@ public final class RevokedCredentials {
     }
   }
 
-  /** Records revocations that were stored without a record, for example by an older node. */
+  /** Records revocations that were stored without a record. */
   void addLater(Uri realm, Stream<String> names, long generation) {
     changeLater(
         names.filter(name -> lacks(realm, name, generation)).toList(),

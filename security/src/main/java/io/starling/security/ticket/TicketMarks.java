@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class TicketMarks {
 
-  // The capital letters keep older nodes from reading a mark as a generation.
+  // The capital letters tell a mark from the user's generation, which follows a dot too.
   private static final String KEY = ".K";
   private static final String CLIENT = ".C";
   private static final String TOKEN = ".T";
@@ -72,7 +72,7 @@ final class TicketMarks {
     return MARK.matcher(ticket).results().map(MatchResult::group);
   }
 
-  /** Returns false for a ticket that an older node has issued. */
+  /** Returns whether an id has the mark of a key. A stored id can have no marks at all. */
   static boolean hasKey(String ticket) {
     return ticket.contains(KEY);
   }

@@ -41,7 +41,7 @@ record TicketParent(String id, Instant expires) {
         .mapToObj(end -> ticket.substring(0, end));
   }
 
-  /** Like {@link #isInLineOf}. A ticket from an older node names its login only as its opener. */
+  /** Like {@link #isInLineOf}. A stored ticket may name its login only as its opener. */
   static boolean isFromLogin(Ticket ticket, Set<String> ids) {
     String login = CookieCredential.loginOf(ticket.opener());
     return (login != null && ticket.authmethod().equals(AuthMethod.COOKIE.wireName()))

@@ -368,7 +368,7 @@ final class TicketRevocations {
         (realm, ids) ->
             records.addLater(realm, ids.stream().map(id -> RevokedCredentials.TICKET + id), 0));
     endMarked(issuer, Set.of(TicketMarks.ofKey(keyId)));
-    // An older node's ticket has no mark. Once it is gone, any key of its issuer can be its key.
+    // Once a ticket without marks is gone, any key of its issuer can be its key.
     for (Uri realm : valid.withSignOnPartners(issuer)) {
       if (issuer.equals(realm) || Objects.equals(issuer, valid.ssoOf(realm))) {
         closeSessions(
@@ -487,7 +487,7 @@ final class TicketRevocations {
                     .collect(Collectors.toSet())));
   }
 
-  /** Also finds an older node's tickets, which have no marks. */
+  /** Also finds the tickets whose ids have no marks. */
   private Stream<Ticket> openedBy(Uri realm, Predicate<OwnToken> which) {
     return table
         .all()

@@ -45,7 +45,7 @@ public record CredentialResets(SecretStore secrets) {
     return SEPARATOR + numbers().last(realm, username);
   }
 
-  /** Returns whether a reset has ended a credential. An older node's credentials have no mark. */
+  /** Returns whether a reset has ended a credential. No reset ends one without a mark. */
   public boolean hasEnded(Uri realm, String username, String credential) {
     Matcher mark = MARK.matcher(credential);
     return mark.find() && Long.parseLong(mark.group(1)) < numbers().last(realm, username);
