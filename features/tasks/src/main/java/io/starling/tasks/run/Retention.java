@@ -15,7 +15,7 @@ final class Retention {
 
   private final RealmContext context;
 
-  /** The first {@code keep} that this runner has seen, for procedures with older nodes' tasks. */
+  /** The first {@code keep} that this runner has seen, for tasks that have stored none. */
   private final Map<Uri, Duration> firstKeeps = new HashMap<>();
 
   private boolean isFull;
@@ -39,16 +39,16 @@ final class Retention {
     if (keep == null || keep.toMillis() == state.keep()) {
       return state;
     }
-    return state.keep() > 0 || appliesToOlderTasks(task.procedure(), keep)
+    return state.keep() > 0 || appliesToTasksWithoutKeep(task.procedure(), keep)
         ? state.keptFor(keep.toMillis())
         : state;
   }
 
   /**
-   * An older node stores no retention, so a slow clock on it looks like a longer {@code keep}. An
-   * upgrade alone must not delete such tasks early.
+   * Without a stored retention, a slow clock on the task's runner looks like a longer {@code keep}.
+   * Such a task therefore keeps its expiry until the policy changes or the realm is full.
    */
-  private boolean appliesToOlderTasks(Uri procedure, Duration keep) {
+  private boolean appliesToTasksWithoutKeep(Uri procedure, Duration keep) {
     return !firstKeeps.computeIfAbsent(procedure, _ -> keep).equals(keep) || isFull;
   }
 }

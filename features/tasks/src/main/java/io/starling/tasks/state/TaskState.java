@@ -16,7 +16,7 @@ import java.util.UUID;
  * @param outcome a random id that tells the outcomes of different runners apart; 0 if unfinished
  * @param isSeen whether a client may have seen the outcome
  * @param isRead whether a client has received the error of a failed task
- * @param keep the retention in {@code expires}; 0 if unfinished, or if an older node has written it
+ * @param keep the retention in {@code expires}; 0 if unfinished, or if the record has none
  */
 public record TaskState(
     UUID id,
@@ -243,7 +243,7 @@ public record TaskState(
         Lineage.from(in.nested()),
         in.count(),
         in.flag(),
-        // Older nodes record no reads, so their failures raise no alarm.
+        // A record without this flag counts as read, so its failure raises no alarm.
         !in.hasNext() || in.flag(),
         in.hasNext() ? in.number() : 0);
   }
