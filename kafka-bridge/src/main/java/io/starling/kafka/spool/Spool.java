@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A queue on disk. What was read stays until it is confirmed: so after a crash some entries are
  * read again, and none is missing.
  *
- * <p>Files that are there from before there were journals are read first, and then removed.
+ * <p>Any {@link FlatFile}s are read before the journal, and then removed.
  *
  * <p>Threads: safe for all. {@link #confirm} never waits for the disk.
  */
@@ -34,7 +34,7 @@ public final class Spool implements AutoCloseable {
 
   /** An entry that was read; {@link #confirm} says that it has arrived. */
   public static final class Entry {
-    private final @Nullable OldFile file;
+    private final @Nullable FlatFile file;
     final long number;
     private final byte[] bytes;
 
@@ -42,7 +42,7 @@ public final class Spool implements AutoCloseable {
      * @param file null for one of the journal
      * @param number in the journal
      */
-    Entry(@Nullable OldFile file, long number, byte[] bytes) {
+    Entry(@Nullable FlatFile file, long number, byte[] bytes) {
       this.file = file;
       this.number = number;
       this.bytes = bytes;
@@ -56,7 +56,7 @@ public final class Spool implements AutoCloseable {
 
   private final Path directory;
   private final JournalSettings settings;
-  private final Deque<OldFile> old;
+  private final Deque<FlatFile> flatFiles;
 
   /** Null until something waits. */
   private volatile @Nullable Queue queue;
@@ -64,7 +64,7 @@ public final class Spool implements AutoCloseable {
   private Spool(Path directory, JournalSettings settings) throws IOException {
     this.directory = directory;
     this.settings = settings;
-    this.old = OldFile.all(directory);
+    this.flatFiles = FlatFile.all(directory);
   }
 
   /**
@@ -127,12 +127,13 @@ public final class Spool implements AutoCloseable {
 
   /** Returns whether all entries were read. */
   public synchronized boolean isRead() {
-    return old.stream().allMatch(OldFile::isRead) && (queue == null || queue.isRead());
+    return flatFiles.stream().allMatch(FlatFile::isRead) && (queue == null || queue.isRead());
   }
 
-  /** Returns the number of unconfirmed entries. A file of the old format counts as one. */
+  /** Returns the number of unconfirmed entries. A flat file counts as one. */
   public synchronized long size() {
-    return old.stream().filter(file -> !file.isDone()).count() + (queue == null ? 0 : queue.size());
+    return flatFiles.stream().filter(file -> !file.isDone()).count()
+        + (queue == null ? 0 : queue.size());
   }
 
   /** Returns the number of the last entry. */
@@ -142,23 +143,24 @@ public final class Spool implements AutoCloseable {
 
   /** Returns some unconfirmed entries from a number on, and leaves them in the spool. */
   public synchronized List<JournalEntry> peek(long from) throws IOException {
-    if (!old.isEmpty()) {
-      throw new IOException("it has files of an older format");
+    if (!flatFiles.isEmpty()) {
+      throw new IOException("it has *.spool files, which must be sent first");
     }
     return queue == null ? List.of() : queue.peek(from);
   }
 
   /** Returns the size of its files; 0 when nothing waits. */
   public synchronized long bytes() {
-    return old.stream().mapToLong(OldFile::bytes).sum() + (queue == null ? 0 : queue.bytes());
+    return flatFiles.stream().mapToLong(FlatFile::bytes).sum()
+        + (queue == null ? 0 : queue.bytes());
   }
 
   /**
    * Returns how many records of each document were not read yet. It returns null if that is not
-   * known: a large spool is counted over several calls, and files of the old format not at all.
+   * known: a large spool is counted over several calls, and flat files not at all.
    */
   public synchronized @Nullable Map<String, Long> unread() {
-    if (!old.stream().allMatch(OldFile::isRead)) {
+    if (!flatFiles.stream().allMatch(FlatFile::isRead)) {
       return null;
     }
     try {
@@ -194,7 +196,7 @@ public final class Spool implements AutoCloseable {
    * @param damaged receives the number of damaged entries that were skipped
    */
   public synchronized @Nullable Entry next(LongConsumer damaged) throws IOException {
-    for (OldFile file : old) {
+    for (FlatFile file : flatFiles) {
       byte[] entry = file.next();
       if (entry != null) {
         return new Entry(file, 0, entry);
@@ -215,8 +217,8 @@ public final class Spool implements AutoCloseable {
 
   /** Removes the files that nobody needs any more. */
   public synchronized void tidy() throws IOException {
-    while (!old.isEmpty() && old.getFirst().isDone()) {
-      old.removeFirst().delete();
+    while (!flatFiles.isEmpty() && flatFiles.getFirst().isDone()) {
+      flatFiles.removeFirst().delete();
     }
     if (queue != null) {
       queue.tidy();
@@ -230,8 +232,8 @@ public final class Spool implements AutoCloseable {
    */
   public synchronized Map<String, Long> makeRoom() throws IOException {
     Map<String, Long> lost = new HashMap<>();
-    while (isFull() && !old.isEmpty()) {
-      OldFile oldest = old.removeFirst();
+    while (isFull() && !flatFiles.isEmpty()) {
+      FlatFile oldest = flatFiles.removeFirst();
       for (byte[] entry = oldest.next(); entry != null; entry = oldest.next()) {
         lost.merge(RecordForm.documentOf(entry), 1L, Long::sum);
       }
@@ -245,13 +247,13 @@ public final class Spool implements AutoCloseable {
 
   /** Returns whether an entry that was read is still there. */
   public synchronized boolean has(Entry entry) {
-    return entry.file != null ? old.contains(entry.file) : queue != null && queue.has(entry);
+    return entry.file != null ? flatFiles.contains(entry.file) : queue != null && queue.has(entry);
   }
 
   /** Closes the files, which stay. */
   @Override
   public synchronized void close() throws IOException {
-    for (OldFile file : old) {
+    for (FlatFile file : flatFiles) {
       file.close();
     }
     if (queue != null) {

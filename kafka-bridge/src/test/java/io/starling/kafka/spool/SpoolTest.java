@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SpoolTest {
 
-  /** What the first spools have left, which had a file for what was put before all others. */
-  private static final Path OLD = Path.of("src/test/resources/spool");
+  /** Three flat files, whose names sort differently as numbers and as text. */
+  private static final Path FLAT = Path.of("src/test/resources/spool");
 
   private static final LongConsumer NO_DAMAGE = lost -> fail("%d entries are damaged", lost);
 
@@ -54,15 +54,15 @@ class SpoolTest {
     return entries(spool).stream().map(entry -> new String(entry.bytes(), UTF_8)).toList();
   }
 
-  private void copyOldFiles() throws IOException {
-    try (Stream<Path> files = Files.list(OLD)) {
+  private void copyFlatFiles() throws IOException {
+    try (Stream<Path> files = Files.list(FLAT)) {
       for (Path file : files.toList()) {
         Files.copy(file, directory.resolve(file.getFileName()));
       }
     }
   }
 
-  private List<String> oldFiles() throws IOException {
+  private List<String> flatFiles() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.map(Path::toString).filter(name -> name.endsWith(".spool")).sorted().toList();
     }
@@ -175,8 +175,8 @@ class SpoolTest {
   }
 
   @Test
-  void oldFilesAreReadFirstAndThenVanish() throws IOException {
-    copyOldFiles();
+  void flatFilesAreReadFirstAndThenVanish() throws IOException {
+    copyFlatFiles();
     try (Spool spool = open()) {
       append(spool, "new");
 
@@ -191,23 +191,23 @@ class SpoolTest {
 
       read.subList(0, 3).forEach(spool::confirm);
       spool.tidy();
-      assertThat(oldFiles()).hasSize(2);
+      assertThat(flatFiles()).hasSize(2);
     }
     try (Spool spool = open()) {
       List<Spool.Entry> read = entries(spool);
       assertThat(read).as("but the first file").hasSize(7);
       read.forEach(spool::confirm);
       spool.tidy();
-      assertThat(oldFiles()).isEmpty();
+      assertThat(flatFiles()).isEmpty();
       assertThat(spool.bytes()).isZero();
     }
   }
 
-  /** What a crash may have left at the end of an old file: a part of an entry, or zeros. */
+  /** What a crash may have left at the end of a flat file: a part of an entry, or zeros. */
   @ParameterizedTest
   @ValueSource(strings = {"\0\0\0\50half", "\0\0\0\0\0\0\0\0\0\0\0\0"})
   void whatIsBehindATornEntryIsRead(String torn) throws IOException {
-    copyOldFiles();
+    copyFlatFiles();
     Files.writeString(directory.resolve("ffffffff.spool"), torn, StandardOpenOption.APPEND);
 
     try (Spool spool = open()) {

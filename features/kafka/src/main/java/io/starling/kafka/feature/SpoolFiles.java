@@ -49,7 +49,7 @@ final class SpoolFiles {
     for (File file : files) {
       if (file.isDirectory()) {
         events += countBelow(file, keys);
-      } else if (file.getName().endsWith(".spool")) { // The format before journals.
+      } else if (file.getName().endsWith(".spool")) { // Its entries are not counted.
         events++;
       }
     }

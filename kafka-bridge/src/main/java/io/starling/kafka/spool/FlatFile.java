@@ -15,12 +15,13 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a spool from before there were journals ({@code NUMBER.spool}): entries one after the
- * other, each with its length and checksum before it. It is read, and nothing is added to it.
+ * A file {@code NUMBER.spool}: a series of entries, each after its length and checksum. It is only
+ * read. Its entries come before the journal's, so converting it would mean copying the whole spool,
+ * on a disk that may be full.
  *
  * <p>Threads: one at a time, but for {@link #confirm}.
  */
-final class OldFile {
+final class FlatFile {
 
   static final String NAMES = "*.spool";
   private static final int HEADER = 8;
@@ -31,14 +32,14 @@ final class OldFile {
   private long read;
   private final AtomicInteger unconfirmed = new AtomicInteger();
 
-  private OldFile(Path file) throws IOException {
+  private FlatFile(Path file) throws IOException {
     this.file = file;
     this.channel = FileChannel.open(file);
     this.length = channel.size();
   }
 
   /** Opens all files of a folder, in order. */
-  static Deque<OldFile> all(Path directory) throws IOException {
+  static Deque<FlatFile> all(Path directory) throws IOException {
     SortedMap<Long, Path> found = new TreeMap<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, NAMES)) {
       for (Path file : files) {
@@ -46,9 +47,9 @@ final class OldFile {
         found.put(Long.parseLong(name.substring(0, name.indexOf('.')), 16), file);
       }
     }
-    Deque<OldFile> all = new ArrayDeque<>();
+    Deque<FlatFile> all = new ArrayDeque<>();
     for (Path file : found.values()) {
-      all.add(new OldFile(file));
+      all.add(new FlatFile(file));
     }
     return all;
   }
