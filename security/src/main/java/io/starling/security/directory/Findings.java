@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What in a directory does not go together. No edit leaves such a thing behind; two can that were
- * made at once on different nodes, and earlier versions took denials that deny nothing. Each can be
- * put right by editing the object that is named.
+ * made at once on different nodes, and a store can have denials that deny nothing. Each can be put
+ * right by editing the object that is named.
  */
 public final class Findings {
 
@@ -147,7 +147,7 @@ public final class Findings {
     }
   }
 
-  /** Earlier versions took it. */
+  /** An edit refuses such a grant, but a store can have one. */
   private void lookAt(Grant grant) {
     String uri = grant.resource().uri().text();
     if (UriPatterns.hasStar(uri)) {

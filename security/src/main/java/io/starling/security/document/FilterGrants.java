@@ -11,13 +11,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Stores a grant on a topic filter as a grant that earlier versions can read, and that never allows
- * more there than here.
+ * Stores a grant on a topic filter as a grant on a prefix that covers the filter.
  *
- * <p>The stored grant is on a prefix that covers the filter. Each permission {@code P} becomes
- * {@code mqtt_filter.FILTER.P}, for which no router asks, so an earlier version allows nothing by
- * it. A denial also keeps {@code P}, so an earlier version denies the whole prefix. Such a version
- * removes the grant together with its user or group, like any other.
+ * <p>Each permission {@code P} becomes {@code mqtt_filter.FILTER.P}. A denial also keeps {@code P}.
+ * The permissions are part of the entry's key, so all nodes must write the same ones.
  */
 public final class FilterGrants {
 

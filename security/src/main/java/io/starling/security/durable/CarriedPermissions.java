@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * their witnesses. A revocation removes the witness, and in the store a removal wins. A carried
  * permission without a witness is therefore revoked.
  *
- * <p>Older versions ignore marks and witnesses. Denials have neither: see {@link OverruledDenials}.
+ * <p>Denials have neither marks nor witnesses: see {@link OverruledDenials}.
  */
 final class CarriedPermissions {
 

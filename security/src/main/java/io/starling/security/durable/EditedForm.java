@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  * The stored form of an object, with the time at which each of its settings was last edited.
  * Concurrent writes merge setting by setting, so an edit never undoes the edit of another setting.
  *
- * <p>The times are stored under a key that older versions read as a comment, and drop when they
- * write.
+ * <p>The times are stored under the key {@code _edits}, which a form can lack.
  *
  * @param settings the values by path: a key, or {@code key/item} for an item of a collection
  * @param edits the last edits by path, including those that removed a setting, or an item of an
@@ -152,7 +151,7 @@ record EditedForm(Map<String, Object> settings, Map<String, Edit> edits) {
   /**
    * Merges concurrent forms of the object that the first one belongs to. The last edit of each
    * setting wins. Settings without an edit come from a form without any edits if there is one,
-   * because an older node can have changed them there.
+   * because such a form does not show which settings were changed.
    */
   static EditedForm merge(List<EditedForm> concurrent) {
     List<EditedForm> forms =

@@ -43,13 +43,10 @@ final class EntryForms {
   static final String GRANT = "grant";
   static final String SOURCE = "source";
 
-  /** A source for cookie logins. Earlier versions fail on it as a source, but skip this type. */
+  /** A source for cookie logins. */
   static final String COOKIE_SOURCE = "cookie_source";
 
-  /**
-   * A source that is restricted to a listener. Older versions skip this type, whereas they would
-   * apply a {@link #SOURCE} to all listeners.
-   */
+  /** A source that is restricted to a listener. */
   static final String LISTENER_SOURCE = "listener_source";
 
   static final String HISTORY = "history";

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Completes a merge with ordinary writes, which also reach older nodes and backups.
+ * Completes a merge with ordinary writes, which also reach other nodes and backups.
  *
  * <p>Threads: safe for all; never waits for the store.
  */

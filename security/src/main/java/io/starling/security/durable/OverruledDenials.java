@@ -20,8 +20,7 @@ import java.util.TreeMap;
  * Finds the denials that lost to a concurrent removal, so that they can be written again.
  *
  * <p>An edit removes one entry and writes another. Two nodes can therefore remove each other's
- * entries, although both still deny a permission. The store must let these removals win, because
- * older nodes do.
+ * entries, although both still deny a permission. In the store, these removals win.
  */
 final class OverruledDenials {
 

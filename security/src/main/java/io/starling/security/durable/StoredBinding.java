@@ -6,10 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A realm's key {@code binding_denials}, as an entry of its own. Older versions skip this entry,
- * whereas they would erase an unknown key whenever they write the realm, even to delete a user.
- */
+/** A realm's key {@code binding_denials}, which is stored as an entry of its own. */
 final class StoredBinding {
 
   /** The entry's type, and the key in the realm's form. */

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The histories of a realm in the store. Each change of one is an entry of its own, so that two
  * nodes can change different ones at once. Beneath are those that the realm was made with: they are
- * in the field {@link EntryForms#ROUTING}, where older versions have all of them, and stay there as
- * they are. Older versions pass over the entries, and keep them.
+ * in the field {@link EntryForms#ROUTING}, and stay there as they are.
  */
 final class StoredHistories {
 

@@ -12,8 +12,7 @@ import java.util.List;
 
 /**
  * The SHA-256 hash of a {@link DeviceSecret}. It is stored as a WAMP-CRA record whose salt names
- * the scheme, so nodes of older versions can still read the user. It only verifies a secret that
- * the client sends, and is never used for a challenge.
+ * the scheme. It only verifies a secret that the client sends, and is never used for a challenge.
  */
 public final class DeviceSecretHash {
 

@@ -15,8 +15,8 @@ import javax.crypto.spec.PBEKeySpec;
 
 /**
  * A hash from Mosquitto's password file. It is stored as a WAMP-CRA record whose salt names the
- * scheme, so nodes of older versions can still read the user. It only verifies a password that the
- * client sends, and the first such login replaces it with a real record.
+ * scheme. It only verifies a password that the client sends, and the first such login replaces it
+ * with a real record.
  */
 public final class MosquittoHash {
 

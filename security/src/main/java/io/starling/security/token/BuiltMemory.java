@@ -30,7 +30,7 @@ public interface BuiltMemory {
 
   /**
    * Returns how many more bytes can be built from entries that are stored already. This exceeds the
-   * quota, because another node or an earlier release has accepted those entries.
+   * quota, because those entries were accepted by another node, or under other limits.
    */
   long roomForStored(Uri realm);
 

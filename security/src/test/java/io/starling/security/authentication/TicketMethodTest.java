@@ -110,9 +110,8 @@ class TicketMethodTest {
     assertThat(denied(answer(challenge("ann"), token))).isEqualTo("wamp.error.no_such_role");
   }
 
-  /** Earlier versions accept a ticket only if its audiences include its issuer. */
   @Test
-  void aLimitedTicketHasAnAudienceThatEarlierVersionsRefuse() throws ParseException {
+  void aLimitedTicketHasAnAudienceOfItsOwn() throws ParseException {
     String token = issueWithRoles("readers").token();
 
     assertThat(SignedJWT.parse(token).getJWTClaimsSet().getAudience())

@@ -125,7 +125,7 @@ class ConcurrentRevocationsTest extends TwoNodesFixture {
   }
 
   @Test
-  void anOlderNodeCanGrantARevokedPermissionAgain() {
+  void anEntryWithoutMarksGrantsARevokedPermissionAgain() {
     diverge("abc", "bc", "ac");
     awaitOnBoth("c");
 

@@ -79,7 +79,7 @@ class StoreQuotaTest {
     }
   }
 
-  /** Exceeds the limit the way that a configuration or an older release can. */
+  /** Exceeds the limit the way that a configuration or another node can. */
   private void overfill() {
     for (int i = 0; i < 20; i++) {
       User user = user("user" + i, NOTE);

@@ -249,7 +249,7 @@ class StoredHistoriesTest {
 
   /** It knows the realm's entry only, and writes that as it has read it. */
   @Test
-  void aNodeOfAnOlderVersionLosesNothing() {
+  void aWriteOfOnlyTheRealmsEntryLosesNoHistory() {
     makeShop(history("a", 1));
     here.set(history("a", 2)).set(history("b", 1));
     here.tell(there);
@@ -262,14 +262,14 @@ class StoredHistoriesTest {
 
     Map<String, Object> form = new LinkedHashMap<>(EntryForms.read(entry.value()));
     Long made = Objects.requireNonNull(Incarnation.of(form));
-    form.put("description", "changed by an older version");
+    form.put("description", "changed directly");
     there
         .store
         .commit(new Transaction().put(realm, Cell.WHOLE, Incarnation.write(form, made)))
         .join();
 
     assertBothHave(history("a", 2), history("b", 1));
-    assertThat(here.shop().description()).isEqualTo("changed by an older version");
+    assertThat(here.shop().description()).isEqualTo("changed directly");
   }
 
   @Test

@@ -347,14 +347,14 @@ class UnrelatedEditsTest extends TwoNodesFixture {
   }
 
   @Test
-  void anOlderNodesEditMergesWithOurs() {
+  void aFormWithoutEditsMergesWithAnEdit() {
     REALM.put(here, Map.of("allow_connections", false));
-    putAsOlderNode(Map.of("description", "a"));
+    putWithoutEdits(Map.of("description", "a"));
     assertAfterExchange(REALM, Map.of("allow_connections", false, "description", "a"));
 
-    putAsOlderNode(Map.of("security_enabled", false));
+    putWithoutEdits(Map.of("security_enabled", false));
     exchange();
-    putAsOlderNode(Map.of());
+    putWithoutEdits(Map.of());
     REALM.put(here, Map.of("security_enabled", false, "description", "b"));
     assertAfterExchange(REALM, Map.of("description", "b"));
   }
@@ -373,11 +373,11 @@ class UnrelatedEditsTest extends TwoNodesFixture {
   }
 
   @Test
-  void anOlderNodeCannotEraseBindingDenials() {
+  void aFormWithoutEditsCannotEraseBindingDenials() {
     REALM.put(here, Map.of("binding_denials", true));
     exchange();
 
-    putAsOlderNode(Map.of("description", "a"));
+    putWithoutEdits(Map.of("description", "a"));
 
     assertAfterExchange(REALM, Map.of("binding_denials", true, "description", "a"));
   }
@@ -386,7 +386,7 @@ class UnrelatedEditsTest extends TwoNodesFixture {
     return Objects.requireNonNull(there.store.get(new Key(SHOP.text(), EntryForms.REALM, "")));
   }
 
-  private void putAsOlderNode(Map<String, ?> keys) {
+  private void putWithoutEdits(Map<String, ?> keys) {
     long made = Objects.requireNonNull(Incarnation.of(storedShop().value()));
     byte[] value = Incarnation.write(union(REALM.identity, keys), made);
     there.store.commit(new Transaction().put(storedShop().key(), value)).join();
