@@ -125,6 +125,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
     this.store = new DocumentStore<>(new ProviderKind(), node.realms().documents(), this);
     table.open(sessions);
     store.open();
+    node.realms().masterAccess().readProviderGroupsFrom(() -> masterGroupsAfter(List.of()));
     node.realms().secrets().alongWith(remembered::follow);
     node.realms().secrets().alongWith(ended::follow);
   }
@@ -190,7 +191,7 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
                 + " all users");
       }
       ProviderSettings provider = edit.document().content();
-      provider.groups(List.copyOf(provider.issuer().groups().keySet())).stream()
+      provider.possibleGroups().stream()
           .filter(group -> realm.effectiveGroup(group) == null)
           .forEach(
               group ->
@@ -200,6 +201,9 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
 
   @Override
   public void commit(List<Edit<ProviderSettings>> edits, SecretStore.Writing writing) {
+    if (edits.stream().anyMatch(edit -> edit.call() != null)) {
+      node.realms().masterAccess().checkProviderGroups(masterGroupsAfter(edits));
+    }
     for (Edit<ProviderSettings> edit : edits) {
       Uri realm = edit.document().realm();
       Document<ProviderSettings> before = edit.before();
@@ -222,6 +226,15 @@ final class OpenIdFeature implements Feature, DocumentHandler<ProviderSettings> 
         refreshers.forget(edit.document(), writing);
       }
     }
+  }
+
+  /** Returns the groups that the master realm's providers can assign after some edits. */
+  private Set<String> masterGroupsAfter(List<Edit<ProviderSettings>> edits) {
+    Uri master = node.realms().masterRealm();
+    return Edit.result(edits, store.in(master)).stream()
+        .filter(document -> document.realm().equals(master))
+        .flatMap(document -> document.content().possibleGroups().stream())
+        .collect(Collectors.toSet());
   }
 
   private static boolean endsLogins(Edit<ProviderSettings> edit) {

@@ -514,7 +514,7 @@ public final class AdminProcedures implements Services {
       checkNumber(procedure, args);
       return new AdminCall(call, own, args);
     }
-    if (!own.isSecurityEnabled()) {
+    if (!own.isSecurityEnabled() && !call.principal().rights().equals(Principal.Rights.RECOVERY)) {
       throw new AdminException(
           AdminException.NOT_AUTHORIZED,
           "this realm has security disabled; it is administered from the realm " + masterRealm);

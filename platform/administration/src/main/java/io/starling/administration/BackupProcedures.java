@@ -9,6 +9,7 @@ import static io.starling.administration.Argument.text;
 import io.starling.administration.backup.Backup;
 import io.starling.administration.backup.Backups;
 import io.starling.administration.backup.EventArchive;
+import io.starling.security.directory.SecurityDirectory;
 import io.starling.settings.FileTrouble;
 import io.starling.store.Key;
 import io.starling.wamp.uri.Uri;
@@ -210,7 +211,10 @@ final class BackupProcedures {
     LossGuard.Losses losses = guard.lossesOf(call, restore.compare(context.directory()));
     if (call.isPreview()) {
       losses.warnInPreview(call);
-      return restore.apply(context.directory().draft());
+      SecurityDirectory draft = context.directory().draft();
+      List<Map<String, String>> items = restore.apply(draft);
+      context.changes().check(draft);
+      return items;
     }
     losses.requireForce(call);
     List<Map<String, String>> items = context.changes().call(restore::apply);

@@ -352,6 +352,7 @@ final class RealmProcedures {
     RealmDifference difference = compare(draft, call, whole, passwords);
     guard.lossesOf(call, List.of(difference)).warnInPreview(call);
     List<Map<String, String>> items = new ArrayList<>(apply(draft, call, difference));
+    context.changes().check(draft);
     sections.compare(call, whole).forEach(section -> items.addAll(section.items()));
     return told(call, items);
   }
@@ -509,9 +510,6 @@ final class RealmProcedures {
 
   private @Nullable Object secure(AdminCall call, boolean enabled) {
     Realm realm = named(call);
-    if (!enabled && realm.uri().equals(masterRealm)) {
-      throw AdminException.invalid("security cannot be disabled in the master realm");
-    }
     context
         .changes()
         .run(

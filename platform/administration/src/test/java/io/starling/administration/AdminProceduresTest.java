@@ -40,8 +40,6 @@ class AdminProceduresTest extends AdminProceduresFixture {
     assertThat(master("realm.security.is_enabled", SHOP)).isEqualTo(false);
     assertThat(master("realm.security.enable", SHOP)).isEqualTo("done");
     assertThat(master("realm.security.status", SHOP)).isEqualTo("enabled");
-    assertThat(master("realm.security.disable", MASTER))
-        .isEqualTo("wamp.error.invalid_argument: security cannot be disabled in the master realm");
   }
 
   @Test

@@ -239,6 +239,9 @@ public record Principal(
     /** The local side of a bridge: allowed everything that is not denied to {@code all}. */
     public static final Rights BRIDGE = new Rights("bridge", Set.of());
 
+    /** A login with a recovery token: may administer, whatever the realm grants or denies. */
+    public static final Rights RECOVERY = new Rights("bootstrap", Set.of("all"));
+
     private static final int ORDINARY_BYTES = 1 << 10;
 
     private final String subject;

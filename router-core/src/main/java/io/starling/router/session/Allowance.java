@@ -84,7 +84,7 @@ final class Allowance {
   }
 
   private @Nullable LimitExceeded enterQuota() {
-    if (realm.quota().isFree()) {
+    if (realm.quota().isFree() || session.principal().rights().equals(Principal.Rights.RECOVERY)) {
       return null;
     }
     SessionQuota begun = realm.quota().open(session, session.origin().address());

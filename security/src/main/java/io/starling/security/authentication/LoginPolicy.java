@@ -322,7 +322,9 @@ final class LoginPolicy {
             claim.method().wireName(),
             PROVIDER,
             withMeta(proof.authextra(), user, realm.compatibility()),
-            rights.of(realm.uri(), user.username(), roles.groups()),
+            claim.isRecovery()
+                ? Principal.Rights.RECOVERY
+                : rights.of(realm.uri(), user.username(), roles.groups()),
             proof.credential(),
             directory.createdMillis(realm.uri(), user.username()),
             realm.compatibility().usesMetaAsAuthextra() ? user.meta() : Map.of(),

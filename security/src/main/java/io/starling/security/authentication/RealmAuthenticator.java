@@ -276,15 +276,14 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
   }
 
   /**
-   * Like {@link #begin}, but accepts {@code wampcra} whatever the realm's methods, sources, dynamic
-   * authenticator and lock-outs are. Use it only for a user whose password is a recovery token.
+   * Like {@link #begin}, but accepts {@code wampcra} whatever the realm's settings, sources and
+   * lock-outs are, and gives {@link Principal.Rights#RECOVERY}. Use it only for a user whose
+   * password is a recovery token.
    */
   public void beginRecovery(Attempt attempt, Consumer<Step> next) {
     Realm realm = directory.realm(attempt.realm());
     String authid = attempt.hello().authid();
     if (realm != null
-        && realm.allowsConnections()
-        && realm.isSecurityEnabled()
         && authid != null
         && attempt.hello().authMethods().contains(AuthMethod.WAMPCRA.wireName())) {
       Claim claim = Claim.ofRecovery(policy, attempt, realm, authid);

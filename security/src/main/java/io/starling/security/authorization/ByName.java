@@ -5,11 +5,15 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.starling.router.port.Principal.Rights;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.Rules;
+import io.starling.security.model.Grant;
 import io.starling.security.model.GrantPrecedence;
 import io.starling.security.model.Permission;
+import io.starling.security.model.Resource;
+import io.starling.security.model.Role;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,11 +29,20 @@ public final class ByName {
   private static final List<String> ALL =
       Stream.concat(ADMINISTRATION.stream(), Stream.of("wamp")).toList();
 
+  /** May call everything in these namespaces, and belongs to no realm's policy. */
+  static final Policy.Subject ADMINISTRATOR =
+      new Policy(List.of(), ALL.stream().map(ByName::callsIn).toList()).of(Set.of(Role.ALL));
+
   /** Weak keys are compared by identity, and every change of groups or grants makes a new key. */
   private static final Cache<Rules, Policy> POLICIES =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
   private ByName() {}
+
+  private static Grant callsIn(String namespace) {
+    Resource all = new Resource(Uri.of(namespace + "."), MatchPolicy.PREFIX);
+    return new Grant(Role.ALL, all, Grant.Effect.ALLOW, Set.of(Permission.CALL));
+  }
 
   /** Returns {@link #of(Policy)} for a realm's policy. It is compiled once per change. */
   public static Policy of(Realm realm) {

@@ -104,6 +104,9 @@ public final class Subjects {
     if (rights.equals(Rights.ANONYMOUS)) {
       return policy.of(Set.of(Role.ANONYMOUS));
     }
+    if (rights.equals(Rights.RECOVERY)) {
+      return ByName.ADMINISTRATOR;
+    }
     if (rights.equals(Rights.BRIDGE)) {
       return policy.of(Set.of());
     }

@@ -34,6 +34,9 @@ public interface Changes {
         });
   }
 
+  /** Throws what {@link #call} would throw for a change with this result. Previews use it. */
+  default void check(SecurityDirectory draft) {}
+
   /**
    * Deletes the stored events of a history on all nodes, including those that are offline. Inside
    * another change, both are committed together.

@@ -422,10 +422,15 @@ public final class DurableDirectory implements Changes {
 
   /**
    * Puts a user who is never kept, whatever becomes of them: they are gone when the process ends,
-   * and hides one of the same name that is kept.
+   * and hide a stored user or an alias of the same name.
    */
   public void putTransientUser(Uri realm, User user) {
     transientUsers.add(EntryForms.userKey(realm, user.username()));
-    run(draft -> draft.putUser(realm, user));
+    run(
+        draft ->
+            draft.merge(
+                RealmContent.empty(Objects.requireNonNull(draft.realm(realm)).definition())
+                    .withUsers(List.of(user))
+                    .withUnresolved(Set.of(user.username()))));
   }
 }

@@ -71,6 +71,11 @@ public record ProviderSettings(
     return groups;
   }
 
+  /** Returns all groups that a user of this provider can get. */
+  public Set<String> possibleGroups() {
+    return groups(List.copyOf(issuer.groups().keySet()));
+  }
+
   /** Returns whether a web page can use the cookie. Null stands for a request without a page. */
   public boolean allowsPage(@Nullable String origin) {
     return origin == null || returnUrls.stream().map(WebUrls::originOf).anyMatch(origin::equals);

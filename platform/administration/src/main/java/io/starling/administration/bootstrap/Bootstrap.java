@@ -3,6 +3,7 @@ package io.starling.administration.bootstrap;
 import io.starling.router.port.Authenticator;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
+import io.starling.security.authentication.MasterAccess;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
@@ -43,9 +44,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * How the first administrator gets in. No password is made by default: as long as nobody in the
- * group {@code administrators} of the master realm has a password or key, each start makes a token,
- * with which {@value #USER} can log in there. It is written to a file that only the owner of the
- * process can read.
+ * group {@code administrators} of the master realm can log in with a password or key, each start
+ * makes a token, with which {@value #USER} can log in there. It is written to a file that only the
+ * owner of the process can read.
  *
  * <p>A token is good for one login: that spends it, and has another one written to the file before
  * it is answered. So a token that was seen is of no use, and who got in and did not make an
@@ -54,7 +55,8 @@ import org.slf4j.LoggerFactory;
  * in the audit log.
  *
  * <p>An operator who has lost the administrator's password can write a {@link DeviceSecret} to the
- * file. This <i>recovery token</i> is valid for one login, which deletes the file.
+ * file. This <i>recovery token</i> is valid for one login, which deletes the file. Its session can
+ * administer whatever the realm's settings and grants are.
  *
  * <p>Threads: safe for all.
  */
@@ -82,6 +84,7 @@ public final class Bootstrap {
   private final DurableDirectory durable;
   private final SecurityDirectory directory;
   private final Uri realm;
+  private final MasterAccess access;
   private final Path file;
   private final Executor executor;
   private final Witness witness;
@@ -108,12 +111,14 @@ public final class Bootstrap {
       DurableDirectory durable,
       SecurityDirectory directory,
       Uri realm,
+      MasterAccess access,
       Path file,
       Executor executor,
       Witness witness) {
     this.durable = durable;
     this.directory = directory;
     this.realm = realm;
+    this.access = access;
     this.file = file;
     this.executor = executor;
     this.witness = witness;
@@ -139,8 +144,7 @@ public final class Bootstrap {
   }
 
   private synchronized void begin() {
-    Realm master = Objects.requireNonNull(directory.realm(realm));
-    if (master.effectiveGroup(MasterRealm.ADMINISTRATORS) == null || isRetired()) {
+    if (!hasGroup() || isRetired()) {
       return;
     }
     String first = RandomBytes.base64Url(TOKEN_BYTES);
@@ -165,11 +169,14 @@ public final class Bootstrap {
   }
 
   private void putUser(String password) {
+    Set<String> groups = hasGroup() ? Set.of(MasterRealm.ADMINISTRATORS) : Set.of();
     durable.putTransientUser(
-        realm,
-        User.of(USER)
-            .withGroups(Set.of(MasterRealm.ADMINISTRATORS))
-            .withPasswords(formsOf(password)));
+        realm, User.of(USER).withGroups(groups).withPasswords(formsOf(password)));
+  }
+
+  private boolean hasGroup() {
+    Realm master = Objects.requireNonNull(directory.realm(realm));
+    return master.effectiveGroup(MasterRealm.ADMINISTRATORS) != null;
   }
 
   /** Returns the token that is valid now, or null if there is none. */
@@ -396,10 +403,11 @@ public final class Bootstrap {
 
   /** Returns whether an administrator other than {@value #USER} can log in. */
   public boolean hasAdministrator() {
-    return administrators().anyMatch(Bootstrap::canLogIn);
+    return administrators().anyMatch(Bootstrap::hasCredentials)
+        && !access.dependsOn(USER, MasterRealm.ADMINISTRATORS);
   }
 
-  private static boolean canLogIn(User user) {
+  private static boolean hasCredentials(User user) {
     return user.enabled()
         && (!user.passwords().isEmpty()
             || !user.authorizedKeys().isEmpty()
@@ -407,10 +415,7 @@ public final class Bootstrap {
   }
 
   private void saw(Change change) {
-    if (change instanceof Change.UserChanged user
-        && user.realm().equals(realm)
-        && !user.username().equals(USER)
-        && isRetired()) {
+    if (token != null && change.realm().equals(realm) && isRetired()) {
       executor.execute(this::end);
     }
   }

@@ -7,6 +7,7 @@ import io.starling.router.port.Authenticator;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RealmSettings;
+import io.starling.security.authentication.MasterAccess;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.durable.DurableDirectory;
 import io.starling.security.model.PasswordRecord;
@@ -44,6 +45,7 @@ class BootstrapTest {
               durable,
               directory,
               MASTER,
+              new MasterAccess(directory, MASTER),
               data.resolve(Bootstrap.FILE),
               Runnable::run,
               (_, _) -> {});

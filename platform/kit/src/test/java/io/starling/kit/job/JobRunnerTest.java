@@ -29,7 +29,8 @@ class JobRunnerTest {
     JobRunner<String, Job> runner =
         new JobRunner<>(
             cluster,
-            new RealmStore(null, null, new MemorySecrets(new SecurityDirectory()), null, null),
+            new RealmStore(
+                null, null, null, new MemorySecrets(new SecurityDirectory()), null, null),
             "test",
             (_, _) -> fail("not started"));
     runner.require(Capability.POSTGRES_OUTBOXES);

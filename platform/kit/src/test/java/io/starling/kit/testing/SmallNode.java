@@ -53,6 +53,7 @@ import io.starling.security.authentication.AuthenticationSettings;
 import io.starling.security.authentication.CookieLogins;
 import io.starling.security.authentication.LoginSecret;
 import io.starling.security.authentication.LoginServices;
+import io.starling.security.authentication.MasterAccess;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.DirectoryAuthorizer;
@@ -465,7 +466,8 @@ public final class SmallNode
     return new FeatureContext(
         cluster,
         this,
-        new RealmStore(MASTER, directory, secrets, documents, losses()),
+        new RealmStore(
+            MASTER, new MasterAccess(directory, MASTER), directory, secrets, documents, losses()),
         new NodeCredentials(
             loginSecret, tickets, revoked, OAuthSettings.DEFAULT, named, new CurrentSettings()),
         new PlainFolders(null),

@@ -79,7 +79,9 @@ public record NodeContext(
     DocumentContext documents =
         DocumentContext.of(
             secrets, master, directory, namedSecrets, storage.path(), cluster.gate()::whenJoined);
-    RealmStore realms = new RealmStore(master, directory, secrets, documents, storage.losses());
+    RealmStore realms =
+        new RealmStore(
+            master, administration.masterAccess(), directory, secrets, documents, storage.losses());
     NodeCredentials credentials =
         new NodeCredentials(
             administration.loginSecret(),

@@ -24,8 +24,10 @@ import io.starling.router.Router;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.LoginSecret;
+import io.starling.security.authentication.MasterAccess;
 import io.starling.security.authentication.RecordUpgrade;
 import io.starling.security.directory.Change;
+import io.starling.security.directory.CheckedChanges;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.DocumentException;
 import io.starling.security.durable.DurableDirectory;
@@ -89,6 +91,7 @@ public final class Administration implements AutoCloseable {
   private final List<AdminAct.Witness> witnesses = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Router> asked = new CompletableFuture<>();
   private final Uri masterRealm;
+  private final MasterAccess masterAccess;
   private final DeclaredRealms declared;
   private final Store store;
   private final @Nullable AuditLog audit;
@@ -114,6 +117,7 @@ public final class Administration implements AutoCloseable {
     this.audit = audit;
     SecuritySettings security = configuration.security();
     this.masterRealm = Uri.of(security.masterRealm());
+    this.masterAccess = new MasterAccess(directory, masterRealm);
     this.auditing =
         audit == null
             ? null
@@ -147,7 +151,7 @@ public final class Administration implements AutoCloseable {
         new AdminProcedures(
                 new AdminContext(
                     directory,
-                    durable,
+                    new CheckedChanges(durable, masterAccess::check),
                     passwords,
                     (user, password) -> Passwords.verify(password, user.passwords()),
                     declared::routing,
@@ -171,6 +175,7 @@ public final class Administration implements AutoCloseable {
             durable,
             directory,
             masterRealm,
+            masterAccess,
             data.resolve(Bootstrap.FILE),
             executor,
             (attempt, principal) -> {
@@ -351,6 +356,10 @@ public final class Administration implements AutoCloseable {
   /** Returns the realm whose administrators administer all. */
   public Uri masterRealm() {
     return masterRealm;
+  }
+
+  public MasterAccess masterAccess() {
+    return masterAccess;
   }
 
   /** Takes better stored forms of passwords. */
