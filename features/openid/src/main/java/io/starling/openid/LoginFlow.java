@@ -157,13 +157,6 @@ record LoginFlow(LoginValidity validity, BrowserLogins logins, LoginSecret secre
                 provider.lifetimes().max()));
   }
 
-  private static ApiError notUpgraded() {
-    return ApiError.busy(
-        "browser logins are refused until all nodes are upgraded and reachable, because an older"
-            + " node would forward the login cookie to APIs. The router's log lists the missing"
-            + " nodes");
-  }
-
   /** Fails early, because a page whose sessions are all refused would log in again forever. */
   private Realm realmWithCookies(RunningProvider provider) {
     Realm realm = validity.directory().realm(provider.realm());

@@ -60,7 +60,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -402,11 +401,6 @@ public final class Administration implements AutoCloseable {
   /** Returns the stored form of the {@link #directory}. */
   public DurableDirectory durable() {
     return durable;
-  }
-
-  /** Returns threads that may wait for the store, which stays open until they end. */
-  public Executor background() {
-    return executor;
   }
 
   /** Returns the node's memory for parsed requests, which also provides the memory budget. */
