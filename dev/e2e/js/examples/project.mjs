@@ -10,7 +10,9 @@ export async function init(t, language, options = '') {
   for (const stale of ['.package-lock.json', '@starling-wamp']) {
     rmSync(join(folder, 'node_modules', stale), { recursive: true })
   }
-  cpSync(join(ROOT, 'dev/e2e/js/node_modules/dotenv'), join(folder, 'node_modules/dotenv'), { recursive: true })
+  for (const part of ['node_modules/dotenv', 'node_modules/.bin/dotenv']) {
+    cpSync(join(ROOT, 'dev/e2e/js', part), join(folder, part), { recursive: true, verbatimSymlinks: true })
+  }
   const terminal = openTerminal()
   await terminal.run(`starling init . --language ${language} ${options}`)
   assert.match(terminal.output, /npm start/)
