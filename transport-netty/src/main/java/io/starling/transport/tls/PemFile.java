@@ -220,7 +220,11 @@ final class PemFile {
 
   private IOException missing(String what, String type) {
     return new IOException(
-        "%s has no %s in PEM format (-----BEGIN %s-----); convert DER, PKCS#7 or PKCS#12 with openssl"
-            .formatted(path, what, type));
+        path
+            + " has no "
+            + what
+            + " in PEM format (-----BEGIN "
+            + type
+            + "-----); convert DER, PKCS#7 or PKCS#12 with openssl");
   }
 }
