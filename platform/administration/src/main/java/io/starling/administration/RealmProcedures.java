@@ -26,6 +26,7 @@ import io.starling.security.password.MadePasswords;
 import io.starling.wamp.message.Untyped;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -442,10 +443,21 @@ final class RealmProcedures {
         content(
             call,
             directory,
-            whole(call, new PartialDocument(present, document), pruning),
+            whole(call, new PartialDocument(present, reopening(present, document)), pruning),
             uri -> pruning.isOn() && uri.equals(present.uri()) ? null : directory.realm(uri),
             passwords);
     return pruning.withKeptMemberships(content, present);
+  }
+
+  /** A document takes the place of the configuration file that the realm was removed from. */
+  private Map<String, @Nullable Object> reopening(
+      Realm present, Map<String, @Nullable Object> document) {
+    if (!context.changes().isClosedByRemoval(present.uri())) {
+      return document;
+    }
+    Map<String, @Nullable Object> reopening = new LinkedHashMap<>(document);
+    reopening.putIfAbsent("allow_connections", null);
+    return reopening;
   }
 
   private static Map<String, ? extends @Nullable Object> whole(

@@ -23,7 +23,7 @@ public record DocumentFiles(String key, List<Path> files) {
   public void loadInto(DocumentStore<?> store) {
     for (Path file : files) {
       try {
-        store.editor().loadFileWhenJoined(TextFile.read(file), key + ": " + file);
+        store.declared().loadFileWhenJoined(TextFile.read(file), key + ": " + file);
       } catch (IOException | IllegalArgumentException e) {
         throw new FeatureException(key + ": " + file + ": " + FileTrouble.reason(e), e);
       }

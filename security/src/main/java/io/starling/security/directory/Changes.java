@@ -61,6 +61,11 @@ public interface Changes {
     return List.of();
   }
 
+  /** Returns whether a realm admits no one only because it was removed from the configuration. */
+  default boolean isClosedByRemoval(Uri realm) {
+    return false;
+  }
+
   /** Returns whether a user outlives this process; otherwise no document of the realm has them. */
   default boolean keeps(Uri realm, String username) {
     return true;

@@ -56,6 +56,7 @@ final class Declarations {
 
   private final DurableDirectory durable;
   private final Store store;
+  private final AbandonedRealms abandoned;
 
   /** Whether this node has never declared anything. */
   private final boolean isFirst;
@@ -63,7 +64,8 @@ final class Declarations {
   /** Whether the store has realms but no notes, so that any missing object may be a deleted one. */
   private final boolean lacksNotes;
 
-  Declarations(DurableDirectory durable, Store store) {
+  Declarations(DurableDirectory durable, Store store, AbandonedRealms abandoned) {
+    this.abandoned = abandoned;
     this.durable = durable;
     this.store = store;
     this.isFirst =
@@ -85,6 +87,17 @@ final class Declarations {
                 PastDeclarations.of(store.view(), uri)
                     .isGone(new Key(uri.text(), EntryForms.REALM, "")))
         .toList();
+  }
+
+  /** Applies the removal of a realm from the configuration, unless a node has done so. */
+  void abandon(Uri realm) {
+    if (!abandoned.isNoted(realm)) {
+      durable.call(
+          (draft, proposal) -> {
+            abandoned.removed(realm, draft, proposal);
+            return true;
+          });
+    }
   }
 
   private static Set<String> urisOf(Collection<RealmContent> realms) {
@@ -142,6 +155,7 @@ final class Declarations {
                 return true;
               });
         }
+        abandon(Uri.of(realm));
       }
     }
   }
@@ -467,6 +481,9 @@ final class Declarations {
                 proposal.put(PastDeclarations.own(it.key()), it.form().value());
                 proposal.put(PastDeclarations.edit(it.key()), it.form().value());
               });
+          if (declared.contains(realm.definition())) {
+            abandoned.declared(realm.uri(), proposal);
+          }
           return true;
         });
   }

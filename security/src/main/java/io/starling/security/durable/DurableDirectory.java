@@ -65,6 +65,7 @@ public final class DurableDirectory implements Changes {
   private final SecurityDirectory directory;
   private final SecurityDirectory.Following following;
   private final Follower follower;
+  private final AbandonedRealms abandoned;
   private final MergeRepairs repairs = new MergeRepairs(this);
   private final ReentrantLock lock = new ReentrantLock();
   private final Set<Key> transientUsers = ConcurrentHashMap.newKeySet();
@@ -93,6 +94,7 @@ public final class DurableDirectory implements Changes {
     this.store = store;
     this.directory = directory;
     this.following = directory.follow();
+    this.abandoned = new AbandonedRealms(store);
     this.follower =
         new Follower(store, directory, following, this::isKept, this::follows, repairs::remove);
   }
@@ -142,15 +144,18 @@ public final class DurableDirectory implements Changes {
    * Lays what the configuration declares over what is kept. An object that is declared as it was at
    * the last start stays as it was changed meanwhile, even if it was removed; one that is declared
    * otherwise, or for the first time, becomes what it is declared to be; one that is declared no
-   * more is removed. Realms are never removed. What another node has laid already changes nothing.
+   * more is removed. Realms are never removed; see {@link AbandonedRealms}. What another node has
+   * laid already changes nothing.
    *
    * @param realms those first that others depend upon
    * @return the realms that were declared once, and are no more
    */
   public List<Uri> declare(Collection<RealmContent> realms) {
-    Declarations declarations = new Declarations(this, store);
+    Declarations declarations = new Declarations(this, store, abandoned);
     declarations.apply(realms);
-    return declarations.abandoned(realms, directory);
+    List<Uri> undeclared = declarations.abandoned(realms, directory);
+    undeclared.forEach(declarations::abandon);
+    return undeclared;
   }
 
   /** Makes newly declared objects lose to any namesake, until {@link #confirmDeclarations}. */
@@ -248,6 +253,7 @@ public final class DurableDirectory implements Changes {
     draft.onChange(made -> follows(made, proposal));
     draft.onChange(made -> recordRemovedHistories(made, draft, proposal));
     draft.onChange(made -> recordNewHistories(made, draft, proposal));
+    draft.onChange(made -> abandoned.changed(made, draft, proposal));
     present = new Present(draft, proposal);
     try {
       T result = change.apply(draft, proposal);
@@ -413,6 +419,11 @@ public final class DurableDirectory implements Changes {
     return Stream.concat(
             OverruledChanges.in(view, Instant.now()).stream(), LostChanges.in(view).stream())
         .toList();
+  }
+
+  @Override
+  public boolean isClosedByRemoval(Uri realm) {
+    return abandoned.isClosed(realm);
   }
 
   @Override

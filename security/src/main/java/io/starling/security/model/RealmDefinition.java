@@ -101,6 +101,11 @@ public record RealmDefinition(
     return with(copy -> copy.securityEnabled = enabled);
   }
 
+  /** Returns this realm, with {@link #allowConnections} set to false. */
+  public RealmDefinition withoutConnections() {
+    return with(copy -> copy.allowConnections = false);
+  }
+
   /** Returns this realm, with {@link #authmethods} set. */
   public RealmDefinition withAuthmethods(AuthMethod... methods) {
     return with(copy -> copy.authmethods = List.of(methods));
@@ -175,7 +180,7 @@ public record RealmDefinition(
         copy.prototypeUri,
         ssoRealm,
         ssoRealmUri,
-        allowConnections,
+        copy.allowConnections,
         copy.authmethods,
         copy.securityEnabled,
         copy.routing,
@@ -191,6 +196,7 @@ public record RealmDefinition(
   private static final class Copy {
 
     @Nullable Uri prototypeUri;
+    @Nullable Boolean allowConnections;
     @Nullable List<AuthMethod> authmethods;
     @Nullable Boolean securityEnabled;
     RealmSettings routing;
@@ -202,6 +208,7 @@ public record RealmDefinition(
 
     Copy(RealmDefinition of) {
       this.prototypeUri = of.prototypeUri;
+      this.allowConnections = of.allowConnections;
       this.authmethods = of.authmethods;
       this.securityEnabled = of.securityEnabled;
       this.routing = of.routing;

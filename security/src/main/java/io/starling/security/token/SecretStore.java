@@ -21,6 +21,9 @@ public interface SecretStore {
   /** Starts the kinds that backups leave out, because an old copy would undo a logout. */
   String UNARCHIVED = "unarchived_";
 
+  /** The kind of the entries that a node keeps to itself. */
+  String UNSHARED = UNARCHIVED + "unshared";
+
   /**
    * Something that is kept.
    *

@@ -150,14 +150,6 @@ public final class DocumentEditor<T> {
   }
 
   /**
-   * Runs {@link #loadFile}, on an empty node only once it has joined its cluster. Otherwise the
-   * file would create a second version of a stored document, without its pause state and positions.
-   */
-  public void loadFileWhenJoined(String text, String origin) {
-    context.whenJoined().execute(() -> loadFile(text, origin));
-  }
-
-  /**
    * Loads a file of the configuration; see {@link #loadDeclared}. A change at run time, such as a
    * deleted realm, must not stop a node's start. A file that only the cluster's state refuses is
    * therefore ignored, and gets a {@linkplain DocumentStore#problems problem}.
@@ -166,14 +158,24 @@ public final class DocumentEditor<T> {
    */
   public Plan<T> loadFile(String text, String origin) {
     Uri master = context.masterRealm();
+    DocumentId file = new DocumentId(master, origin);
+    store.report(file, null);
     return loadOrReport(
         text,
         master,
         origin,
         reason -> {
-          store.report(new DocumentId(master, origin), "the file is ignored: " + reason);
-          parseNow(text, new Request(null, master, false, false), Findings.ofFile(), _ -> true);
+          store.report(file, "the file is ignored: " + reason);
+          idsIn(text, master);
         });
+  }
+
+  /** Parses documents of the configuration, whichever realms exist. */
+  List<DocumentId> idsIn(Object input, Uri realm) {
+    Request request = new Request(null, realm, false, false);
+    return parseNow(input, request, Findings.ofFile(), _ -> true).items().stream()
+        .map(item -> new DocumentId(kind.realm(item.content(), realm), kind.id(item.content())))
+        .toList();
   }
 
   /**
@@ -249,18 +251,31 @@ public final class DocumentEditor<T> {
   }
 
   Plan<T> change(Action action, Supplier<List<Document<T>>> documents, Request request) {
-    return apply(
+    return apply(() -> planChange(action, documents.get(), request));
+  }
+
+  /** Pauses or deletes a document that the configuration does not declare any more. */
+  void remove(DocumentId key, Action action) {
+    Request request = new Request(null, key.realm(), false, false);
+    apply(
         () -> {
-          Plan<T> plan = new Plan<>(new ArrayList<>(), new ArrayList<>(), false);
-          for (Document<T> before : documents.get()) {
-            Document<T> after =
-                action == Action.DELETE ? before : before.withPaused(action == Action.PAUSE);
-            Edit<T> edit = new Edit<>(action, request, before, after);
-            handler.prepare(edit);
-            plan.edits().add(edit);
-          }
-          return requireHarmless(plan, request);
+          List<Document<T>> found = Stream.ofNullable(store.find(key.realm(), key.id())).toList();
+          Plan<T> plan = planChange(action, found, request);
+          plan.edits().forEach(edit -> edit.isRemoval = true);
+          return plan;
         });
+  }
+
+  private Plan<T> planChange(Action action, List<Document<T>> documents, Request request) {
+    Plan<T> plan = new Plan<>(new ArrayList<>(), new ArrayList<>(), false);
+    for (Document<T> before : documents) {
+      Document<T> after =
+          action == Action.DELETE ? before : before.withPaused(action == Action.PAUSE);
+      Edit<T> edit = new Edit<>(action, request, before, after);
+      handler.prepare(edit);
+      plan.edits().add(edit);
+    }
+    return requireHarmless(plan, request);
   }
 
   /** Returns the documents that a name stands for, in the realms that a request can see. */
@@ -376,7 +391,9 @@ public final class DocumentEditor<T> {
     }
     Document<T> before = store.find(realm, id);
     Boolean paused = item.paused();
-    boolean isPaused = paused == null ? before != null && before.isPaused() : paused;
+    boolean staysPaused =
+        before != null && before.isPaused() && !store.removals().hasPaused(DocumentId.of(before));
+    boolean isPaused = paused == null ? staysPaused : paused;
     return new Edit<>(
         Action.LOAD, request, before, new Document<>(realm, id, item.content(), isPaused));
   }
@@ -455,6 +472,7 @@ public final class DocumentEditor<T> {
           requireRoom(edits, written);
           for (Edit<T> edit : edits) {
             edit.discards.forEach(discard -> discard.count().run());
+            store.removals().record(edit, writing);
             if (edit.action() == Action.DELETE) {
               writing.remove(edit.document().realm(), kind.storeType(), edit.document().id());
             }

@@ -50,6 +50,8 @@ public final class DocumentStore<T> {
   private final DocumentContext context;
   private final DocumentHandler<T> handler;
   private final DocumentMemory<T> memory;
+  private final DocumentRemovals removals;
+  private final DeclaredDocuments<T> declared;
   private final ConcurrentNavigableMap<DocumentId, Document<T>> documents =
       new ConcurrentSkipListMap<>(DocumentId.ORDER);
   private final Map<DocumentId, String> problems = new ConcurrentSkipListMap<>(DocumentId.ORDER);
@@ -72,6 +74,8 @@ public final class DocumentStore<T> {
     this.context = context;
     this.handler = handler;
     this.memory = new DocumentMemory<>(context.store().builtMemory(), handler);
+    this.removals = new DocumentRemovals(context.store(), kind);
+    this.declared = new DeclaredDocuments<>(this, context);
   }
 
   /** Passes the stored documents to the handler before it returns, and later changes afterwards. */
@@ -242,6 +246,15 @@ public final class DocumentStore<T> {
   public Entry entry(Document<T> document) {
     return new Entry(
         document.realm(), kind.storeType(), document.id(), kind.encode(document), null);
+  }
+
+  /** Returns the documents that this node's configuration declares. */
+  public DeclaredDocuments<T> declared() {
+    return declared;
+  }
+
+  DocumentRemovals removals() {
+    return removals;
   }
 
   DocumentMemory<T> memory() {

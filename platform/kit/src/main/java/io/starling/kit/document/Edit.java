@@ -33,6 +33,10 @@ public final class Edit<T> {
   final List<String> warnings = new ArrayList<>();
   private final List<String> dependents = new ArrayList<>();
   final List<Discard> discards = new ArrayList<>();
+
+  /** Whether the edit follows from the document's removal from the configuration. */
+  boolean isRemoval;
+
   private final Action action;
   private final DocumentEditor.Request request;
   private final @Nullable Document<T> before;

@@ -3,6 +3,7 @@ package io.starling.node.features;
 import io.starling.administration.AdminCall;
 import io.starling.administration.AdminProcedure;
 import io.starling.kit.Condition;
+import io.starling.kit.document.DeclaredDocuments.InRealm;
 import io.starling.kit.document.Document;
 import io.starling.kit.document.DocumentEditor;
 import io.starling.kit.document.DocumentId;
@@ -90,25 +91,27 @@ public final class NodeDocuments {
    * not stop the node, because it can depend on what administrators have changed at run time.
    */
   public synchronized void declare(Configuration configuration) {
-    List<RealmEntry> realms = configuration.realms();
     Map<String, String> problems = new TreeMap<>();
-    for (int i = 0; i < realms.size(); i++) {
-      RealmEntry realm = realms.get(i);
-      for (DocumentStore<?> store : stores) {
-        List<Map<String, Object>> documents = realm.documents(store.kind().section());
-        for (int j = 0; j < documents.size(); j++) {
-          String key = "realms[" + i + "]." + store.kind().section() + "[" + j + "]";
-          store
-              .editor()
-              .loadOrReport(
-                  documents.get(j),
-                  Uri.of(realm.uri()),
-                  key,
-                  reason -> problems.put(key, key + " was not loaded: " + reason));
-        }
-      }
+    for (DocumentStore<?> store : stores) {
+      store
+          .declared()
+          .loadAndRemoveOthers(documentsIn(configuration.realms(), store.kind().section()))
+          .forEach((key, reason) -> problems.put(key, key + " was not loaded: " + reason));
     }
     refused = problems;
+  }
+
+  private static List<InRealm> documentsIn(List<RealmEntry> realms, String section) {
+    List<InRealm> all = new ArrayList<>();
+    for (int i = 0; i < realms.size(); i++) {
+      RealmEntry realm = realms.get(i);
+      List<Map<String, Object>> documents = realm.documents(section);
+      for (int j = 0; j < documents.size(); j++) {
+        String key = "realms[" + i + "]." + section + "[" + j + "]";
+        all.add(new InRealm(documents.get(j), Uri.of(realm.uri()), key));
+      }
+    }
+    return all;
   }
 
   /** Gives the documents the new values of some named secrets. */

@@ -84,7 +84,7 @@ public final class Administration implements AutoCloseable {
   private static final Uri DESCRIBE = Uri.of("starling.procedure.describe");
 
   /** Types of entries that belong to this node alone. */
-  private static final Set<String> UNSHARED = Set.of("store", "declared");
+  private static final Set<String> UNSHARED = Set.of("store", "declared", SecretStore.UNSHARED);
 
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final List<AdminAct.Witness> witnesses = new CopyOnWriteArrayList<>();
