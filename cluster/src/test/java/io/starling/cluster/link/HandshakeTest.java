@@ -14,6 +14,7 @@ import io.starling.cluster.link.Hello.Versions;
 import io.starling.cluster.port.Endpoint;
 import io.starling.cluster.wire.Octets;
 import io.starling.cluster.wire.WireViolation;
+import io.starling.router.port.Capability;
 import io.starling.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -211,6 +212,17 @@ class HandshakeTest {
         .isEqualTo(
             "10.0.0.2:1 is in cluster \"prod\", but this node is in \"test\"; check cluster.name"
                 + " and cluster.join");
+  }
+
+  @Test
+  void theNextReleaseLinksWithThisOne() {
+    Versions next = new Versions(Versions.OURS.max(), Versions.OURS.max() + 1);
+    Capability added = new Capability(next.max());
+
+    assertThat(next.meet(Versions.OURS)).isTrue();
+    assertThat(Versions.OURS.meet(next)).isTrue();
+    assertThat(next.has(added)).isTrue();
+    assertThat(Versions.OURS.has(added)).isFalse();
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * The cluster protocol version that each member had at its latest link to this node. A member that
- * has not linked since this node started neither has nor lacks a capability.
+ * has not linked since this node started lacks no capability.
  *
  * <p>Threads: safe for all; never blocks.
  */
@@ -44,18 +44,13 @@ public final class MemberVersions {
     return Set.copyOf(protocols.keySet());
   }
 
-  public boolean has(String member, Capability capability) {
-    return capability.isIn(protocols.getOrDefault(member, 0));
-  }
-
-  public boolean lacks(String member, Capability capability) {
-    return !capability.isIn(protocols.getOrDefault(member, Capability.CURRENT_PROTOCOL));
-  }
-
   /** Returns the {@link #known} members that lack a capability. It is cheap if there is none. */
   public Set<String> lacking(Capability capability) {
     return capability.isIn(oldest)
         ? Set.of()
-        : known().stream().filter(name -> lacks(name, capability)).collect(Collectors.toSet());
+        : protocols.entrySet().stream()
+            .filter(member -> !capability.isIn(member.getValue()))
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
   }
 }

@@ -33,14 +33,14 @@ class JobRunnerTest {
                 null, null, null, new MemorySecrets(new SecurityDirectory()), null, null),
             "test",
             (_, _) -> fail("not started"));
-    runner.require(Capability.POSTGRES_OUTBOXES);
+    runner.require(new Capability(12));
 
-    cluster.link("b", 7);
+    cluster.link("b", 11);
     cluster.setNodes(Set.of("a", "b", "c"));
-    cluster.link("c", 7);
+    cluster.link("c", 11);
     assertThat(owners(runner)).containsOnly("a");
 
-    cluster.link("b", 8);
+    cluster.link("b", 12);
     assertThat(owners(runner)).containsOnly("a", "b");
   }
 }
