@@ -503,8 +503,8 @@ kafka:
 
 # HTTP endpoints that are compatible with Crossbar.io: docs/migration.md#crossbarios-http-bridge.
 http-bridge:
-  endpoints: []                        # like {type: caller, path: /call, realm: shop, role: website}
-#   - {type: webhook, path: /hook, realm: shop, role: website, topic: shop.hook, success-response: OK, error-response: NOT OK}
+  endpoints: []                        # like {type: caller, path: /call, realm: shop, role: website, listeners: [internal]}
+#   - {type: webhook, path: /hook, realm: shop, role: website, public: true, topic: shop.hook, success-response: OK, error-response: NOT OK}
 #   - {type: publisher, path: /publish, realm: shop, role: website, key: site, secret: {file: site.key}, timestamp-tolerance: 5m, require-tls: true, require-ip: [10.0.0.0/8]}
 
 # The GraphQL gateway: docs/graphql.md.

@@ -35,7 +35,7 @@ class ReportCommandTest {
         servers:
           echo: {url: "http://127.0.0.1:%d/%2$s/mcp?k=%2$s", realm: shop}
       http-bridge:
-        endpoints: [{type: webhook, path: /%2$s, realm: shop, role: site, topic: com.hook}]
+        endpoints: [{type: webhook, path: /%2$s, realm: shop, role: site, public: true, topic: com.hook}]
       """;
 
   @TempDir private Path folder;

@@ -39,8 +39,8 @@ abstract class TaskCluster {
       cluster: {link: {silence: 1m}}
       http-bridge:
         endpoints:
-          - {type: caller, path: /north, realm: shop, role: resource_owners}
-          - {type: caller, path: /south, realm: shop, role: resource_owners}
+          - {type: caller, path: /north, realm: shop, role: resource_owners, public: true}
+          - {type: caller, path: /south, realm: shop, role: resource_owners, public: true}
           - {type: caller, path: /east, realm: shop, role: anonymous}
           - {type: caller, path: /west, realm: shop, role: anonymous}
       secrets: {hush: {file: "%s", realms: [shop]}}

@@ -43,7 +43,7 @@ class WaitingCallsTest {
           grants: [{roles: [staff], permissions: [wamp.call, wamp.register], uri: "", match: prefix}]
       agents: {undescribed: [busy.]}
       http-bridge:
-        endpoints: [{type: caller, path: /call, realm: shop, role: staff}]
+        endpoints: [{type: caller, path: /call, realm: shop, role: staff, public: true}]
       """;
 
   private static final String API =

@@ -23,7 +23,7 @@ final class HttpVisits {
       """
       http-bridge:
         endpoints:
-          - {type: caller, path: /members, realm: shop, role: members}
+          - {type: caller, path: /members, realm: shop, role: members, public: true}
           - {type: caller, path: /anyone, realm: shop, role: anonymous}
       """;
 

@@ -29,7 +29,7 @@ final class HttpLoads {
   private static final String CONFIGURATION =
       """
       gateway: {files: [{path: /files, directory: '%s'}]}
-      http-bridge: {endpoints: [{type: caller, path: /call, realm: shop, role: staff}]}
+      http-bridge: {endpoints: [{type: caller, path: /call, realm: shop, role: staff, public: true}]}
       """;
 
   private static final String API =

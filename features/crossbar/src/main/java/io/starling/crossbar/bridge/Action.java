@@ -19,12 +19,20 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The call or publication that a request asks for. */
 record Action(Uri uri, Payload payload, PublishOptions options) {
 
   private static final Pattern WORD_START = Pattern.compile("(?:^|-)[a-z]");
+
+  private static final List<String> PUBLISH_OPTIONS =
+      Stream.concat(Stream.of("retain"), ReceiverLists.NAMES.stream()).toList();
+
+  /** Clients of Crossbar.io send these options, which cannot restrict anything here. */
+  private static final Pattern WITHOUT_EFFECT =
+      Pattern.compile("acknowledge|exclude_me|disclose_me|x?_.*");
 
   /**
    * Parses a request.
@@ -36,12 +44,15 @@ record Action(Uri uri, Payload payload, PublishOptions options) {
     return switch (endpoint.type()) {
       case CALLER -> {
         Map<?, ?> request = parse(body, memory);
-        yield new Action(uri(request, "procedure"), payload(request), PublishOptions.DEFAULT);
+        Uri procedure = uri(request, "procedure");
+        refuseUnread(request, "procedure", List.of());
+        yield new Action(procedure, payload(request), PublishOptions.DEFAULT);
       }
       case PUBLISHER -> {
         Map<?, ?> request = parse(body, memory);
-        yield new Action(
-            uri(request, "topic"), payload(request), options(object(request, "options")));
+        Uri topic = uri(request, "topic");
+        refuseUnread(request, "topic", PUBLISH_OPTIONS);
+        yield new Action(topic, payload(request), options(object(request, "options")));
       }
       case WEBHOOK -> {
         memory.accept(2L * body.length);
@@ -70,6 +81,27 @@ record Action(Uri uri, Payload payload, PublishOptions options) {
       return Uri.of(uri);
     }
     throw ApiError.invalid("the body must have the key " + key + ", with a string as its value");
+  }
+
+  /** A misspelt or misplaced receiver list must not turn a private event into a public one. */
+  private static void refuseUnread(Map<?, ?> request, String target, List<String> options) {
+    List<String> keys = List.of(target, "args", "kwargs", "options");
+    for (Object key : request.keySet()) {
+      if (!keys.contains(key)) {
+        throw unknown("key", key, keys);
+      }
+    }
+    for (String name : object(request, "options").keySet()) {
+      if (!options.contains(name) && !WITHOUT_EFFECT.matcher(name).matches()) {
+        throw unknown("option", name, options);
+      }
+    }
+  }
+
+  private static ApiError unknown(String kind, Object name, List<String> known) {
+    String names = known.isEmpty() ? "none" : String.join(", ", known);
+    return ApiError.invalid(
+        String.format(Locale.ROOT, "unknown %s '%.60s'; known here: %s", kind, name, names));
   }
 
   private static Payload payload(Map<?, ?> request) {
@@ -106,7 +138,7 @@ record Action(Uri uri, Payload payload, PublishOptions options) {
 
   private static Receivers receivers(Map<?, ?> options) {
     try {
-      return ReceiverLists.ofClient(options);
+      return ReceiverLists.computed(options);
     } catch (IllegalArgumentException invalid) {
       throw ApiError.invalid("options." + invalid.getMessage());
     }

@@ -28,6 +28,13 @@ public record EndpointSettings(
         List<String> listeners,
     @Key(fallback = "[]", doc = "Networks from which requests are accepted. Empty means all.")
         List<Cidr> requireIp,
+    @Key(
+            name = "public",
+            fallback = "false",
+            doc =
+                "Allows an endpoint without `secret`, `require-ip` or `listeners`, which gives the"
+                    + " permissions of its `role` to anyone.")
+        boolean isPublic,
     @Key(fallback = "false", doc = "Refuses requests that did not arrive over HTTPS.")
         boolean requireTls,
     @Key(fallback = "1MiB", min = "1KiB", max = "32MiB", doc = "Maximum size of a request body.")
@@ -87,6 +94,14 @@ public record EndpointSettings(
     }
     if (secret != null && secret.reveal().isEmpty()) {
       throw ConfigException.of("secret", "is empty");
+    }
+    boolean isRestricted = secret != null || !requireIp.isEmpty() || !listeners.isEmpty();
+    if (!isRestricted && !isPublic && !role.equals("anonymous")) {
+      throw ConfigException.of(
+          "role",
+          "anyone could use the permissions of "
+              + role
+              + "; set secret, require-ip or listeners, or allow it with public: true");
     }
   }
 

@@ -32,28 +32,34 @@ final class BridgeEndpoints {
     Section options = service.section("options");
     options.skip("debug");
     int bodyLimit = options.number("post_body_limit", 0);
+    List<String> networks =
+        options.texts("require_ip").stream().map(it -> network(options, it)).toList();
     Mapping endpoint =
         Mapping.of("type", type)
             .with("path", path)
             .with("realm", realm)
             .with("role", role)
             .with("listeners", List.of(listener.name()))
-            .withAny(
-                "require-ip",
-                options.texts("require_ip").stream().map(it -> network(options, it)).toList())
+            .withAny("require-ip", networks)
             .with("require-tls", options.flag("require_tls", false) ? true : null)
             .with("body-size", bodyLimit == 0 ? "4MiB" : Math.min(bodyLimit, BODY_MAX));
-    if (type.equals("webhook")) {
-      readWebhook(options, endpoint);
+    boolean isWebhook = type.equals("webhook");
+    String secret = options.text(isWebhook ? "github_secret" : "secret", "");
+    if (isWebhook) {
+      readWebhook(options, secret, endpoint);
     } else {
-      readSignature(options, endpoint);
+      readSignature(options, secret, endpoint);
+    }
+    if (secret.isEmpty() && networks.isEmpty() && !role.equals(ImportedRealm.ANONYMOUS)) {
+      endpoint.with("public", true);
+      service.note(
+          "the endpoint is public: anyone who reaches it has the permissions of the role " + role);
     }
     node.addEndpoint(endpoint);
   }
 
-  private static void readWebhook(Section options, Mapping endpoint) {
+  private static void readWebhook(Section options, String secret, Mapping endpoint) {
     refuse(options, "secret");
-    String secret = options.text("github_secret", "");
     endpoint
         .with("topic", Realms.uri(options, "topic"))
         .with("secret", secret.isEmpty() ? null : secret)
@@ -61,9 +67,8 @@ final class BridgeEndpoints {
         .with("error-response", options.optionalText("error_response"));
   }
 
-  private static void readSignature(Section options, Mapping endpoint) {
+  private static void readSignature(Section options, String secret, Mapping endpoint) {
     refuse(options, "github_secret");
-    String secret = options.text("secret", "");
     int tolerance = Math.min(options.number("timestamp_delta_limit", 300), 86_400);
     if (!secret.isEmpty()) {
       endpoint

@@ -2,12 +2,15 @@ package io.starling.crossbar.bridge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.starling.client.Event;
 import io.starling.client.WampClient;
 import io.starling.client.WampException;
 import io.starling.client.auth.Authentication;
+import io.starling.kit.FeatureContext;
 import io.starling.kit.testing.HttpApi;
+import io.starling.kit.testing.Section;
 import io.starling.kit.testing.SmallNode;
 import io.starling.kit.work.RealmWorkers;
 import io.starling.wamp.message.Payload;
@@ -49,20 +52,20 @@ class HttpBridgeTest {
         - {uri: busy, groups: [{name: backend}]}
       http-bridge:
         endpoints:
-          - {type: caller, path: /busy, realm: busy, role: backend}
-          - {type: caller, path: /call, realm: shop, role: backend}
+          - {type: caller, path: /busy, realm: busy, role: backend, public: true}
+          - {type: caller, path: /call, realm: shop, role: backend, public: true}
           - {type: caller, path: /public, realm: shop, role: anonymous}
-          - {type: caller, path: /temporary, realm: shop, role: temporary}
+          - {type: caller, path: /temporary, realm: shop, role: temporary, public: true}
           - {type: caller, path: /call/signed, realm: shop, role: backend, key: app, secret: hush}
-          - {type: caller, path: /small, realm: shop, role: backend, body-size: 20}
+          - {type: caller, path: /small, realm: shop, role: backend, public: true, body-size: 20}
           - {type: caller, path: /far, realm: shop, role: backend, require-ip: [10.0.0.0/8]}
-          - {type: caller, path: /tls, realm: shop, role: backend, require-tls: true}
-          - {type: caller, path: /no-role, realm: shop, role: missing}
-          - {type: caller, path: /no-realm, realm: missing, role: backend}
+          - {type: caller, path: /tls, realm: shop, role: backend, public: true, require-tls: true}
+          - {type: caller, path: /no-role, realm: shop, role: missing, public: true}
+          - {type: caller, path: /no-realm, realm: missing, role: backend, public: true}
           - {type: caller, path: /elsewhere, realm: shop, role: backend, listeners: [other]}
-          - {type: publisher, path: /publish, realm: shop, role: backend}
+          - {type: publisher, path: /publish, realm: shop, role: backend, public: true}
           - {type: webhook, path: /hook, realm: shop, role: backend, topic: shop.hook, secret: hush}
-          - {type: webhook, path: /closed, realm: shop, role: backend, topic: other.hook, error-response: sorry}
+          - {type: webhook, path: /closed, realm: shop, role: backend, public: true, topic: other.hook, error-response: sorry}
       """;
   private static final String ECHO = "{\"procedure\": \"shop.echo\", \"args\": [1]}";
   private static final String ECHOED = "200 {\"args\":[1]}";
@@ -72,12 +75,7 @@ class HttpBridgeTest {
 
   @BeforeAll
   static void start() {
-    node =
-        SmallNode.start(
-            CONFIGURATION,
-            (written, context) ->
-                new HttpBridge(
-                    written.section("http-bridge").as(HttpBridgeSettings.class), context));
+    node = SmallNode.start(CONFIGURATION, HttpBridgeTest::bridge);
     http = new HttpApi(node.listeners());
     WampClient callee = node.join("shop", Authentication.anonymous());
     for (String procedure : List.of("shop.echo", "public.echo")) {
@@ -91,6 +89,10 @@ class HttpBridgeTest {
             })
         .join();
     callee.register("shop.trace", call -> call.details().attributes().get("_traceparent")).join();
+  }
+
+  private static HttpBridge bridge(Section written, FeatureContext context) {
+    return new HttpBridge(written.section("http-bridge").as(HttpBridgeSettings.class), context);
   }
 
   @AfterAll
@@ -111,6 +113,24 @@ class HttpBridgeTest {
   void aResultHasCrossbarsForm(String arguments, String result) {
     assertThat(post("/call", "{\"procedure\": \"shop.echo\", " + arguments + "}"))
         .isEqualTo("200 " + result);
+  }
+
+  @Test
+  void customOptionsAndThoseThatCannotRestrictAreAccepted() {
+    String options = "\"options\": {\"disclose_me\": true, \"x_note\": 1, \"_note\": 1";
+
+    assertThat(post("/call", "{\"procedure\": \"shop.echo\", \"args\": [1], " + options + "}}"))
+        .isEqualTo(ECHOED);
+    assertThat(post("/publish", "{\"topic\": \"shop.a\", " + options + ", \"acknowledge\": true}}"))
+        .startsWith("200 {\"id\":");
+  }
+
+  @Test
+  void anEndpointThatLendsAGroupToAnyoneMustBePublic() {
+    String file = "http-bridge: {endpoints: [{type: caller, path: /call, realm: a, role: staff}]}";
+
+    assertThatThrownBy(() -> SmallNode.start(file, HttpBridgeTest::bridge).close())
+        .hasMessageContainingAll("staff", "public: true");
   }
 
   @Test
@@ -172,6 +192,10 @@ class HttpBridgeTest {
           /call     | {"topic": "shop.echo"}                      | 400 | the key procedure
           /call     | {"procedure": "shop.echo", "args": "abc"}   | 400 | args must be an array
           /publish  | {"topic": "shop.a", "options": {"eligible": ["x"]}} | 400 | session ids
+          /publish  | {"topic": "shop.a", "options": {"eligible_authid": null}} | 400 | null
+          /publish  | {"topic": "shop.a", "options": {"eligibleAuthid": []}} | 400 | eligibleAuthid
+          /publish  | {"topic": "shop.a", "eligible_authid": []}  | 400 | unknown key
+          /call     | {"procedure": "shop.echo", "options": {"timeout": 1}} | 400 | unknown option
           /small    | {"procedure": "shop.echo"}                  | 413 | larger than 20
           /far      | {"procedure": "shop.echo"}                  | 400 | from 127.0.0.1
           /tls      | {"procedure": "shop.echo"}                  | 400 | HTTPS

@@ -232,6 +232,14 @@ class ImporterTest {
   }
 
   @Test
+  void anOpenCallerWithARoleIsPublicAndReported() {
+    Conversion conversion = convert(web("call: {type: caller, realm: shop, role: staff}"));
+
+    assertThat(at(conversion, "http-bridge", "endpoints", 0, "public")).isEqualTo(true);
+    assertThat(conversion.notes()).anyMatch(it -> it.contains("permissions of the role staff"));
+  }
+
+  @Test
   void originsAreNeverWidened() {
     Conversion conversion =
         convert(
