@@ -29,7 +29,9 @@ import io.starling.wamp.message.Role;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -196,15 +198,26 @@ final class CallAdmission {
     return Errors.of(MessageType.CALL, request.request(), WampUris.INVALID_ARGUMENT, text);
   }
 
+  /** Returns the custom attributes that the callee gets. */
+  private Map<String, Object> attributes(Participant caller, CallOptions options) {
+    if (caller.peer.runsTask()) {
+      return options.attributes();
+    }
+    Map<String, Object> relayed = rules.relayed(options.attributes());
+    if (!PendingCall.isAttempt(caller, options)) {
+      return relayed;
+    }
+    Map<String, Object> marked = new HashMap<>(relayed);
+    marked.put(Told.CONSUMER, true);
+    return marked;
+  }
+
   private PendingCall open(Participant caller, Call request) {
     loop.count(Counter.CALLS);
     CallOptions options = request.options();
     Told told =
         Told.of(
-            null,
-            rules.trustLevel(caller.peer),
-            options.passthru(),
-            caller.peer.runsTask() ? options.attributes() : rules.relayed(options.attributes()));
+            null, rules.trustLevel(caller.peer), options.passthru(), attributes(caller, options));
     Span span = calls.trace().call(request.procedure(), told);
     PendingCall call =
         new PendingCall(

@@ -144,6 +144,10 @@ final class PendingCall extends OfferedCall {
 
   /** Returns whether a task or a consumer calls. They count each call that a callee has taken. */
   boolean isAttempt() {
+    return isAttempt(caller, options);
+  }
+
+  static boolean isAttempt(Participant caller, CallOptions options) {
     return caller.peer.runsTask()
         || (options.attributes().containsKey(CallRequest.CALLER_RETRIES)
             && caller.peer.principal().rights().equals(Principal.Rights.ROUTER));

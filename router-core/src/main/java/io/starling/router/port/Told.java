@@ -28,6 +28,9 @@ public record Told(
   /** The attribute with which a call asks an imported MCP tool for its unconverted result. */
   public static final String MCP_RESULT = "x_mcp_result";
 
+  /** The attribute that marks a consumer's call. Only the router sets it. */
+  public static final String CONSUMER = "x_consumer";
+
   /** The attribute with the number of seconds for which an event is retained. */
   public static final String RETAINED_TTL = "_retained_ttl";
 

@@ -332,6 +332,7 @@ public final class Rules {
         || (hasBondyOptions && name.equals("_baggage"))
         || (settings.routing().relayCustomAttributes().contains(name)
             && !name.equals(TaskUris.DETAILS)
+            && !name.equals(Told.CONSUMER)
             && !name.equals(SubscribeOptions.GAP)
             && !name.equals(SubscribeOptions.RETAINED_END));
   }
