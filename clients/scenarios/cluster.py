@@ -63,7 +63,7 @@ def _realm(drivers: list[str]) -> dict[str, object]:
     return {
         'uri': REALM,
         'authmethods': methods,
-        'relay_custom_attributes': ['x_note'],
+        'relay_custom_attributes': ['x_note', 'x_consumer'],
         'sources': [{'usernames': 'all', 'authmethod': method} for method in methods],
         'oauth2_issuers': [{
             'issuer': _ISSUER, 'audiences': ['starling'], 'jwks': {'keys': [issuer_key]}, 'groups_claim': 'roles', 'role_mapping': {'staff': 'staff'},
@@ -81,6 +81,7 @@ def _realm(drivers: list[str]) -> dict[str, object]:
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'wamp.registration.lookup'},
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'starling.retained.clear'},
             {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'starling.policy.load'},
+            {'permissions': ['wamp.call'], 'roles': ['staff'], 'uri': 'starling.consumer.create'},
         ],
         'event_history': [
             {'uri': 'durable.', 'match': 'prefix', 'durable': True},

@@ -61,7 +61,7 @@ class Peer:
         self._open[request] = keys, reply
         payload = keys.get('args', []), keys.get('kwargs', {})
         publish_options = {'acknowledge': True, 'retain': keys.get('retain', False), 'exclude_me': keys.get('exclude_me', True)}
-        call_options = {'receive_progress': keys.get('progress', False), 'x_idempotent': keys.get('idempotent', False)}
+        call_options = {'receive_progress': keys.get('progress', False), 'x_idempotent': keys.get('idempotent', False), **keys.get('options', {})}
         messages: dict[str, Callable[[], list[Any]]] = {
             'publish': lambda: [PUBLISH, request, publish_options, keys['topic'], *payload],
             'subscribe': lambda: [SUBSCRIBE, request, {}, keys['topic']],
@@ -88,7 +88,8 @@ class Peer:
             kind, *fields = json.loads(text)
             if kind == EVENT:
                 handle = self._subscriptions[fields[0]]['handle']
-                self._notices.add({'type': 'event', 'handle': handle, 'args': _optional(fields, 3, []), 'details': fields[2]})
+                args, kwargs = _optional(fields, 3, []), _optional(fields, 4, {})
+                self._notices.add({'type': 'event', 'handle': handle, 'args': args, 'kwargs': kwargs, 'details': fields[2]})
             elif kind == INVOCATION:
                 self._invoke(fields[0], self._registrations[fields[1]], fields[2], _optional(fields, 3, []))
             elif kind == INTERRUPT:

@@ -168,12 +168,46 @@
     - client.register: {handle: count, procedure: app.$play.count, behavior: count}
     - client.register: {handle: hang, procedure: app.$play.hang, behavior: hang}
     - peer.call: {procedure: app.$play.echo, args: [*values], expect: {result: {value: *values}}}
-    - peer.call: {procedure: app.$play.fail, args: [sold out], expect: {error: {uri: wamp.error.runtime_error, message: sold out}}}
+    - peer.call: {procedure: app.$play.fail, args: [sold out], expect: {error: {uri: wamp.error.runtime_error}}}
     - peer.call: {procedure: app.$play.count, args: [3], progress: true, expect: {result: {progress: [1, 2, 3]}}}
     - peer.call: {procedure: app.$play.hang, as: slow}
     - client.sees: {type: invoked, handle: hang}
     - peer.cancel: {command: slow}
     - client.sees: {type: interrupted, handle: hang}
+
+- name: exception_messages_stay_in_the_service
+  rules: [P1]
+  steps:
+    - connect: {}
+    - client.register: {handle: fail, procedure: app.$play.fail, behavior: fail}
+    - client.register: {handle: relay, procedure: app.$play.relay, behavior: relay}
+    - peer.call: {procedure: app.$play.fail, args: [secret], expect: {error: {message: the procedure failed}}}
+    - peer.call: {procedure: app.$play.fail, args: [secret], options: {x_consumer: true}, expect: {error: {message: the procedure failed}}}
+    - peer.call: {procedure: app.$play.relay, args: [app.$play.secret, 1], expect: {error: {message: the procedure failed}}}
+
+- name: error_messages_on_request
+  rules: [P1]
+  steps:
+    - connect: {error_messages: true}
+    - client.register: {handle: fail, procedure: app.$play.fail, behavior: fail}
+    - peer.call: {procedure: app.$play.fail, args: [sold out], expect: {error: {uri: wamp.error.runtime_error, message: sold out}}}
+
+- name: workers_report_exception_messages
+  rules: [P1]
+  steps:
+    - make_durable: {uri: app.$play.task, tasks: {attempts: 1}}
+    - connect: {login: {method: ticket, authid: ann, secret: open sesame}}
+    - client.register: {handle: task, procedure: app.$play.task, behavior: fail}
+    - client.start_task: {procedure: app.$play.task, args: [sold out], key: only, until: {result: {}}}
+    - client.find_task: {handle: only, procedure: app.$play.task}
+    - client.follow_task: {handle: only, expect: {error: {message: sold out}}}
+    - client.register: {handle: consumer, procedure: app.$play.consume, behavior: fail}
+    - peer.subscribe: {handle: letters, topic: durable.$play.dead}
+    - client.call:
+        procedure: starling.consumer.create
+        args: [{name: $play, topic: durable.$play.orders, procedure: app.$play.consume, start: earliest, attempts: 1, dead_letter: durable.$play.dead}]
+    - peer.publish: {topic: durable.$play.orders, args: [sold out]}
+    - peer.sees: {handle: letters, kwargs: {dead_letter: {message: 'wamp.error.runtime_error: sold out'}}}
 
 - name: closing_drains
   rules: [D1]
@@ -701,6 +735,22 @@
     - client.call: {procedure: app.$play.hang, args: [4], timeout: 1, expect: {error: {uri: wamp.error.timeout}}}
     - peer.release: {}
     - finish: {command: patient, expect: {result: {value: 3}}}
+
+- name: restrictions_are_never_dropped
+  rules: [O3, O4]
+  steps:
+    - peer.subscribe: {handle: news, topic: app.$play.news}
+    - peer.register: {handle: echo, procedure: app.$play.echo, behavior: echo}
+    - connect: {}
+    - client.publish: {topic: app.$play.news, args: [1], options: {eligible_authid: null}, expect: {error: {}}}
+    - client.publish: {topic: app.$play.news, args: [2], options: {exclude: null}, expect: {error: {}}}
+    - client.publish: {topic: app.$play.news, args: [3], options: {eligibleAuthid: [ann]}, expect: {error: {}}}
+    - client.call: {procedure: app.$play.echo, args: [4], options: {eligible_authid: [ann]}, expect: {error: {}}}
+    - client.register: {handle: own, procedure: app.$play.own, behavior: echo, options: {concurency: 1}, expect: {error: {}}}
+    - client.publish: {topic: app.$play.news, args: [5], options: {eligible_authid: [ann]}}
+    - client.publish: {topic: app.$play.news, args: [6], options: {eligible_authid: [peer], x_note: hello, _note: hello}}
+    - peer.sees: {handle: news, args: [6]}
+    - peer.saw: {type: event, handle: news, times: 1}
 
 - name: publish_options
   rules: [O1]

@@ -162,8 +162,9 @@ final class ScenarioDriver {
   private CompletableFuture<?> connect(Command command) {
     String name = command.text("client");
     List<String> urls = command.list("urls").stream().map(String::valueOf).toList();
+    ClientConfig.Builder config = ClientConfig.recommended(urls, command.text("realm"));
     return WampClient.connect(
-            ClientConfig.recommended(urls, command.text("realm"))
+            (command.is("error_messages") ? config.errorMessages() : config)
                 .authentication(login(name, new Command(command.map("login"))))
                 .retryFirstConnection()
                 .listener(new Notices(name))
@@ -470,6 +471,7 @@ final class ScenarioDriver {
     Map<String, Object> error = new HashMap<>(Map.of("message", cause.toString()));
     if (cause instanceof WampException refusal) {
       error.put("uri", refusal.uri());
+      refusal.args().stream().limit(1).forEach(text -> error.put("message", text));
       error.put("dispatched", refusal.kwargs().get("dispatched"));
     } else if (cause instanceof ConnectionException lost) {
       error.put("dispatched", lost.isUnsent() ? "no" : "unknown");

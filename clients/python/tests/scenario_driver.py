@@ -71,7 +71,8 @@ class Driver:
             credentials = {'login': logins.cryptosign(login['secret'], login['authid'])}
         elif login['method'] != 'token':
             credentials = {'login': getattr(logins, login['method'])(login['authid'], login['secret'])}
-        client = starling_wamp.connect(command['urls'], realm=command['realm'], on_state=on_state, **credentials)
+        options = credentials | pick(command, 'error_messages')
+        client = starling_wamp.connect(command['urls'], realm=command['realm'], on_state=on_state, **options)
         self._clients[name] = await client.__aenter__()
 
     async def op_close(self, app: starling_wamp.Client | None, command: Json) -> None:

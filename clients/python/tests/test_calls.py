@@ -10,7 +10,7 @@ from opentelemetry import trace
 from opentelemetry.sdk.trace import TracerProvider
 
 import starling_wamp
-from starling_wamp import Invocation, Limits, LoginRefused, Procedure, Result, RetryAfter, WampError, logins
+from starling_wamp import Client, Invocation, Limits, LoginRefused, Procedure, Result, RetryAfter, Topic, WampError, logins
 
 VALUES = [2**31, 2**32, 2**53, -(2**63), 3.0, 12345678.5, 0.0005, b'\0\xff', None, [], {}, 'a\0b', 'Grüße 🐦', True]
 URLS = {
@@ -135,6 +135,16 @@ async def test_typed_results(app, peer, name):
     assert failure.value.dispatched == 'yes'
 
 
+@pytest.mark.parametrize('kwargs', [{'eligible_authid': ['ada']}, {'options': {'exclude': [1]}}])
+async def test_a_receiver_list_in_the_payload_is_refused(app: Client, name: str, kwargs: dict[str, object]) -> None:
+    with pytest.raises(TypeError, match='every subscriber'):
+        await app.publish(name, **kwargs)
+    with pytest.raises(TypeError, match='every subscriber'):
+        await app.add_testament(name, **kwargs)
+    await app.publish(Topic(name), **kwargs)
+    await app.publish(name, eligible=True, exclude=['nuts'], options={'size': 'L'})
+
+
 async def test_errors(app, peer, name, errors):
     async def fail(how):
         if how == 'own':
@@ -146,7 +156,7 @@ async def test_errors(app, peer, name, errors):
         *(peer.call(name, how) for how in ('own', 'bug', 'nested')), return_exceptions=True
     )
     assert (own.uri, own.message, own.kwargs, own.dispatched) == ('com.shop.sold_out', 'no tea', {'left': 0}, 'yes')
-    assert (bug.uri, bug.args, bug.kwargs) == ('wamp.error.runtime_error', ('division by zero',), {})
+    assert (bug.uri, bug.args, bug.kwargs) == ('wamp.error.runtime_error', ('the procedure failed',), {})
     assert (nested.uri, nested.dispatched) == ('wamp.error.runtime_error', 'unknown')
     assert isinstance(await errors.get(), ZeroDivisionError)
 

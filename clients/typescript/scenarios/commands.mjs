@@ -83,7 +83,7 @@ export function createDriver(emit) {
   }
 
   const operations = {
-    async connect(_, { client, urls, realm, login }) {
+    async connect(_, { client, urls, realm, login, error_messages: errorMessages }) {
       let previous
       const onState = ({ status, session }) => {
         const type = { connected: 'connected', reconnecting: 'disconnected', failed: 'failed' }[status]
@@ -92,7 +92,10 @@ export function createDriver(emit) {
         }
         previous = type
       }
-      clients.set(client, await connect({ url: urls, realm, onState, ...credentials(client, login) }))
+      clients.set(
+        client,
+        await connect({ url: urls, realm, onState, errorMessages, ...credentials(client, login) }),
+      )
     },
     async close(app, { publish: { topic, count = 0 } = {} }) {
       const publications = Array.from({ length: count }, (_, index) => app.publish(topic, [index + 1]))

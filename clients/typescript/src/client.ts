@@ -1,4 +1,12 @@
 import { plain, tokenOrTicket } from './logins.js'
+import {
+  CALL_OPTIONS,
+  checkOptions,
+  known,
+  PUBLISH_OPTIONS,
+  REGISTER_OPTIONS,
+  SUBSCRIBE_OPTIONS,
+} from './options.js'
 import { set, startCall } from './protocol/call.js'
 import { Endpoint } from './protocol/endpoint.js'
 import type { Environment } from './protocol/environment.js'
@@ -28,6 +36,11 @@ import type {
 /** Unread progressive results above which a call is canceled. */
 const STREAM_BUFFER = 10_000
 
+const CLIENT_OPTIONS = known(
+  'url|realm|token|authid|login|serializer|resume|queue|backlog|backoff|connectTimeout|silenceTimeout|' +
+    'socket|WebSocket|signal|errorMessages|onState|onGap|onError',
+)
+
 /** A WAMP client that outlives its connections and sessions. `connect` and `createClient` return one. */
 export class Client {
   readonly #peer: Peer
@@ -36,6 +49,7 @@ export class Client {
 
   /** @internal */
   constructor(options: ClientOptions<Duration>, environment: Environment) {
+    checkOptions(CLIENT_OPTIONS, options)
     const randomDigits = () => Math.floor(environment.random() * 2 ** 52).toString(36)
     this.#peer = new Peer(new Settings(options, environment), loginOf(options))
     this.#idPrefix = `${randomDigits()}${randomDigits()}-`
@@ -76,8 +90,10 @@ export class Client {
     procedure: string,
     args?: readonly unknown[],
     options: CallOptions<Duration> = {},
+    ...surplus: never[]
   ): Promise<T> {
     return new Promise((resolve, reject) => {
+      checkOptions(CALL_OPTIONS, options, surplus)
       startCall(this.#peer, procedure, args, options, false, (answer) => resolve(answer[3]?.[0]), reject)
     })
   }
@@ -87,8 +103,10 @@ export class Client {
     procedure: string,
     args?: readonly unknown[],
     options: CallOptions<Duration> = {},
+    ...surplus: never[]
   ): Promise<Result<Args>> {
     return new Promise((resolve, reject) => {
+      checkOptions(CALL_OPTIONS, options, surplus)
       const answered = (answer: Message) => resolve(new Result(answer[3] ?? [], answer[4]))
       startCall(this.#peer, procedure, args, options, false, answered, reject)
     })
@@ -102,6 +120,7 @@ export class Client {
     procedure: string,
     args?: readonly unknown[],
     options: CallOptions<Duration> = {},
+    ...surplus: never[]
   ): AsyncIterableIterator<T> {
     let fail: ((uri: string, problem: string) => void) | undefined
     const results = new Handoff<T>(() => fail?.(CANCELED, 'The results are no longer read'))
@@ -116,6 +135,7 @@ export class Client {
       }
     }
     try {
+      checkOptions(CALL_OPTIONS, options, surplus)
       fail = startCall(this.#peer, procedure, args, options, true, answered, (error) => results.end(error))
     } catch (error) {
       results.end(error as Error)
@@ -124,8 +144,14 @@ export class Client {
   }
 
   /** Publishes an event, and resolves when the router has acknowledged it. */
-  publish(topic: string, args?: readonly unknown[], options: PublishOptions = {}): Promise<void> {
+  publish(
+    topic: string,
+    args?: readonly unknown[],
+    options: PublishOptions = {},
+    ...surplus: never[]
+  ): Promise<void> {
     return new Promise((resolve, reject) => {
+      checkOptions(PUBLISH_OPTIONS, options, surplus)
       const { signal, acknowledge = true } = options
       const wampOptions: Dictionary = acknowledge ? { acknowledge } : {}
       set(
@@ -148,8 +174,10 @@ export class Client {
     uri: string,
     procedure: Procedure<Args>,
     options: RegisterOptions = {},
+    ...surplus: never[]
   ): Promise<Registration> {
     return this.#peer.acquire(options, () => {
+      checkOptions(REGISTER_OPTIONS, options, surplus)
       const { leases } = this.#peer
       const create = (key: string) => new Endpoint(leases, key, uri)
       const endpoint = leases.get(`register ${options.match ?? 'exact'} ${uri}`, create)
@@ -165,15 +193,20 @@ export class Client {
     topic: string,
     handler: (event: WampEvent<Args>) => unknown,
     options: SubscribeOptions = {},
+    ...surplus: never[]
   ): Promise<Subscription> {
     const receiver = { event: handler as Receiver['event'], isAwaited: () => true }
-    return this.#peer.acquire(options, () => this.#peer.subscribe(topic, receiver, options).started)
+    return this.#peer.acquire(options, () => {
+      checkOptions(SUBSCRIBE_OPTIONS, options, surplus)
+      return this.#peer.subscribe(topic, receiver, options).started
+    })
   }
 
   /** Subscribes at once, and yields the events. The loop ends with the subscription, and the reverse. */
   events<Args = Value[]>(
     topic: string,
     options: SubscribeOptions = {},
+    ...surplus: never[]
   ): AsyncIterableIterator<WampEvent<Args>> {
     let subscriber: Subscriber | undefined
     const events = new Handoff<WampEvent>(() => void subscriber?.stop())
@@ -188,6 +221,7 @@ export class Client {
     }
     this.#peer
       .acquire(options, () => {
+        checkOptions(SUBSCRIBE_OPTIONS, options, surplus)
         subscriber = this.#peer.subscribe(topic, receiver, options)
         return subscriber.started
       })

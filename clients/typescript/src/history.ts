@@ -1,5 +1,6 @@
 // Pages are a module of their own, so that applications without them stay small.
 import type { Client } from './client.js'
+import { checkOptions, known } from './options.js'
 import type { Dictionary, Match, SubscribeOptions, Subscription, Value, WampEvent } from './types.js'
 
 export interface HistoryOptions {
@@ -29,12 +30,15 @@ export interface HistoryPage<Args = Value[]> {
   ): Promise<Subscription>
 }
 
+const HISTORY_OPTIONS = /* @__PURE__ */ known('match|last|before|signal')
+
 /** Reads the newest events of a durable topic. */
 export async function readHistory<Args = Value[]>(
   client: Client,
   topic: string,
   options: HistoryOptions = {},
 ): Promise<HistoryPage<Args>> {
+  checkOptions(HISTORY_OPTIONS, options)
   const { match, last, signal } = options
   const kwargs = { match, last, before: options.before }
   const page = await client.call('starling.topic.history', [topic], { kwargs, signal, idempotent: true })

@@ -1,6 +1,7 @@
 import { Client } from './client.js'
 import { milliseconds } from './duration.js'
 import type { WampError } from './errors.js'
+import { checkOptions, HANDLE_OPTIONS, known } from './options.js'
 import { Handle } from './protocol/handle.js'
 import { Replica } from './protocol/replica.js'
 import type { Duration, HandleOptions, Match, Value, WampEvent } from './types.js'
@@ -45,6 +46,8 @@ export interface LiveMap<T = Value, Sent = T> {
   stop(): Promise<void>
 }
 
+const WRITE_OPTIONS = /* @__PURE__ */ known('revision|ttl|stored|signal')
+
 /** Opens a live map, and resolves when its first snapshot is complete. */
 export function watchMap<T = Value, Sent = T>(
   client: Client,
@@ -54,6 +57,7 @@ export function watchMap<T = Value, Sent = T>(
   const peer = Client.peerOf(client)
   const { uri, match = 'exact' } = source
   return peer.acquire(options, () => {
+    checkOptions(HANDLE_OPTIONS, options)
     if (typeof uri !== 'string') {
       throw new TypeError("A map needs a typed topic, or a pattern such as { uri: 'a.', match: 'prefix' }")
     }
@@ -95,12 +99,12 @@ class MapHandle<T, Sent> extends Handle implements LiveMap<T, Sent> {
     return this.values.get(typeof key === 'string' ? key : key.uri)
   }
 
-  set(key: MapKey, value: Sent, options: WriteOptions<Duration> = {}): Promise<void> {
-    return this.#write(key, [value], options)
+  set(key: MapKey, value: Sent, options: WriteOptions<Duration> = {}, ...surplus: never[]): Promise<void> {
+    return this.#write(key, [value], options, surplus)
   }
 
-  delete(key: MapKey, options: WriteOptions = {}): Promise<void> {
-    return this.#write(key, undefined, options)
+  delete(key: MapKey, options: WriteOptions = {}, ...surplus: never[]): Promise<void> {
+    return this.#write(key, undefined, options, surplus)
   }
 
   onChange(listener: (topics: readonly string[]) => unknown, only?: string): () => void {
@@ -125,11 +129,9 @@ class MapHandle<T, Sent> extends Handle implements LiveMap<T, Sent> {
     this.#updating ??= this.#update()
   }
 
-  async #write(
-    key: MapKey,
-    args: [Sent] | undefined,
-    { revision, ttl, stored = true, signal }: WriteOptions<Duration>,
-  ) {
+  async #write(key: MapKey, args: [Sent] | undefined, given: WriteOptions<Duration>, surplus: unknown[]) {
+    checkOptions(WRITE_OPTIONS, given, surplus)
+    const { revision, ttl, stored = true, signal } = given
     const topic = typeof key === 'string' ? key : key.uri
     if (!matches(this.#source, topic)) {
       throw new TypeError(`${topic} is not a topic of the map ${this.#source.uri}`)

@@ -66,6 +66,8 @@ export interface ClientOptions<Time extends Duration = number> {
   WebSocket?: (new (url: string, protocol: string) => Value) | undefined
   /** Closes the client when it is aborted. */
   signal?: AbortSignal | undefined
+  /** Whether every caller gets the message of a procedure's exception, as tasks and consumers do. */
+  errorMessages?: boolean | undefined
   onState?: ((state: State) => void) | undefined
   /** Receives the gaps of subscriptions that have no `onGap`. They are logged by default. */
   onGap?: ((gap: Gap) => unknown) | undefined

@@ -1,7 +1,17 @@
 import assert from 'node:assert/strict'
 import { getEventListeners } from 'node:events'
 import { test } from 'node:test'
-import { RequestError, Result, reject, retryAfter, WampError } from '../dist/index.js'
+import {
+  addTestament,
+  RequestError,
+  Result,
+  readHistory,
+  reject,
+  retryAfter,
+  startTask,
+  WampError,
+} from '../dist/index.js'
+import { procedure, topic } from '../dist/typed/index.js'
 import { collect, failure, range, summary } from './support/helpers.js'
 import { NO_ANSWER } from './support/router.js'
 import { World } from './support/world.js'
@@ -23,7 +33,8 @@ test('trap 6: a message that is too large or not serializable fails alone', asyn
     assert.equal(summary(await failure(app.publish('news', args))), 'wamp.error.invalid_argument no')
   }
   await world.finish(app.register('large', () => large))
-  assert.match((await world.finish(failure(app.call('large')))).message, /the router accepts only 1000/)
+  assert.equal(summary(await world.finish(failure(app.call('large')))), 'wamp.error.runtime_error yes')
+  assert.match(world.errors.at(-1).message, /the router accepts only 1000/)
   assert.equal(await world.finish(app.call('echo', ['u'.repeat(600)])), 'u'.repeat(600))
 
   await world.goOffline()
@@ -279,11 +290,11 @@ test('a stream that is not read is canceled at its limit', async () => {
   assert.equal(summary(await failure(collect(results))), 'starling.error.limit_exceeded yes')
 })
 
-test('a thrown error reaches the caller with its message, and without its stack', async () => {
+test('only the message of a WampError reaches the caller', async () => {
   const { world, app } = await start()
   const cases = [
-    [new RangeError('sold out'), 'wamp.error.runtime_error', ['sold out'], {}],
-    ['sold out', 'wamp.error.runtime_error', ['sold out'], {}],
+    [new RangeError('sold out'), 'wamp.error.runtime_error', ['the procedure failed'], {}],
+    ['sold out', 'wamp.error.runtime_error', ['the procedure failed'], {}],
     [new WampError('shop.closed', 'later', { kwargs: { at: 9 } }), 'shop.closed', ['later'], { at: 9 }],
     [reject('no such customer'), 'starling.error.reject', ['no such customer'], {}],
     [retryAfter(90, 'rate limit'), 'starling.error.retry', ['rate limit'], { after: 90 }],
@@ -294,6 +305,45 @@ test('a thrown error reaches the caller with its message, and without its stack'
     assert.deepEqual([uri, args, kwargs], expected)
   }
   assert.equal(world.errors.length, 2)
+})
+
+test('a misplaced, unknown or missing restriction is refused', async () => {
+  const { world, app } = await start()
+  const receivers = { eligible_authid: ['ada'] }
+  const requests = [
+    app.publish('news', [], receivers),
+    app.publish('news', [], {}, receivers),
+    app.publish('news', [], undefined, receivers),
+    app.publish('news', [], ['ada']),
+    app.publish('news', [], { options: { eligible_authid: undefined } }),
+    app.publish('news', [], { options: Promise.resolve(receivers) }),
+    topic('news').publish(app, 1, {}, receivers),
+    addTestament(app, 'news', [], receivers),
+    addTestament(app, 'news', [], { options: { eligible: null } }),
+    app.call('echo', [], {}, { timeout: 1 }),
+    app.stream('echo', [], { time: 1 }).next(),
+    procedure('echo').call(app, {}, { time: 1 }),
+    app.register('own', () => {}, { disclose_caller: true }),
+    app.subscribe('news', () => {}, { get_retained: true }),
+    startTask(app, 'echo', [], { timeout: 1 }),
+    readHistory(app, 'news', { limit: 1 }),
+  ]
+  const outcomes = await world.finish(Promise.allSettled(requests))
+  assert.deepEqual(
+    outcomes.map(({ reason }) => reason?.name),
+    requests.map(() => 'TypeError'),
+  )
+  assert.throws(() => world.client({ ca: 'PEM' }), /Unknown option ca/)
+})
+
+test('a method can be the callback of a collection', async () => {
+  const { world, app } = await start()
+  const results = [[1], [2]].map(app.call.bind(app, 'echo'))
+  assert.deepEqual(await world.finish(Promise.all(results)), [1, 2])
+  const news = topic('news')
+  await world.finish(Promise.all([1, 2].map(news.publish.bind(news, app))))
+  const echo = procedure('echo')
+  assert.equal(await world.finish([{ args: [3] }].map(echo.call.bind(echo, app))[0]), 3)
 })
 
 test('the failure of a nested call does not tell the caller that its own call has not run', async () => {

@@ -8,7 +8,7 @@ import weakref
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Generic, Self, TypeVar
 
-from . import _tracing
+from . import _options, _tracing
 from ._core.messages import CALL, PUBLISH, Message, payload
 from ._core.requests import Outcome, Request
 from ._errors import WampError, request_error
@@ -48,8 +48,10 @@ async def publish(runtime: Runtime, topic: str | Topic, args: Any, kwargs: dict[
     options: dict[str, Any] = {'acknowledge': True, 'x_id': os.urandom(12).hex()}
     if isinstance(topic, Topic):
         options |= given(x_id=topic.id, retain=topic.retain or None, disclose_me=topic.disclose_me or None)
-        options |= {'exclude_me': topic.exclude_me, **topic.options, 'acknowledge': True}
+        options |= {'exclude_me': topic.exclude_me, **_options.checked('PUBLISH', topic.options), 'acknowledge': True}
         topic = topic.uri
+    else:
+        _options.refuse_receivers_in_payload(kwargs)
     _tracing.inject(options)
     reply = _Reply(runtime)
     request = runtime.engine.requests.submit(PUBLISH, _fields(options, topic, args, kwargs), reply, repeatable=True)
@@ -197,7 +199,7 @@ def _submit_call(
         options |= given(
             timeout=milliseconds, x_idempotent=idempotent or None, disclose_me=procedure.disclose_me or None
         )
-        options |= procedure.options
+        options |= _options.checked('CALL', procedure.options)
         if procedure.returns is not None:
             cached_shape_of(procedure.returns)  # An unsupported type must fail before the call has run.
         procedure = procedure.uri

@@ -5,7 +5,7 @@ import ssl
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Self, TypedDict, TypeVar, Unpack, overload
 
-from . import _calls, _history, _presence, _sigterm, _tasks
+from . import _calls, _history, _options, _presence, _sigterm, _tasks
 from ._calls import ResultStream
 from ._contracts import Contract
 from ._core.standing_calls import StandingCall
@@ -57,6 +57,7 @@ def connect(
     resume: bool = True,
     connect_timeout: Duration | None = None,
     limits: Limits | None = None,
+    error_messages: bool = False,
     on_state: Callable[[State], object] | None = None,
     on_error: Callable[[Exception], object] | None = None,
 ) -> 'Client':
@@ -74,6 +75,7 @@ def connect(
         resume: Whether to ask for a session that survives a lost connection.
         connect_timeout: Seconds after which entering the block raises TimeoutError. By default it keeps trying.
         limits: Bounds on memory, threads and waiting.
+        error_messages: Whether every caller gets the message of a procedure's exception, as tasks and consumers do.
         on_state: Called with each new state, in order.
         on_error: Called with errors that no caller can receive, such as a handler's. By default they are logged.
     """
@@ -96,6 +98,7 @@ def connect(
             resume,
             to_seconds(connect_timeout),
             limits or Limits(),
+            error_messages,
             on_state,
             on_error,
         )
@@ -297,6 +300,7 @@ class Client:
 
     async def add_testament(self, topic: str, /, *args: Any, **kwargs: Any) -> None:
         """Has the router publish an event whenever a session of this client ends."""
+        _options.refuse_receivers_in_payload(kwargs)
         runtime = self._runtime
         add = ['wamp.session.add_testament', copy.deepcopy([topic, args, kwargs])]
         flush = ['wamp.session.flush_testaments']
@@ -364,5 +368,5 @@ def _declare(
         'disclose_caller': disclose_caller,
         'x_description': {**contract.description(), **({} if is_tool else {'kind': 'none'}), **(description or {})},
     }
-    sent = {name: value for name, value in given.items() if value} | dict(options or {})
+    sent = {name: value for name, value in given.items() if value} | _options.checked('REGISTER', options or {})
     return Declaration(procedure, function, contract, sent, concurrency)

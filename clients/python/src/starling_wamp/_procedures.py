@@ -95,7 +95,7 @@ class Registration:
                         result = await self._generate(invocation, self._declaration.function(*args, **kwargs))
             invocation.finish(_payload_of(self._declaration.contract.result(result)))
         except Exception as error:
-            invocation.fail(self._for_caller(error))
+            invocation.fail(self._for_caller(invocation, error))
 
     def _arguments(self, invocation: OpenInvocation) -> tuple[Any, dict[str, Any]]:
         contract = self._declaration.contract
@@ -139,12 +139,14 @@ class Registration:
                 await self._runtime.writable()
         return None
 
-    def _for_caller(self, error: Exception) -> WampError:
+    def _for_caller(self, invocation: OpenInvocation, error: Exception) -> WampError:
         # The router's verdict on a nested request, such as `unavailable`, would be false for this call.
         if isinstance(error, WampError) and (error.dispatched is None or _is_from_application(error)):
             return error
         self._runtime.report(f'the procedure {self.procedure} failed', error)
-        return WampError('wamp.error.runtime_error', str(error) or type(error).__name__)
+        is_shown = self._runtime.error_messages or 'x_task' in invocation.details or 'x_consumer' in invocation.details
+        message = str(error) or type(error).__name__
+        return WampError('wamp.error.runtime_error', message if is_shown else 'the procedure failed')
 
 
 def _is_from_application(error: WampError) -> bool:

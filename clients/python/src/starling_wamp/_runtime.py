@@ -40,6 +40,7 @@ class Settings:
     resume: bool
     connect_timeout: float | None
     limits: Limits
+    error_messages: bool
     on_state: Callable[[State], object] | None
     on_error: Callable[[Exception], object] | None
 
@@ -47,6 +48,7 @@ class Settings:
 class Runtime:
     def __init__(self, settings: Settings) -> None:
         self.limits = settings.limits
+        self.error_messages = settings.error_messages
         self.serializer = settings.serializer
         self.host = AsyncioHost(settings.endpoints, settings.serializer, settings.tls, settings.limits.threads)
         self.engine = Engine(

@@ -61,7 +61,8 @@ async function watch<Args>(
   show: (history: History<Args>) => void,
 ): Promise<void> {
   let keep = atLeast(1, 'keep', options.keep ?? 1000)
-  const first = await readHistory<Args>(client, topic, options)
+  const { match, last, signal, onError, onEnd } = options
+  const first = await readHistory<Args>(client, topic, { match, last, signal })
   let { before, hasOlder, incomplete } = first
   let events = [...first.events]
   let loading: Promise<void> | undefined
@@ -88,7 +89,7 @@ async function watch<Args>(
   })
   const prependOlder = async () => {
     try {
-      const page = await readHistory<Args>(client, topic, { ...options, before })
+      const page = await readHistory<Args>(client, topic, { match, last, signal, before })
       events = page.events.concat(events)
       keep += page.events.length
       before = page.before
@@ -113,7 +114,8 @@ async function watch<Args>(
     }
   }
   const subscription = await first.follow(append, {
-    ...options,
+    onError,
+    onEnd,
     onGap({ reason }) {
       incomplete = true
       if (reason === 'unreadable') {
@@ -121,9 +123,7 @@ async function watch<Args>(
       } else {
         isReplaced = true // The list would have a hole, so it starts again with the newest page.
         void subscription.unsubscribe()
-        watch(client, topic, options, show).catch(
-          (failure) => options.signal?.aborted || options.onEnd?.(failure),
-        )
+        watch(client, topic, options, show).catch((failure) => signal?.aborted || onEnd?.(failure))
       }
     },
   })

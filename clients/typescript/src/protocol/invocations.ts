@@ -153,15 +153,17 @@ export class Invocations {
     // "unavailable" or "dispatched: no", this call would be run again.
     const isDeliberate =
       error instanceof WampError && !(error instanceof RequestError && isReserved(error.uri))
+    const { x_task, x_consumer } = invocation.details
+    const isShown = this.#settings.errorMessages || x_task || x_consumer
     try {
       if (isDeliberate) {
         const { dispatched: _, ...kwargs } = error.kwargs
         send(error.uri, error.args, kwargs)
       } else if (this.#interrupted.has(invocation)) {
-        send(CANCELED, [error.message])
+        send(CANCELED, [isShown ? error.message : 'The call was canceled'])
       } else {
         this.#settings.report(error)
-        send(RUNTIME_ERROR, [error.message])
+        send(RUNTIME_ERROR, [isShown ? error.message : 'the procedure failed'])
       }
     } catch (unsendable) {
       send(RUNTIME_ERROR, [asError(unsendable).message])

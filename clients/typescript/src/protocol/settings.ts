@@ -11,6 +11,7 @@ export class Settings {
   readonly realm: string
   readonly serializer: Serializer
   readonly resume: boolean
+  readonly errorMessages: boolean
   readonly queue: QueueLimits
   readonly backlog: number
   readonly connectTimeout: number
@@ -25,6 +26,7 @@ export class Settings {
     this.realm = options.realm
     this.serializer = options.serializer ?? json
     this.resume = options.resume ?? true
+    this.errorMessages = options.errorMessages ?? false
     this.queue = {
       count: atLeast(0, 'queue.count', options.queue?.count ?? 1000),
       bytes: atLeast(0, 'queue.bytes', options.queue?.bytes ?? 8 << 20),

@@ -1,6 +1,7 @@
 // Tasks are functions and not methods of the client, so that applications without them stay small.
 import { Client } from '../client.js'
 import { RequestError } from '../errors.js'
+import { checkOptions, known } from '../options.js'
 import { encode } from '../protocol/session.js'
 import { timeOfAtLeast } from '../protocol/settings.js'
 import { WithCheckpoint } from '../result.js'
@@ -36,13 +37,18 @@ export interface TaskAttempt<Checkpoint = Value> {
   readonly checkpoint?: Checkpoint
 }
 
+const START_OPTIONS = /* @__PURE__ */ known('kwargs|key|delay|signal')
+
 /** Starts a task, and resolves when it is stored. It retries during an outage, and never creates a second task. */
 export async function startTask<Result = Value, Progress = Value>(
   client: Client,
   procedure: string,
   args: readonly unknown[] = [],
-  { kwargs = {}, key = randomKey(), delay, signal }: StartTaskOptions<Duration> = {},
+  options: StartTaskOptions<Duration> = {},
+  ...surplus: never[]
 ): Promise<Task<Result, Progress>> {
+  checkOptions(START_OPTIONS, options, surplus)
+  const { kwargs = {}, key = randomKey(), delay, signal } = options
   const { serializer } = Client.peerOf(client).leases.settings
   // A retry must send the same arguments, even if the application has changed its objects.
   const call = serializer.decode(encode(serializer, [procedure, args, kwargs])) as unknown[]

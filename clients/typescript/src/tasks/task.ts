@@ -54,13 +54,13 @@ export class Task<Result = Value, Progress = Value> {
     this.#read = read
   }
 
-  status(options: TaskOptions = {}): Promise<TaskStatus> {
-    return ask(this.#client, 'get', [this.id], options)
+  status({ signal }: TaskOptions = {}): Promise<TaskStatus> {
+    return ask(this.#client, 'get', [this.id], { signal })
   }
 
   /** Cancels the task, unless it has ended. The returned state says which happened. */
-  cancel(options: TaskOptions = {}): Promise<TaskStatus> {
-    return ask(this.#client, 'cancel', [this.id], options)
+  cancel({ signal }: TaskOptions = {}): Promise<TaskStatus> {
+    return ask(this.#client, 'cancel', [this.id], { signal })
   }
 
   /** Waits for the task to end. Rejects with its error if it has failed or was canceled. */

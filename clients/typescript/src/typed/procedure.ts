@@ -1,5 +1,6 @@
 import { Client } from '../client.js'
 import { RequestError, WampError } from '../errors.js'
+import { CALL_OPTIONS, checkOptions } from '../options.js'
 import { startCall } from '../protocol/call.js'
 import { CANCELED, INVALID_ARGUMENT, type Message } from '../protocol/messages.js'
 import { type StartTaskOptions, startTask, type WithCheckpoint } from '../tasks/index.js'
@@ -24,6 +25,11 @@ import {
   singleValue,
   validate,
 } from './schema.js'
+
+const TYPED_CALL_OPTIONS = {
+  ...CALL_OPTIONS,
+  names: /^(signal|discloseMe|options|timeout|idempotent|onProgress)$/,
+}
 
 /** The arguments of a procedure that does not describe them. */
 export interface RawArguments {
@@ -80,11 +86,15 @@ export class TypedProcedure<Arguments extends Schema, Result extends Schema, Pro
   /** Calls the procedure, and resolves to its result. */
   call(
     client: Client,
-    ...[named, options = {}]: CallParameters<Input<Arguments>, TypedCallOptions<Output<Progress>, Duration>>
+    ...[named, options = {}, ...surplus]: CallParameters<
+      Input<Arguments>,
+      TypedCallOptions<Output<Progress>, Duration>
+    >
   ): Promise<Output<Result>> {
     const { result, progress, hints } = this.#definition
     const { onProgress, idempotent = hints?.idempotent } = options
     return new Promise((resolve, reject) => {
+      checkOptions(TYPED_CALL_OPTIONS, options, surplus)
       const { args, kwargs } = this.#split(named ?? {})
       // Validators can be asynchronous, so each answer waits for the previous one.
       let turn = Promise.resolve()

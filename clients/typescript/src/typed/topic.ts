@@ -1,5 +1,6 @@
 import { Client } from '../client.js'
 import { WampError } from '../errors.js'
+import { checkOptions, PUBLISH_OPTIONS, SUBSCRIBE_OPTIONS } from '../options.js'
 import type { PublishOptions, SubscribeOptions, Subscription, WampEvent } from '../types.js'
 import { component } from '../uri.js'
 import { type Schema, singleValue, validate } from './schema.js'
@@ -77,7 +78,9 @@ export class TypedTopic<Uri extends string, Sent, Received = Sent, Open = Parame
     client: Client,
     payload: Sent,
     options?: Omit<PublishOptions, 'kwargs'>,
+    ...surplus: never[]
   ): Promise<void> {
+    checkOptions(PUBLISH_OPTIONS, options, surplus)
     if (this.open.length > 0) {
       throw new TypeError(`Give ${this.open.join(' and ')} a value with at() before you publish`)
     }
@@ -89,6 +92,7 @@ export class TypedTopic<Uri extends string, Sent, Received = Sent, Open = Parame
     client: Client,
     handler: (payload: Received, event: TypedEvent<Uri>) => unknown,
     options?: Omit<SubscribeOptions, 'match'>,
+    ...surplus: never[]
   ): Promise<Subscription> {
     let isInHandler = false
     const event = async (received: WampEvent) => {
@@ -103,7 +107,10 @@ export class TypedTopic<Uri extends string, Sent, Received = Sent, Open = Parame
     const peer = Client.peerOf(client)
     const receiver = { event, isAwaited: () => !isInHandler }
     const matching = { ...options, match: this.match }
-    return peer.acquire(matching, () => peer.subscribe(this.uri, receiver, matching).started)
+    return peer.acquire(matching, () => {
+      checkOptions(SUBSCRIBE_OPTIONS, options, surplus)
+      return peer.subscribe(this.uri, receiver, matching).started
+    })
   }
 
   /** Validates an event of this topic, and returns its payload and its parameters. */

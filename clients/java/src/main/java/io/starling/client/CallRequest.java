@@ -126,7 +126,9 @@ public record CallRequest(
    */
   public CallRequest withAttributes(Map<String, Object> attributes) {
     return with(
-        options.withAttributes(Values.attributes(attributes, options.attributes(), IDEMPOTENT)));
+        options.withAttributes(
+            Values.attributes(
+                FurtherOptions.CALL.checked(attributes), options.attributes(), IDEMPOTENT)));
   }
 
   /**

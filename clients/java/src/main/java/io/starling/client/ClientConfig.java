@@ -57,8 +57,7 @@ import java.util.concurrent.Executor;
  * @param mapper maps records and other objects to and from payloads, default a shared one
  * @param recovering whether the client {@linkplain Builder#recovering recovers} from a lost
  *     session, default no
- * @param errorMessages whether callers get the message of any exception that a procedure throws,
- *     default no
+ * @param errorMessages who gets the message of an exception that a procedure throws, default no one
  */
 @SuppressWarnings("exports") // Only programs that use Jackson need to read it.
 public record ClientConfig(
@@ -82,7 +81,7 @@ public record ClientConfig(
     Optional<HttpProxy> proxy,
     Optional<ObjectMapper> mapper,
     boolean recovering,
-    boolean errorMessages) {
+    ErrorMessages errorMessages) {
 
   /** Checks and copies the lists. */
   public ClientConfig {
@@ -174,12 +173,14 @@ public record ClientConfig(
 
   /**
    * Begins the configuration that we recommend for new programs. It is {@linkplain
-   * Builder#recovering recovering}, sends {@linkplain Builder#errorMessages error messages} and
-   * {@linkplain Builder#drainTimeout drains} for five seconds when it closes, as the TypeScript and
-   * Python clients do.
+   * Builder#recovering recovering}, sends error messages {@linkplain ErrorMessages#WORKERS to tasks
+   * and consumers} and {@linkplain Builder#drainTimeout drains} for five seconds when it closes, as
+   * the TypeScript and Python clients do.
    */
   public static Builder recommended(List<String> urls, String realm) {
-    return builder(urls, realm).recovering().errorMessages().drainTimeout(Duration.ofSeconds(5));
+    Builder builder = builder(urls, realm).recovering().drainTimeout(Duration.ofSeconds(5));
+    builder.errorMessages = ErrorMessages.WORKERS;
+    return builder;
   }
 
   /** HELLO with what the methods add to {@code authextra}. */
@@ -223,7 +224,7 @@ public record ClientConfig(
     private Optional<HttpProxy> proxy = Optional.empty();
     private Optional<ObjectMapper> mapper = Optional.empty();
     private boolean recovering;
-    private boolean errorMessages;
+    private ErrorMessages errorMessages = ErrorMessages.WAMP_ERRORS;
     private boolean retriesFirstConnection;
 
     private Builder(List<URI> urls, String realm) {
@@ -398,11 +399,11 @@ public record ClientConfig(
     }
 
     /**
-     * Sends the message of any exception that a procedure throws to its caller, or to its dead
-     * letter. The stack trace stays in this process.
+     * Sends the message of any exception that a procedure throws to every caller. The stack trace
+     * stays in this process.
      */
     public Builder errorMessages() {
-      errorMessages = true;
+      errorMessages = ErrorMessages.ALL;
       return this;
     }
 

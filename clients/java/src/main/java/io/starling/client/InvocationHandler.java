@@ -17,8 +17,8 @@ public interface InvocationHandler {
    *     {@link CallResult} as it is, a {@link java.util.concurrent.CompletionStage} to answer when
    *     it completes, null for no result, any other value as the only positional argument
    * @throws WampException to answer with this error
-   * @throws Exception to answer with {@code wamp.error.runtime_error}; its text is logged here and
-   *     not told to the caller
+   * @throws Exception to answer with {@code wamp.error.runtime_error}; it is logged here, and
+   *     {@link ErrorMessages} says who gets its message
    */
   @Nullable Object handle(Invocation invocation) throws Exception;
 }

@@ -35,6 +35,9 @@ final class InvocationRun implements InvocationListener {
   /** With which the router tells whether a callee has got a call. */
   private static final String DISPATCHED = "dispatched";
 
+  /** With which the router marks a consumer's call. */
+  private static final String CONSUMER = "x_consumer";
+
   private final ClientCore core;
   private final Link link;
   private final OpenInvocation open;
@@ -150,13 +153,17 @@ final class InvocationRun implements InvocationListener {
     try {
       if (cause == null) {
         answer(value);
-      } else if (cause instanceof WampException error) {
-        refuse(error);
+      } else if (!(cause instanceof WampException error)) {
+        fail(invocation, RUNTIME_ERROR, cause);
+      } else if (error.isReservedErrorOfRequest()
+          && core.config().errorMessages() == ErrorMessages.WORKERS
+          && !showsMessage(invocation)) {
+        fail(invocation, Uri.of(error.uri()), error);
       } else {
-        fail(invocation, cause);
+        refuse(error);
       }
     } catch (IllegalArgumentException unmappable) {
-      fail(invocation, unmappable);
+      fail(invocation, RUNTIME_ERROR, unmappable);
     }
   }
 
@@ -185,13 +192,21 @@ final class InvocationRun implements InvocationListener {
     core.execute(() -> link.session().answer(open, passthru, payload));
   }
 
-  private void fail(Invocation invocation, Throwable cause) {
+  private void fail(Invocation invocation, Uri error, Throwable cause) {
     LOG.atWarn()
         .addKeyValue("uri", invocation.procedure())
         .setCause(cause)
         .log("a procedure failed");
     Payload payload =
-        Payload.of(core.config().errorMessages() ? FailureText.of(cause) : "the procedure failed");
-    core.execute(() -> link.session().fail(open, RUNTIME_ERROR, null, payload));
+        Payload.of(showsMessage(invocation) ? FailureText.of(cause) : "the procedure failed");
+    core.execute(() -> link.session().fail(open, error, null, payload));
+  }
+
+  private boolean showsMessage(Invocation invocation) {
+    return switch (core.config().errorMessages()) {
+      case WAMP_ERRORS -> false;
+      case WORKERS -> isTask || invocation.details().attributes().containsKey(CONSUMER);
+      case ALL -> true;
+    };
   }
 }

@@ -94,8 +94,17 @@ public record PublishRequest(
     return withAttributes(attributes).withRetain();
   }
 
-  /** Only these subscribers may receive the event. */
+  /**
+   * Only these subscribers may receive the event.
+   *
+   * @throws IllegalArgumentException if all lists are null, unless it is {@link Receivers#ALL}
+   */
+  @SuppressWarnings("ReferenceEquality") // Only the constant shows that everyone is meant.
   public PublishRequest withReceivers(Receivers receivers) {
+    if (receivers != Receivers.ALL && receivers.equals(Receivers.ALL)) {
+      throw new IllegalArgumentException(
+          "all receiver lists are null; use an empty set for no one, or Receivers.ALL");
+    }
     return with(options.withReceivers(receivers));
   }
 
@@ -107,7 +116,7 @@ public record PublishRequest(
     return with(
         options.withAttributes(
             Values.attributes(
-                attributes,
+                FurtherOptions.PUBLISH.checked(attributes),
                 options.attributes(),
                 RetainedState.STORED,
                 RetainedState.REVISION,

@@ -54,7 +54,7 @@ public record RegisterRequest(String procedure, RegisterOptions options) {
 
   /** Returns this with custom options, whose names begin with {@code _} or {@code x_}. */
   public RegisterRequest withAttributes(Map<String, Object> attributes) {
-    return with(options.withAttributes(Map.copyOf(attributes)));
+    return with(options.withAttributes(Map.copyOf(FurtherOptions.REGISTER.checked(attributes))));
   }
 
   /** Returns this with these options in place of those set so far. */

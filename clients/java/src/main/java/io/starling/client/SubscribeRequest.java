@@ -55,7 +55,10 @@ public record SubscribeRequest(String topic, SubscribeOptions options) {
    * earlier ones, but do not undo {@link #withAfter}.
    */
   public SubscribeRequest withAttributes(Map<String, Object> attributes) {
-    return with(options.withAttributes(Values.attributes(attributes, options.attributes(), AFTER)));
+    return with(
+        options.withAttributes(
+            Values.attributes(
+                FurtherOptions.SUBSCRIBE.checked(attributes), options.attributes(), AFTER)));
   }
 
   /** Returns whether it says where to begin. */

@@ -29,6 +29,7 @@ public class WampException extends RuntimeException {
   private final transient List<Object> args;
   private final transient Map<String, Object> kwargs;
   private final transient @Nullable Passthru passthru;
+  private final boolean isOfRequest;
 
   /** Makes an error whose only argument is a text for people. */
   public WampException(String uri, String text) {
@@ -46,6 +47,7 @@ public class WampException extends RuntimeException {
     this.args = Collections.unmodifiableList(args);
     this.kwargs = Collections.unmodifiableMap(kwargs);
     this.passthru = null;
+    this.isOfRequest = false;
   }
 
   /** Makes an error whose arguments the application has packed itself. */
@@ -55,6 +57,7 @@ public class WampException extends RuntimeException {
     this.args = List.of(payload.packed());
     this.kwargs = Map.of();
     this.passthru = payload.attributes();
+    this.isOfRequest = false;
   }
 
   /** What a peer caused: without a stack trace, which would show the event loop only. */
@@ -68,6 +71,7 @@ public class WampException extends RuntimeException {
     this.args = Collections.unmodifiableList(caused.args());
     this.kwargs = Collections.unmodifiableMap(caused.kwargs());
     this.passthru = caused.passthru();
+    this.isOfRequest = true;
   }
 
   /** Makes a copy that has a stack trace. */
@@ -77,6 +81,12 @@ public class WampException extends RuntimeException {
     this.args = original.args;
     this.kwargs = original.kwargs;
     this.passthru = original.passthru;
+    this.isOfRequest = original.isOfRequest;
+  }
+
+  /** Returns whether a request has failed with an error that no application has defined. */
+  boolean isReservedErrorOfRequest() {
+    return isOfRequest && (uri.startsWith("wamp.") || uri.startsWith("starling."));
   }
 
   /** The router's {@code dispatched: no} says nothing about an attempt in an earlier session. */

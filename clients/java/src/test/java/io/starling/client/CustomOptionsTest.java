@@ -1,8 +1,11 @@
 package io.starling.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.starling.wamp.message.Receivers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +32,22 @@ class CustomOptionsTest {
     CallRequest earlier = CallRequest.to("a").withAttributes(Map.of("x_other", 1));
 
     assertThat(earlier.withAttributes(NOTE).options().attributes()).isEqualTo(NOTE);
+  }
+
+  @Test
+  void aMisspeltOrMisplacedOptionIsRefused() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> SubscribeRequest.to("a").withAttributes(Map.of("exclude", List.of())))
+        .withMessageContaining("SUBSCRIBE has no option exclude");
+  }
+
+  @Test
+  void receiversWithoutAnyListAreRefused() {
+    PublishRequest request = PublishRequest.to("a");
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> request.withReceivers(new Receivers(null, null, null, null, null, null)));
+    assertThat(request.withReceivers(Receivers.ALL)).isEqualTo(request);
   }
 
   private static PublishRequest stored(PublishRequest request) {

@@ -47,6 +47,17 @@ class PayloadOptionsTest {
         .isEqualTo(new ValuePayload(List.of(word, -1L), Map.of()));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"call", "publish"})
+  void aRestrictionIsNeverTakenForAnArgumentOrDropped(String command) throws IOException {
+    Path file = Files.writeString(directory.resolve("file"), "{\"options\": {\"eligible\": []}}");
+
+    assertThatThrownBy(() -> payload(command, "1", "--eligible-authid", "ada"))
+        .isInstanceOf(ParameterException.class);
+    assertThatThrownBy(() -> payload(command, "--payload-file", file.toString()))
+        .isInstanceOf(ParameterException.class);
+  }
+
   @Test
   void aFileHasTheFirstArguments() throws IOException {
     Path list = Files.writeString(directory.resolve("list"), "[1, \"@two\"]\n");
