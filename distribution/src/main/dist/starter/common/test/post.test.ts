@@ -31,5 +31,5 @@ test("a message is stored once, and only in its author's name", async (t) => {
   // The service logs why it cannot publish, but the caller does not learn it.
   const grant = ['--role=services', '--permission=wamp.publish', '--uri=app.', '--match=prefix']
   await node.run('grant', 'revoke', 'app', ...grant)
-  await assert.rejects(post.call(ada, { id: '3', text: 'Hi' }), { args: ['Something went wrong.'] })
+  await assert.rejects(post.call(ada, { id: '3', text: 'Hi' }), { args: ['the procedure failed'] })
 })

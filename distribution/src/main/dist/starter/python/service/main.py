@@ -2,13 +2,12 @@ import asyncio
 import contextlib
 
 import api
-from connection import app, hide_errors
+from connection import app
 from limit import limit_rate
 from starling_wamp.typed import Call
 
 
 @api.post.handler(app, invoke='roundrobin', disclose_caller=True)
-@hide_errors()
 async def post(request: api.PostArguments, call: Call[object]) -> api.Message:
     limit_rate(call.invocation.caller)
     # The node names the caller, so users cannot post in each other's names.

@@ -48,5 +48,5 @@ test('a customer signs up, posts, and leaves with their messages', { timeout: 30
 
   // A deleted customer's last token is valid for a moment, but the database refuses their message.
   const late = await node.connect({ realm: 'app', token: other.token })
-  await assert.rejects(post.call(late, { id: '2', text: 'Back' }), { args: ['Something went wrong.'] })
+  await assert.rejects(post.call(late, { id: '2', text: 'Back' }), { args: ['the procedure failed'] })
 })

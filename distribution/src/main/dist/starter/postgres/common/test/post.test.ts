@@ -48,5 +48,5 @@ test('a message is stored once, listed and mailed', { timeout: 300_000 }, async 
 
   // The service logs the database's error, but the caller does not learn it.
   await database.execute('DROP TABLE messages CASCADE')
-  await assert.rejects(post.call(ada, { id: '2', text: 'Hi' }), { args: ['Something went wrong.'] })
+  await assert.rejects(post.call(ada, { id: '2', text: 'Hi' }), { args: ['the procedure failed'] })
 })

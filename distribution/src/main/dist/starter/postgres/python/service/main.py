@@ -4,7 +4,7 @@ import os
 
 import api
 import asyncpg
-from connection import app, hide_errors
+from connection import app
 from database_url import create_pool
 from limit import limit_rate
 from starling_wamp.typed import Call
@@ -14,7 +14,6 @@ db: asyncpg.Pool
 
 # The trigger in schema.sql updates the live list and starts the task.
 @api.post.handler(app, invoke='roundrobin', disclose_caller=True)
-@hide_errors()
 async def post(request: api.PostArguments, call: Call[object]) -> None:
     limit_rate(call.invocation.caller)
     # The node names the caller, so users cannot post in each other's names.
@@ -22,7 +21,7 @@ async def post(request: api.PostArguments, call: Call[object]) -> None:
     await db.execute(sql, request['id'], call.invocation.caller, request['text'])
 
 
-# If this task raises, the node retries it. Users cannot call it, so its errors stay readable in the console.
+# If this task raises, the node retries it.
 @api.send_mail.handler(app, invoke='roundrobin')
 async def send_mail(request: api.SendMailArguments, call: Call[object]) -> None:
     author = await db.fetchval('SELECT author FROM messages WHERE id = $1 AND NOT mailed', request['id'])

@@ -1,7 +1,7 @@
 import { Pool } from 'pg'
 import { post, sendMail } from '../api'
 import { connectionOptions } from '../database-url'
-import { app, hideErrors } from './connection'
+import { app } from './connection'
 import { limitRate } from './limit'
 
 const db = new Pool(await connectionOptions(process.env.DATABASE_URL ?? '')).on('error', console.error)
@@ -9,16 +9,16 @@ const db = new Pool(await connectionOptions(process.env.DATABASE_URL ?? '')).on(
 // The trigger in schema.sql updates the live list and starts the task.
 await post.register(
   app,
-  hideErrors(async ({ id, text }, { details }) => {
+  async ({ id, text }, { details }) => {
     limitRate(details.caller_authid)
     // The node names the caller, so users cannot post in each other's names.
     const sql = 'INSERT INTO messages (request, author, text) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING'
     await db.query(sql, [id, details.caller_authid, text])
-  }),
+  },
   { invoke: 'roundrobin', discloseCaller: true },
 )
 
-// If this task throws, the node retries it. Users cannot call it, so its errors stay readable in the console.
+// If this task throws, the node retries it.
 await sendMail.register(
   app,
   async ({ id }) => {

@@ -1,6 +1,5 @@
 package app;
 
-import static app.Errors.hideErrors;
 import static io.starling.wamp.message.InvocationPolicy.ROUNDROBIN;
 
 import io.starling.client.WampClient;
@@ -31,10 +30,8 @@ class Messages implements ApplicationRunner {
   @Override
   public void run(ApplicationArguments arguments) {
     Api.post()
-        .register(
-            client, hideErrors(this::post), it -> it.withInvoke(ROUNDROBIN).withDiscloseCaller())
+        .register(client, this::post, it -> it.withInvoke(ROUNDROBIN).withDiscloseCaller())
         .join();
-    // Users cannot call this task, so its errors stay readable in the console.
     Api.sendMail().register(client, this::sendMail, it -> it.withInvoke(ROUNDROBIN)).join();
     LOG.info("The service is ready.");
   }
