@@ -27,11 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @FullTier
 class ConventionsTest {
 
-  /** The procedures that remove and replace nothing, although their method is not GET. */
-  private static final Pattern HARMLESS =
-      Pattern.compile(
-          "(user|group|oauth2\\.\\w+)\\.add\\w*|(realm|grant|backup)\\.create"
-              + "|\\w+\\.(check|diff|test|reveal_keys)");
+  /** The procedures that change nothing, although their method is not GET. */
+  private static final Pattern READS = Pattern.compile("\\w+\\.(check|diff|test|reveal_keys)");
 
   private static TestNode node;
   private static List<AdminProcedure> procedures;
@@ -59,12 +56,12 @@ class ConventionsTest {
 
   /** A walk with names that do not exist: the refusal has to come before the procedure runs. */
   @Test
-  void unreadInputIsRefusedUnlessTheRequestOnlyReadsOrAdds() {
+  void unreadInputIsRefusedUnlessTheRequestOnlyReads() {
     HttpAdmin http = httpAdministrator();
     for (AdminProcedure procedure : procedures) {
       for (HttpPath path : procedure.paths()) {
         assertThat(path.template()).matches("(/(\\w+|\\{\\w+}))+");
-        if (path.method().equals("GET") || HARMLESS.matcher(procedure.name()).matches()) {
+        if (path.method().equals("GET") || READS.matcher(procedure.name()).matches()) {
           continue;
         }
         String target = withOnes(path);
@@ -81,12 +78,12 @@ class ConventionsTest {
   }
 
   @Test
-  void anUnknownKeyOfAnObjectThatReplacesSomethingIsRefused() {
+  void anUnknownKeyOfAnObjectThatChangesSomethingIsRefused() {
     try (Shop shop = new Shop(node)) {
       assertThat(procedures)
           .filteredOn(
               it -> it.arguments().stream().anyMatch(one -> one.kind() == Argument.Kind.OBJECT))
-          .filteredOn(it -> !it.paths().isEmpty() && !HARMLESS.matcher(it.name()).matches())
+          .filteredOn(it -> !it.paths().isEmpty() && !READS.matcher(it.name()).matches())
           .filteredOn(it -> !it.name().startsWith("oauth2.")) // These pass it to user.update.
           .isNotEmpty()
           .allSatisfy(
@@ -166,17 +163,25 @@ class ConventionsTest {
   }
 
   @Test
-  void aRequestThatOnlyReadsOrAddsGetsAWarning() {
+  void aProcedureThatTheAdminApiDoesNotDeclareRefusesUnreadInput() {
+    Map<String, ?> misplaced = Map.of("procedure", "wamp.session.kill_all", "dry_run", true);
+
+    assertThat(httpAdministrator().tells("POST", "/services/call", misplaced))
+        .matches("400 .*'dry_run'.*");
+  }
+
+  @Test
+  void aRequestThatOnlyReadsGetsAWarning() {
     HttpAdmin http = httpAdministrator();
     assertThat(
             List.of(
                 http.get("/realms?colour=red"),
                 http.send("GET", "/realms", "{\"colour\": 1}"),
-                http.send("POST", "/realms/idle/groups?colour", "{\"name\": \"warned\"}"),
+                http.send("POST", "/services/diff?colour", "{\"uri\": \"idle\"}"),
                 http.send("POST", "/services/call?colour", "{\"procedure\": \"starling.ping\"}")))
         .allSatisfy(
             response -> {
-              assertThat(response.statusCode()).isIn(200, 201);
+              assertThat(response.statusCode()).isEqualTo(200);
               assertThat(response.headers().allValues("Starling-Warning"))
                   .singleElement()
                   .asString()

@@ -103,7 +103,7 @@ final class ConnectorFeature implements Feature, DocumentHandler<Connector> {
                 AdminProcedure.ofRealm(
                         "connector.reveal_keys", this::revealKeys, Argument.text("name"))
                     .returns("string[]")
-                    .harmless()
+                    .changesNothing()
                     .audited("connector.keys_revealed")
                     .at("POST /realms/{realm}/connectors/{name}/revealed_keys")));
     all.addAll(webhooks.all());

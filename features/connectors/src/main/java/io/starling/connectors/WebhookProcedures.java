@@ -91,7 +91,7 @@ final class WebhookProcedures {
             .at("GET " + one + "/attempts"),
         ofRealm("webhook.test", this::test, text("name"))
             .returns(AttemptLog.ATTEMPT_SHAPE)
-            .harmless()
+            .changesNothing()
             .audited("webhook.tested")
             .at("POST " + one + "/tests"));
   }

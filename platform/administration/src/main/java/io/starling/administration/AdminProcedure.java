@@ -80,7 +80,7 @@ public final class AdminProcedure {
   private boolean isOnlyForBondy;
   private boolean showsPayloads;
   private boolean actsAsUsers;
-  private boolean isHarmless;
+  private boolean changesNothing;
   private boolean needsNamedRealm;
   private boolean isExternal;
   private boolean limitsItsOwnTime;
@@ -158,8 +158,8 @@ public final class AdminProcedure {
   }
 
   /**
-   * Adds keywords that choose what it acts on. A procedure that removes or replaces something
-   * refuses null for them, because a caller's unset variable must not select something else.
+   * Adds keywords that choose what it acts on. A procedure that changes something refuses null for
+   * them, because a caller's unset variable must not select something else.
    */
   public AdminProcedure selectsBy(Argument... added) {
     selectors.addAll(Arrays.asList(added));
@@ -256,11 +256,11 @@ public final class AdminProcedure {
   }
 
   /**
-   * Says that it removes and replaces nothing, so input that it does not read is no reason to
-   * refuse a request. A procedure whose paths all use GET need not say so.
+   * Says that it changes nothing, so input that it does not read is no reason to refuse a request.
+   * A procedure whose paths all use GET need not say so.
    */
-  public AdminProcedure harmless() {
-    isHarmless = true;
+  public AdminProcedure changesNothing() {
+    changesNothing = true;
     return this;
   }
 
@@ -275,11 +275,11 @@ public final class AdminProcedure {
     return limitsItsOwnTime;
   }
 
-  /** Returns whether it may remove or replace something, which ignored input could have limited. */
+  /** Returns whether it may change something, which ignored input could have limited. */
   public boolean refusesUnreadInput() {
     boolean onlyReads =
         paths.isEmpty() ? !changes() : paths.stream().allMatch(path -> path.method().equals("GET"));
-    return !onlyReads && !isHarmless;
+    return !onlyReads && !changesNothing;
   }
 
   /**

@@ -317,10 +317,10 @@ public final class AdminProcedures implements Services {
     return named != null && named.procedure.scope() != Scope.OWN;
   }
 
-  /** Returns {@link AdminProcedure#refusesUnreadInput}; false for any other procedure. */
+  /** Returns {@link AdminProcedure#refusesUnreadInput}; true for any other procedure. */
   public boolean refusesUnreadInput(Uri uri) {
     Named named = procedures.get(uri);
-    return named != null && named.procedure.refusesUnreadInput();
+    return named == null || named.procedure.refusesUnreadInput();
   }
 
   /** Returns the topics on which changes are told, without a prefix. */

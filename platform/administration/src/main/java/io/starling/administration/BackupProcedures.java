@@ -66,7 +66,6 @@ final class BackupProcedures {
         ofMaster("backup.create", this::create, object("backup").optional())
             .accepts("{filename?: string, realms?: string[], events?: boolean}")
             .returns("CreatedBackup {...Backup, *: integer | string}")
-            .harmless()
             .audited("backup.finished")
             .at("POST /backups", "filename")
             .at("POST /services/create_backup")

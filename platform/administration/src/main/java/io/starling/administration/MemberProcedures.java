@@ -87,7 +87,6 @@ abstract class MemberProcedures<T> {
         of("add", call -> add(call, call.dict(0)), object(kind))
             .accepts(type + "Document")
             .returns(type)
-            .harmless()
             .tells(kind + ".added")
             .at("POST " + members, key)
             .alsoInBondy("security.add_" + kind),
@@ -114,13 +113,9 @@ abstract class MemberProcedures<T> {
             .alsoInBondy("security.delete_" + kind),
         of("add_group", this::join, text("name"), text("group"))
             .returnsNothing()
-            .harmless()
             .tells(changed)
             .at("PUT " + member + "/groups/{group}"),
-        of("add_groups", this::join, text("name"), array("groups"))
-            .returnsNothing()
-            .harmless()
-            .tells(changed),
+        of("add_groups", this::join, text("name"), array("groups")).returnsNothing().tells(changed),
         of("remove_group", this::leave, text("name"), text("group"))
             .returnsNothing()
             .tells(changed)

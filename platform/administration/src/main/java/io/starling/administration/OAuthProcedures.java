@@ -81,7 +81,6 @@ final class OAuthProcedures {
         ofRealm(name + ".add", call -> add(kind, call), object(kind.name))
             .accepts(document)
             .returns("User")
-            .harmless()
             .tells(name + ".added")
             .at("POST " + members, "username")
             .alsoInBondy("api_gateway.add_" + kind.name),

@@ -68,7 +68,6 @@ final class RealmProcedures {
         ofMaster("realm.create", this::create, object("realm"))
             .accepts("NewRealm")
             .returns("Realm")
-            .harmless()
             .tells("realm.created")
             .at("POST /realms", "uri")
             .alsoInBondy("security.create_realm"),
@@ -135,7 +134,7 @@ final class RealmProcedures {
             .returns("Difference[]")
             .keywords(applyKeywords())
             .keywords(array("beside"))
-            .harmless()
+            .changesNothing()
             .at("POST /services/diff"),
         ofMaster("realm.upload", this::upload, object("part"))
             .accepts("{...RealmDocument?}")

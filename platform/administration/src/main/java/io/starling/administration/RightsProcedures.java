@@ -71,7 +71,6 @@ final class RightsProcedures {
         ofRealm("grant.create", this::create, object("grant"))
             .accepts("GrantDocument")
             .returnsNothing()
-            .harmless()
             .tells("grant.created")
             .at("POST /realms/{realm}/grants"),
         ofRealm("grant.revoke", this::revoke, object("grant"))

@@ -73,7 +73,6 @@ final class TicketProcedures {
     return List.of(
         ofUser("ticket.issue", this::issue)
             .returns("IssuedTicket {ticket: string, ...Ticket}")
-            .harmless()
             .keywords(
                 duration("expiry_time_secs"),
                 flag("allow_sso"),

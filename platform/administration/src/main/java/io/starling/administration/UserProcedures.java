@@ -66,7 +66,6 @@ final class UserProcedures extends MemberProcedures<User> {
                 text("name"),
                 text("alias"))
             .returnsNothing()
-            .harmless()
             .tells("user.updated")
             .at("POST " + user + "/aliases")
             .at("PUT " + user + "/aliases/{alias}"));

@@ -34,8 +34,8 @@ public record Signature(
   }
 
   /**
-   * Returns this signature, refusing all other keywords. Every procedure that removes or replaces
-   * something needs this, because a caller may rely on a keyword such as {@code dry_run}.
+   * Returns this signature, refusing all other keywords. Every procedure that changes something
+   * needs this, because a caller may rely on a keyword such as {@code dry_run}.
    */
   public Signature onlyKeywords(String... known) {
     return new Signature(required, optional, List.of(known));

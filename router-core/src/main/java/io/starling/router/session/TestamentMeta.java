@@ -44,7 +44,9 @@ final class TestamentMeta {
   void addTo(MetaProcedures procedures) {
     procedures.add(
         "wamp.session.add_testament",
-        Signature.of(Argument.TEXT).optionally(Argument.LIST, Argument.DICT),
+        Signature.of(Argument.TEXT)
+            .optionally(Argument.LIST, Argument.DICT)
+            .onlyKeywords("scope", "publish_options"),
         this::add);
     procedures.add(
         "wamp.session.flush_testaments", Signature.NONE.onlyKeywords("scope"), this::flush);

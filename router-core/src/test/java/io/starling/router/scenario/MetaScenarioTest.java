@@ -106,7 +106,7 @@ class MetaScenarioTest extends ScenarioTest {
   }
 
   @Test
-  void aCallThatRemovesOrReplacesRefusesUnreadInput() {
+  void aCallThatChangesSomethingRefusesUnreadInput() {
     play(
         """
         A joins
@@ -139,9 +139,11 @@ class MetaScenarioTest extends ScenarioTest {
         A <- [8, 48, 13, {}, 'wamp.error.invalid_argument', ...]
         A -> [48, 14, {}, 'starling.session.renew', ['a'], {'dry_run': true}]
         A <- [8, 48, 14, {}, 'wamp.error.invalid_argument', ...]
+        A -> [48, 15, {}, 'wamp.session.add_testament', ['a'], {'eligible_authid': ['joe']}]
+        A <- [8, 48, 15, {}, 'wamp.error.invalid_argument', ...]
         B <- nothing
-        A -> [48, 15, {}, 'wamp.session.count', [], {'dry_run': true}]
-        A <- [50, 15, {}, [2]]
+        A -> [48, 16, {}, 'wamp.session.count', [], {'dry_run': true}]
+        A <- [50, 16, {}, [2]]
         A -> [48, 16, {}, 'wamp.session.kill_all', [], {'reason': null, 'security': {}}]
         A <- [50, 16, {}, [1]]
         B <- [6, {}, 'wamp.close.killed']

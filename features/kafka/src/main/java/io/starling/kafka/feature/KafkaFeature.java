@@ -158,7 +158,7 @@ public final class KafkaFeature implements Feature {
             ofMaster("kafka.test", call -> bridge.test(call.dict(0)), object("event"))
                 .accepts("{realm: string, topic: string, args?: any[], kwargs?: {*: any}}")
                 .returns(TESTED_SHAPE + "[]")
-                .harmless()
+                .changesNothing()
                 .at("POST /services/kafka_test"),
             ofRealm("kafka.produce", call -> produce(bridge, call), object("record"))
                 .external()

@@ -51,7 +51,7 @@ final class DocumentProcedures<T> {
     add("check", this::check, document(kind.argument()))
         .accepts(DocumentShapes.input(kind))
         .returns("{warnings: string[]}")
-        .harmless()
+        .changesNothing()
         .keywords(flag("strict"), flag("force"))
         .at("POST " + service + "_check");
     add("list", this::list)
