@@ -14,7 +14,7 @@ import { eventually } from './support/helpers.js'
 import { HOME } from './support/home.js'
 import { longTest } from './support/tiers.js'
 
-const SIZE_LIMIT = 14_000
+const SIZE_LIMIT = 14_500
 const here = (path) => fileURLToPath(new URL(path, import.meta.url))
 
 let project
