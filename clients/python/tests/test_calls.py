@@ -10,7 +10,18 @@ from opentelemetry import trace
 from opentelemetry.sdk.trace import TracerProvider
 
 import starling_wamp
-from starling_wamp import Client, Invocation, Limits, LoginRefused, Procedure, Result, RetryAfter, Topic, WampError, logins
+from starling_wamp import (
+    Client,
+    Invocation,
+    Limits,
+    LoginRefused,
+    Procedure,
+    Result,
+    RetryAfter,
+    Topic,
+    WampError,
+    logins,
+)
 
 VALUES = [2**31, 2**32, 2**53, -(2**63), 3.0, 12345678.5, 0.0005, b'\0\xff', None, [], {}, 'a\0b', 'Grüße 🐦', True]
 URLS = {
@@ -111,7 +122,7 @@ async def test_a_value_that_json_cannot_carry_fails_only_its_request(app, peer, 
 )
 async def test_a_result_that_cannot_be_sent_fails_only_its_call(app, peer, name, errors, result, message):
     await app.register(name, lambda: result)
-    with pytest.raises(WampError, match=message) as failure:
+    with pytest.raises(WampError, match='the procedure failed') as failure:
         await peer.call(name)
     assert failure.value.dispatched != 'no'
     assert message in str(await errors.get())
