@@ -172,7 +172,8 @@ class Driver:
         args, kwargs = command.get('args', []), command.get('kwargs', {})
         if command.get('progress'):
             return {'progress': [value async for value in app.stream(procedure, *args, **kwargs)]}
-        return {'value': await app.call(procedure, *args, **kwargs)}
+        value = await app.call(procedure, *args, **kwargs)
+        return {'value': next(iter(value.args), None) if isinstance(value, starling_wamp.Result) else value}
 
     async def op_cancel(self, _: starling_wamp.Client, command: Json) -> None:
         self._commands[command['call']].cancel()

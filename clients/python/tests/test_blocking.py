@@ -52,13 +52,14 @@ def test_events_streams_and_presence_survive_a_cut(starling, app, name):
     assert len(watch.members) == 1
 
 
-def test_a_blocking_call_on_the_loop_is_an_error_instead_of_a_deadlock(app, name):
+def test_a_blocking_call_on_the_loop_is_an_error_instead_of_a_deadlock(app, name, caplog):
     async def nested():
         app.call(name)
 
     app.register(name, nested)
-    with pytest.raises(WampError, match='make the handler a plain function'):
+    with pytest.raises(WampError, match='runtime_error'):
         app.call(name)
+    assert 'make the handler a plain function' in caplog.text
 
 
 def test_a_handler_can_close_the_client(app, name):

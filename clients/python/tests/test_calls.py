@@ -172,10 +172,11 @@ async def test_errors(app, peer, name, errors):
     assert isinstance(await errors.get(), ZeroDivisionError)
 
 
-async def test_stop_iteration_in_a_thread_is_an_ordinary_error(app, name):
+async def test_stop_iteration_in_a_thread_is_an_ordinary_error(app, name, errors):
     await app.register(name, lambda: next(iter([])))
-    with pytest.raises(WampError, match='StopIteration'):
+    with pytest.raises(WampError, match='runtime_error'):
         await app.call(Procedure[None](name))
+    assert 'StopIteration' in str(await errors.get())
 
 
 def test_errors_can_be_pickled():
