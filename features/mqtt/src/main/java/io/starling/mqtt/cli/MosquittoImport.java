@@ -6,6 +6,7 @@ import io.starling.security.model.Permission;
 import io.starling.security.model.Placeholders;
 import io.starling.security.password.MosquittoHash;
 import io.starling.wamp.uri.MatchPolicy;
+import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 /** Converts Mosquitto's password and ACL files into a realm document. */
 final class MosquittoImport {
 
-  static final String ALL = "all";
+  private static final String ALL = "all";
   private static final String ANONYMOUS = "anonymous";
   private static final List<String> READ_WRITE = List.of(Permission.SUBSCRIBE, Permission.PUBLISH);
   private static final Map<String, List<String>> ACCESS =
@@ -32,7 +33,6 @@ final class MosquittoImport {
 
   private final Map<String, Map<String, Object>> users = new LinkedHashMap<>();
   private final List<Map<String, Object>> grants = new ArrayList<>();
-  private final DollarTopics dollarTopics = new DollarTopics();
   private final List<String> errors = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
@@ -88,26 +88,11 @@ final class MosquittoImport {
   }
 
   void allowAllTopics() {
-    addGrant(ALL, "readwrite", TopicFilter.of("#"));
+    addGrant(ALL, "readwrite", new TopicFilter(MatchPolicy.PREFIX, Uri.of("")));
   }
 
   void readAcl(String file, String text) {
     forEachLine(file, text, this::addRule);
-    READ_WRITE.forEach(permission -> denyDollarTopics(file, permission));
-  }
-
-  private void denyDollarTopics(String file, String permission) {
-    List<String> roles = new ArrayList<>(List.of(ANONYMOUS));
-    roles.addAll(users.keySet());
-    List<String> denied =
-        dollarTopics.deniedRoles(
-            permission, roles, text -> errors.add(file + ": " + text), warnings::add);
-    if (!denied.isEmpty()) {
-      Map<String, Object> denial = ordered("roles", denied, "permissions", List.of(permission));
-      denial.put("effect", "deny");
-      denial.put("resources", List.of(resource("$", MatchPolicy.PREFIX)));
-      grants.add(denial);
-    }
   }
 
   private void addRule(String line) {
@@ -151,12 +136,10 @@ final class MosquittoImport {
               + " topic");
     }
     TopicFilter pattern = TopicFilter.of(isPattern ? withPlaceholders(filter) : filter);
-    addGrant(who, access, pattern);
-    // A grant that stays a topic filter excludes the $ topics by itself.
-    if (!access.equals("deny") && (pattern.asWampPattern() != null || filter.startsWith("$"))) {
-      Objects.requireNonNull(ACCESS.get(access))
-          .forEach(each -> dollarTopics.add(who, each, filter));
-    }
+    // Like Mosquitto's rule, and unlike a WAMP pattern, such a filter covers no $ topic.
+    boolean startsWithWildcard = filter.startsWith("#") || filter.startsWith("+");
+    TopicFilter standard = startsWithWildcard ? null : pattern.asWampPattern();
+    addGrant(who, access, Objects.requireNonNullElse(standard, pattern));
   }
 
   private static String withPlaceholders(String filter) {
@@ -171,8 +154,7 @@ final class MosquittoImport {
     return String.join("/", levels);
   }
 
-  private void addGrant(String who, String access, TopicFilter filter) {
-    TopicFilter pattern = Objects.requireNonNullElse(filter.asWampPattern(), filter);
+  private void addGrant(String who, String access, TopicFilter pattern) {
     List<Map<String, Object>> resources = new ArrayList<>();
     String uri = pattern.uri().text();
     if (pattern.match() == MatchPolicy.PREFIX && !uri.isEmpty()) {

@@ -3,6 +3,7 @@ package io.starling.mqtt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,46 +42,26 @@ class MosquittoImportTest {
                 + " match=exact}]}");
   }
 
-  private List<String> denials() {
-    return ((List<?>) converted.realm("r", false).get("grants"))
-        .stream().map(Object::toString).filter(grant -> grant.contains("deny")).toList();
-  }
-
   @Test
   void leadingWildcardGivesNoAccessToDollarTopics() {
     converted.readAcl(
         "acl",
         """
         topic read #
-        user ann
-        topic +/status
-        user monitor
-        topic read #
-        topic read $SYS/#
+        topic write +/status
+        topic write $vendor/log
+        topic read $SYS/broker/uptime
         """);
 
-    assertThat(converted.errors()).isEmpty();
-    assertThat(denials())
+    assertThat((List<?>) converted.realm("r", false).get("grants"))
+        .map(grant -> String.valueOf(((Map<?, ?>) grant).get("resources")))
         .containsExactly(
-            "{roles=[anonymous, ann], permissions=[wamp.subscribe], effect=deny,"
-                + " resources=[{uri=$, match=prefix}]}",
-            "{roles=[ann], permissions=[wamp.publish], effect=deny,"
-                + " resources=[{uri=$, match=prefix}]}");
-    assertThat(converted.warnings()).anyMatch(text -> text.startsWith("monitor "));
-  }
-
-  @Test
-  void patternWithALeadingWildcardSparesTheUsersWithDollarTopics() {
-    converted.readAcl("acl", "pattern read #\nuser ann\nuser monitor\ntopic read $SYS/#\n");
-
-    assertThat(denials()).singleElement().asString().startsWith("{roles=[anonymous, ann],");
-  }
-
-  @Test
-  void wildcardWithOnlySomeSystemTopicsIsAnError() {
-    converted.readAcl("acl", "user ann\ntopic read #\ntopic read $SYS/broker/uptime\n");
-
-    assertThat(converted.errors()).singleElement().asString().startsWith("acl: ann ");
+            "[{uri=#, match=mqtt}]",
+            "[{uri=+.status, match=mqtt}]",
+            "[{uri=$vendor.log, match=exact}]",
+            "[{uri=$SYS.broker.uptime, match=exact}]");
+    assertThat(converted.errors()).isEmpty();
+    assertThat(converted.warnings()).isEmpty();
   }
 
   @ParameterizedTest
@@ -92,7 +73,6 @@ class MosquittoImportTest {
         "user all",
         "pattern x-%u",
         "topic any",
-        "topic +",
         "topic {authid}",
         "user"
       })
