@@ -23,6 +23,7 @@ import io.starling.kit.http.Upstream;
 import io.starling.router.port.UriPatterns;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
+import io.starling.wamp.message.ReceiverLists;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -148,6 +149,9 @@ final class OperationReader {
               + " 'password' to the path's security");
     }
     Endpoint.Arguments arguments = arguments(keys, at);
+    ReceiverLists.NAMES.stream()
+        .filter(at::names)
+        .forEach(list -> at.report(Severity.UNUSABLE, list, "belongs in 'options'"));
     String options = pointer(at.child("options"));
     written.checkOptions(
         arguments.options(), options, Arguments.OF_EVENTS, Arguments::publishOptions);

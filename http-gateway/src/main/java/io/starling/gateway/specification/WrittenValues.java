@@ -10,10 +10,13 @@ import io.starling.documents.expression.Expression.Members;
 import io.starling.documents.expression.ExpressionException;
 import io.starling.gateway.endpoint.Arguments;
 import io.starling.settings.Suggestion;
+import io.starling.wamp.message.ReceiverLists;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,10 +64,24 @@ final class WrittenValues {
                 attempt(place, () -> reader.accept(Collections.singletonMap(name, constant)));
               }
               if (!known.contains(name)) {
-                Suggestion.of(name, known)
-                    .ifPresent(meant -> findings.warn(place, "unknown option; " + meant));
+                reportUnknown(name, place, known);
               }
             });
+  }
+
+  /** A misspelt receiver list is refused, because the event would reach every subscriber. */
+  private void reportUnknown(String option, String pointer, Set<String> known) {
+    Optional<String> meant = Suggestion.of(option, known);
+    boolean isReceiverList =
+        meant.isPresent()
+            ? meant.equals(Suggestion.of(option, ReceiverLists.NAMES))
+            : option.startsWith("eligible") || option.startsWith("exclude_auth");
+    String hint = meant.orElse("known here: " + String.join(", ", new TreeSet<>(known)));
+    if (isReceiverList) {
+      findings.unusable(pointer, "unknown option; " + hint);
+    } else if (meant.isPresent()) {
+      findings.warn(pointer, "unknown option; " + hint);
+    }
   }
 
   private void attempt(String pointer, Runnable reading) {

@@ -225,6 +225,29 @@ class SpecificationsTest {
     assertThatThrownBy(() -> node.load(1, file)).hasMessageContaining("exclude_me");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          "options": {"eligable_authid": ["ann"]} | did you mean 'eligible_authid'?
+          "options": {"excludeAuthrole": ["a"]}   | did you mean 'exclude_authrole'?
+          "options": {"eligible_users": ["ann"]}  | unknown option
+          "eligible_authid": ["ann"]              | belongs in 'options'
+          """)
+  void aReceiverListWithoutEffectIsRefusedButStopsNoNode(String list, String fault) {
+    String file =
+        """
+        {"id": "a", "realm_uri": "r", "versions": {"1": {"base_path": "/", "paths": {"/x": {
+          "post": {"action": {"type": "wamp_publish", "topic": "com.a", LIST}}}}}}}
+        """
+            .replace("LIST", list);
+
+    assertThatThrownBy(() -> new Node().load(1, file)).hasMessageContaining(fault);
+    assertThat(new Node().loadFile(file)).anyMatch(warning -> warning.contains(fault));
+  }
+
   @Test
   void aTypingErrorInAFileOfTheConfigurationOpensNothing() {
     String file =
