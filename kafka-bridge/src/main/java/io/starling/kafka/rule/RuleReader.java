@@ -18,6 +18,7 @@ import io.starling.settings.Schema;
 import io.starling.settings.Severity;
 import io.starling.settings.binding.Location;
 import io.starling.wamp.message.Copies;
+import io.starling.wamp.message.ReceiverLists;
 import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -158,6 +159,7 @@ public final class RuleReader {
     if (options.retain() instanceof Constant(Object retain) && !(retain instanceof Boolean)) {
       rule.child("action").child("options").error("retain", "must be true or false");
     }
+    refuseUnreadReceivers(rule.child("action"));
     return new IncomingRule(
         id,
         client(keys.clientId(), rule),
@@ -171,6 +173,20 @@ public final class RuleReader {
             options.retain(), receiverLists(options, rule.child("action").child("options"))),
         options.subscriberTimeout(),
         keys.deadLetterTopic());
+  }
+
+  /** As unknown keys, these lists would be ignored, and the events would reach every subscriber. */
+  private static void refuseUnreadReceivers(Location action) {
+    ReceiverLists.NAMES.stream()
+        .filter(action::names)
+        .forEach(list -> action.report(Severity.UNUSABLE, list, "belongs in 'options'"));
+    Location options = action.child("options");
+    for (String list : List.of("eligible", "exclude")) {
+      if (options.names(list)) {
+        String remedy = "use " + list + "_authid or " + list + "_authrole";
+        options.report(Severity.UNUSABLE, list, "is not supported; " + remedy);
+      }
+    }
   }
 
   /**

@@ -141,6 +141,18 @@ class RuleReaderTest {
   }
 
   @Test
+  void receiverListsWithoutEffectAreFaults() {
+    read(
+        """
+        {"id": "a", "consumers": [{"topics": ["a"], "action": {"realm": "com.shop",
+          "topic": "com.a", "eligible_authid": ["ann"], "options": {"exclude": ["bob"]}}}]}
+        """);
+
+    assertThat(String.join("\n", findings.faults("")))
+        .contains("belongs in 'options'", "use exclude_authid or exclude_authrole");
+  }
+
+  @Test
   void whatNobodyKnowsIsAWarning() {
     RuleDocument read =
         read(
