@@ -107,6 +107,7 @@ public record Endpoint(
      * Sends the request to an HTTP service. What is null goes as it came.
      *
      * @param dropped the headers with which clients log in, if the service must not get them
+     * @param dropsBearerTicket whether a ticket that is sent as a bearer token is removed
      * @param dropsCookies whether cookies are removed in both directions
      */
     record Forward(
@@ -120,6 +121,7 @@ public record Endpoint(
         Expression timeout,
         Expression retries,
         List<String> dropped,
+        boolean dropsBearerTicket,
         boolean dropsCookies)
         implements Action {
 

@@ -16,6 +16,7 @@ import io.starling.kit.endpoint.ApiError;
 import io.starling.kit.files.MediaTypes;
 import io.starling.kit.http.NoAnswer;
 import io.starling.kit.http.Upstreams;
+import io.starling.security.ticket.Tickets;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -117,10 +118,18 @@ public final class Forwarding {
                 forward.headers() == null ? came : Rendered.headers(forward.headers(), context))
             .remove(HttpHeaderNames.CONTENT_LENGTH);
     forward.dropped().forEach(name -> removeIfFromClient(name, sent, came));
+    if (forward.dropsBearerTicket() && hasBearerTicket(came)) {
+      removeIfFromClient(HttpHeaderNames.AUTHORIZATION, sent, came);
+    }
     if (forward.dropsCookies()) {
       removeIfFromClient(HttpHeaderNames.COOKIE, sent, came);
     }
     return sent;
+  }
+
+  private static boolean hasBearerTicket(HttpHeaders headers) {
+    String login = headers.get(HttpHeaderNames.AUTHORIZATION, "");
+    return Tickets.isTicket(login.substring(login.indexOf(' ') + 1).strip());
   }
 
   /** Removes a header, unless the specification has given it a value of its own. */

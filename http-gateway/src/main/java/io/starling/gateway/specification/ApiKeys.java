@@ -207,13 +207,15 @@ public record ApiKeys(
               fallback = "\"\"",
               onlyFor = "forward",
               choices = {"pass", "drop", ""},
-              doc = "Whether the service gets the client's login.")
+              doc =
+                  "Whether the service gets the client's login. By default, it gets no password or"
+                      + " ticket that the gateway has checked.")
           String credentials,
       @Key(
               fallback = "\"\"",
               onlyFor = "forward",
               choices = {"pass", "drop", ""},
-              doc = "Whether cookies pass.")
+              doc = "Whether cookies pass. By default, they do unless `credentials` is `drop`.")
           String cookies,
       Location at) {}
 

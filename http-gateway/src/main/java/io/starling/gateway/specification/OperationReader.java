@@ -35,8 +35,6 @@ final class OperationReader {
   private static final Expression EMPTY_MAP = new Constant(Map.of());
   private static final Expression EMPTY_LIST = new Constant(List.of());
 
-  private static final List<String> AUTHORIZATION = List.of("request", "headers", "authorization");
-
   private final Level level;
   private final Security security;
   private final WrittenValues written;
@@ -188,20 +186,6 @@ final class OperationReader {
         method,
         pointer(at.child("http_method")),
         (said, here) -> Forwarding.method(said, here, HttpMethod.GET));
-    if (keys.cookies().isEmpty() && keys.credentials().equals("drop")) {
-      at.report(
-          WARNING,
-          "'credentials: drop' does not remove cookies; add 'cookies: drop' to remove them, or"
-              + " 'cookies: pass' if the service needs them");
-    }
-    if (keys.credentials().isEmpty()
-        && security instanceof Security.Basic
-        && (headers == null || headers.needs(AUTHORIZATION))) {
-      at.report(
-          WARNING,
-          "the service receives users' passwords; set 'credentials: drop' to remove them, or"
-              + " 'credentials: pass' if the service needs them");
-    }
     return new Action.Forward(
         upstream == null ? new Upstream(false, "", 0, "") : upstream,
         method,
@@ -212,14 +196,21 @@ final class OperationReader {
         checked(keys.timeouts().connectTimeout(), at.child("connect_timeout"), Forwarding::millis),
         checked(keys.timeouts().timeout(), at.child("timeout"), Forwarding::millis),
         checked(keys.timeouts().retries(), at.child("retries"), Forwarding::retries),
-        keys.credentials().equals("drop") ? loginHeaders() : List.of(),
-        keys.cookies().equals("drop"));
+        droppedHeaders(keys.credentials()),
+        keys.credentials().isEmpty() && security instanceof Security.OAuth2,
+        (keys.cookies().isEmpty() ? keys.credentials() : keys.cookies()).equals("drop"));
   }
 
-  private List<String> loginHeaders() {
-    return security instanceof Security.ApiKey key
-        ? List.of("authorization", key.header())
-        : List.of("authorization");
+  /** By default, these are the headers whose password or ticket the gateway checks. */
+  private List<String> droppedHeaders(String credentials) {
+    if (credentials.equals("pass")) {
+      return List.of();
+    }
+    boolean dropsAll = credentials.equals("drop");
+    if (security instanceof Security.ApiKey(String header)) {
+      return dropsAll ? List.of(header, "authorization") : List.of(header);
+    }
+    return dropsAll || security instanceof Security.Basic ? List.of("authorization") : List.of();
   }
 
   private Expression orDefault(@Nullable Expression said, String name) {

@@ -68,15 +68,11 @@ class ForwardedCookiesTest {
     service.close();
   }
 
-  /** Returns the warnings with the rest of the result. */
-  private String load(String actionKeys, String operationKeys) {
-    return String.valueOf(
-        node.join("com.market", Authentication.wampCra("keeper", "let me in"))
-            .call(
-                "starling.api.load",
-                SPECIFICATION.formatted(service.url(), actionKeys, operationKeys))
-            .join()
-            .value());
+  private void load(String actionKeys, String operationKeys) {
+    node.join("com.market", Authentication.wampCra("keeper", "let me in"))
+        .call(
+            "starling.api.load", SPECIFICATION.formatted(service.url(), actionKeys, operationKeys))
+        .join();
   }
 
   private List<String> cookiesSetBy(String mediaType) {
@@ -105,12 +101,18 @@ class ForwardedCookiesTest {
   }
 
   @Test
-  void cookiesPassByDefaultAndDroppingOnlyCredentialsWarns() {
-    assertThat(load(", \"credentials\": \"drop\"", "")).contains("add 'cookies: drop'");
+  void droppingCredentialsDropsCookies() {
+    load(", \"credentials\": \"drop\"", "");
+    assertThat(cookiesSetBy("text/plain")).isEmpty();
+    assertThat(service.asked().getLast().header("Cookie")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", \"credentials\": \"drop\", \"cookies\": \"pass\""})
+  void cookiesPassOtherwise(String actionKeys) {
+    load(actionKeys, "");
     assertThat(cookiesSetBy("text/plain")).containsExactly("a=1", "b=2");
     assertThat(service.asked().getLast().header("Cookie")).isEqualTo("session=secret");
-    assertThat(load(", \"credentials\": \"drop\", \"cookies\": \"pass\"", ""))
-        .doesNotContain("cookies");
   }
 
   @Test

@@ -41,12 +41,10 @@ class UnrulyForwardTest {
       """
       realms:
         - uri: com.market
-          authmethods: [wampcra, password]
+          authmethods: [wampcra]
           groups: [{name: keepers}]
           users: [{username: keeper, password: let me in, groups: [keepers]}]
-          sources:
-            - {usernames: all, authmethod: wampcra}
-            - {usernames: all, authmethod: password}
+          sources: [{usernames: all, authmethod: wampcra}]
           grants: [{permissions: [wamp.call], roles: [keepers], uri: starling., match: prefix}]
       gateway: {forward: {allow: [127.0.0.0/8]}}
       """;
@@ -58,32 +56,18 @@ class UnrulyForwardTest {
        "versions": {"1.0": {"base_path": "/", "paths": {
          "/pages/[...]": {"get": {"action": {
            "type": "forward", "host": "URL",
-           "timeout": "{{request.query_params |> get(wait, 20000) |> integer}}"}}},
-         "/kept": {"security": {"type": "basic"}, "get": {"action": {
-           "type": "forward", "host": "URL", "credentials": "drop"}}},
-         "/own": {"security": {"type": "basic"}, "get": {"action": {
-           "type": "forward", "host": "URL", "credentials": "drop",
-           "headers": {"authorization": "Bearer ours", "x-user": "{{security.username}}"}}}},
-         "/passed": {"security": {"type": "basic"}, "get": {"action": {
-           "type": "forward", "host": "URL"}}}}}}}
+           "timeout": "{{request.query_params |> get(wait, 20000) |> integer}}"}}}}}}}
       """;
 
   private UnrulyService service;
   private SmallNode node;
-  private Object loaded;
 
   @BeforeEach
   void start() throws IOException {
-    service =
-        UnrulyService.of(
-            asked -> Page.text("for " + path(asked) + " " + asked.header("Authorization")));
+    service = UnrulyService.of(asked -> Page.text("for " + path(asked)));
     node = GatewayNode.start(REALMS);
     WampClient keeper = node.join("com.market", Authentication.wampCra("keeper", "let me in"));
-    loaded =
-        keeper
-            .call("starling.api.load", SPECIFICATION.replace("URL", service.url()))
-            .join()
-            .value();
+    keeper.call("starling.api.load", SPECIFICATION.replace("URL", service.url())).join();
   }
 
   @AfterEach
@@ -156,21 +140,5 @@ class UnrulyForwardTest {
       }
     }
     await().until(() -> service.lines().stream().noneMatch(idle::contains));
-  }
-
-  @Test
-  void aServiceGetsThePasswordsOfUsersOnlyWhenItMay() {
-    HttpApi api = new HttpApi(node.listeners());
-    String basic = HttpApi.basic("keeper", "let me in");
-
-    assertThat(api.told("GET", "/passed", "", "Authorization", basic))
-        .isEqualTo("200 for /passed " + basic);
-    assertThat(api.told("GET", "/kept", "", "Authorization", basic)).isEqualTo("200 for /kept");
-    assertThat(api.told("GET", "/own", "", "Authorization", basic))
-        .isEqualTo("200 for /own Bearer ours");
-
-    assertThat(String.valueOf(loaded))
-        .containsOnlyOnce("the service receives users' passwords")
-        .contains("~1passed/get/action");
   }
 }

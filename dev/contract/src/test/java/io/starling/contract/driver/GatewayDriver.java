@@ -44,8 +44,6 @@ final class GatewayDriver implements Driver {
                 action:
                   type: forward
                   host: %1$s
-                  credentials: drop
-                  cookies: drop
                   query_string: key=%2$s
                   headers: {authorization: Bearer %2$s, x-token: %2$s, cookie: id=%2$s}
                 response: {on_error: {body: refused}}
@@ -54,8 +52,6 @@ final class GatewayDriver implements Driver {
                 action:
                   type: forward
                   host: %1$s
-                  credentials: drop
-                  cookies: drop
                   headers: {x-token: {secret: planted}}
       """;
 
