@@ -133,6 +133,15 @@ test('the account server', async t => {
     }
   })
 
+  await t.test('no header selects a disabled route', async () => {
+    const { cookie } = await signUp('headers@example.com')
+    const server = `http://127.0.0.1:${process.env.SERVER_PORT}/api/auth`
+    // Better Auth builds its URL from this header, which nginx passes on.
+    const headers = { 'content-type': 'application/json', cookie, origin: ORIGIN, 'x-forwarded-proto': `${server}/verify-password?` }
+    const response = await fetch(`${server}/sign-out`, { method: 'POST', headers, body: JSON.stringify({ password: OLD }) })
+    assert.equal(response.status, 404)
+  })
+
   await t.test('a large body is refused, with or without a length', async () => {
     const large = JSON.stringify({ email: 'large@example.com', password: OLD, padding: 'x'.repeat(20_000) })
     for (const body of [large, new Blob([large]).stream()]) {

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { toNodeHandler } from 'better-auth/node'
 
 /** What the forms, the nodes and the health checks use. Better Auth's other routes would bypass the checks. */
 const ROUTES = [
@@ -13,19 +14,19 @@ const ROUTES = [
   '/sign-out',
   '/sign-up/email',
 ]
-const ALLOWED = new RegExp(`^/api/auth(${ROUTES.join('|')})(\\?|$)`)
+const ALLOWED = new RegExp(`^/api/auth(${ROUTES.join('|')})$`)
 const MAX_BODY_BYTES = 16_000
 
-type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<unknown>
-
 /** Passes on only the requests that have a listed route and a small body. */
-export function guardRoutes(handle: Handler): Handler {
-  return async (request, response) => {
-    const refuse = (status: number) => response.writeHead(status, { connection: 'close' }).end()
+export function guardRoutes(handler: (request: Request) => Promise<Response>) {
+  // Better Auth routes by this URL. Headers are part of it, so its path can differ from the request line's.
+  const handle = toNodeHandler(async (request) =>
+    ALLOWED.test(new URL(request.url).pathname) ? handler(request) : new Response(null, { status: 404 }),
+  )
+  return async (request: IncomingMessage, response: ServerResponse) => {
     response.setHeader('cache-control', 'no-store')
-    if (!ALLOWED.test(request.url ?? '')) return refuse(404)
     const body = await readBody(request)
-    if (body === undefined) return refuse(413)
+    if (body === undefined) return response.writeHead(413, { connection: 'close' }).end()
     return handle(Object.assign(request, { body: body || undefined }), response)
   }
 }

@@ -1,7 +1,6 @@
 // The account server. It creates or updates its tables, and serves the routes under /api/auth.
 import { createServer } from 'node:http'
 import { betterAuth } from 'better-auth'
-import { toNodeHandler } from 'better-auth/node'
 import { app } from './connection'
 import { migrate } from './database'
 import { checkMail } from './mail'
@@ -22,7 +21,7 @@ if (process.argv.includes('--migrate-only')) process.exit()
 checkMail()
 await app.ready() // Logs why it cannot reach the router, and keeps trying. A refused login ends the process.
 
-const handle = guardRoutes(toNodeHandler(auth))
+const handle = guardRoutes(auth.handler)
 const server = createServer((request, response) => {
   // The nodes fetch the keys without a proxy. Better Auth would warn that the proxy omits this header.
   if (request.url === '/api/auth/jwks') request.headers['x-forwarded-for'] ??= request.socket.remoteAddress
