@@ -67,6 +67,17 @@ CREATE OR REPLACE PROCEDURE republish() LANGUAGE sql AS $$
   SELECT 'task', 'app.send_mail', mail_key, json_build_object('id', id) FROM messages WHERE NOT mailed;
 $$;
 
+-- Hosted services, such as Supabase, open everything new to their web clients. List here what you add above.
+DO $$ DECLARE wide name; BEGIN
+  FOR wide IN SELECT 'public' UNION
+    SELECT rolname FROM pg_roles WHERE rolname IN ('anon', 'anonymous', 'authenticated', 'web_anon')
+  LOOP
+    EXECUTE format('REVOKE ALL ON messages, messages_id_seq, revisions FROM %I CASCADE', wide);
+    EXECUTE format('REVOKE ALL ON ROUTINE topic_of(messages), publish_message, remove_messages,
+      refresh_list, republish FROM %I CASCADE', wide);
+  END LOOP;
+END $$;
+
 -- Gives the listed rows their current fields. Writers wait for it, so once the table is large, remove this
 -- line, and make the call yourself after you change the fields.
 CALL refresh_list();
