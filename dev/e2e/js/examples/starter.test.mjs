@@ -78,13 +78,25 @@ expensiveTest('a user follows everything that npm start and the README suggest, 
   const [developer, commands] = [await Customer.open(browser, 'about:blank'), openTerminal()]
   const suggested = read(folder, 'README.md').match(/commands find the running node:\n\n((?: {4}.*\n)+)/)[1]
   const edit = (file, before, after) => writeFileSync(join(folder, file), read(folder, file).replace(before, after))
+  let previousLink
+
+  async function statusOfLogin(link) {
+    const login = new URLSearchParams(link.split('?')[1])
+    const authorization = `Basic ${btoa(`${login.get('user')}:${login.get('password')}`)}`
+    return (await fetch(new URL('/realms', link), { headers: { authorization } })).status
+  }
 
   async function start() {
     const terminal = openTerminal()
     terminal.start('npm_config_offline=true npm start; echo "[exit code $?]"')
     await terminal.expect(STARTED)
     const [, url, user, password] = terminal.output.match(/Open (\S+) and log in as (\w+) .* "(.*)"/)
-    await developer.page.goto(terminal.output.match(/console is at (\S+)\n/)[1])
+    const link = terminal.output.match(/console is at (\S+)\n/)[1]
+    // The browser's history keeps the link, so its password must end at the next start.
+    if (previousLink) assert.equal(await statusOfLogin(previousLink), 401)
+    assert.equal(await statusOfLogin(link), 200)
+    previousLink = link
+    await developer.page.goto(link)
     await developer.sees('Log out')
     await developer.page.reload()
     await developer.sees('Log out')

@@ -1,16 +1,16 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { generateDeviceSecret } from '@starling-wamp/client'
 import type { TestNode } from '@starling-wamp/client/testing'
 
 const FILE = 'data/console-user.json'
 
-/** Gives the private node an administrator, and returns a link that logs in to the console. */
+/**
+ * Gives the private node an administrator, and returns a link that logs in to the console. The browser's
+ * history keeps the link, so each start replaces the password.
+ */
 export async function createConsoleLink(node: TestNode) {
-  if (!existsSync(FILE)) {
-    const user = { username: 'developer', password: generateDeviceSecret(), groups: ['administrators'] }
-    writeFileSync(FILE, JSON.stringify({ uri: 'starling.master', users: [user] }), { mode: 0o600 })
-  }
+  const user = { username: 'developer', password: generateDeviceSecret(), groups: ['administrators'] }
+  writeFileSync(FILE, JSON.stringify({ uri: 'starling.master', users: [user] }), { mode: 0o600 })
   await node.run('apply', FILE)
-  const [{ username, password }] = JSON.parse(readFileSync(FILE, 'utf8')).users
-  return `${node.consoleUrl}/#/login?${new URLSearchParams({ user: username, password })}`
+  return `${node.consoleUrl}/#/login?${new URLSearchParams({ user: user.username, password: user.password })}`
 }
