@@ -3,6 +3,7 @@ package io.starling.cli;
 import io.starling.kit.RealmFormat;
 import io.starling.settings.ConfigException;
 import io.starling.settings.FileTrouble;
+import io.starling.settings.VisibleText;
 import io.starling.settings.binding.RealmFile;
 import io.starling.settings.binding.TextFile;
 import java.io.IOException;
@@ -102,6 +103,8 @@ public final class Documents {
 
   /**
    * Quotes the strings that common parsers read as dates or numbers, although YAML 1.2 does not.
+   * Also quotes those that {@link Terminal} escapes, because YAML has escapes only in double
+   * quotes.
    */
   private static final class QuotingRepresenter extends StandardRepresenter {
 
@@ -114,6 +117,9 @@ public final class Documents {
 
     @Override
     protected Node representScalar(Tag tag, String value, ScalarStyle style) {
+      if (!VisibleText.lines(value).equals(value)) {
+        return super.representScalar(tag, value, ScalarStyle.DOUBLE_QUOTED);
+      }
       boolean needsQuotes = Tag.STR.equals(tag) && AMBIGUOUS.matcher(value).matches();
       return super.representScalar(tag, value, needsQuotes ? ScalarStyle.SINGLE_QUOTED : style);
     }

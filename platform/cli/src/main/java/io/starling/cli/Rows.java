@@ -1,7 +1,6 @@
 package io.starling.cli;
 
 import io.starling.documents.json.Json;
-import io.starling.settings.VisibleText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,8 +74,7 @@ public final class Rows {
   private void print() {
     if (isJson) {
       String text = Json.write(waiting);
-      terminal.append(
-          VisibleText.line((hasPrinted ? "," : "[") + text.substring(1, text.length() - 1)));
+      terminal.append((hasPrinted ? "," : "[") + text.substring(1, text.length() - 1));
     } else {
       table.add(waiting).forEach(terminal::print);
     }

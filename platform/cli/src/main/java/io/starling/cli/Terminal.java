@@ -59,9 +59,9 @@ public record Terminal(PrintStream out, PrintStream err, boolean isWatched, bool
     out.flush();
   }
 
-  /** Prints a part of a long result, as it is. */
+  /** Prints a part of a long result. */
   public void append(String text) {
-    out.print(text);
+    out.print(VisibleText.lines(text));
   }
 
   /** Returns the most letters that a line of a table should have: scripts get whole lines. */

@@ -3,6 +3,7 @@ package io.starling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.documents.DocumentText;
+import io.starling.settings.VisibleText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,17 @@ class DocumentsTest {
 
     assertThat(Documents.yaml(document)).isEqualTo("'%1$s': '%1$s'\n", text);
     assertThat(DocumentText.read(Documents.yaml(document))).isEqualTo(document);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      chars = {0, 0x1B, '\r', 0x7F, 0x85, 0x9B, 0x61C, 0x200F, 0x2028, 0x2029, 0x202E, 0x2066})
+  void aHiddenCharacterSurvivesPrinting(char hidden) {
+    String name = "a\\" + hidden + "b";
+    Map<String, List<String>> document =
+        Map.of(name, List.of(name, name + "\n" + name, (name + " ").repeat(40)));
+
+    assertThat(DocumentText.read(VisibleText.lines(Documents.yaml(document)))).isEqualTo(document);
   }
 
   @Test
