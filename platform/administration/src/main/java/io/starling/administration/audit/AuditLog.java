@@ -1,5 +1,8 @@
 package io.starling.administration.audit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.starling.settings.VisibleText;
 import io.starling.store.disk.DiskFile;
 import io.starling.store.disk.FileDisk;
 import io.starling.wamp.message.SerializerFormat;
@@ -128,7 +131,8 @@ public final class AuditLog implements AutoCloseable {
     line.putAll(act);
     String hash = AuditFiles.hash(lastHash, line);
     line.put("hash", hash);
-    byte[] text = Dicts.write(SerializerFormat.JSON, line);
+    String json = new String(Dicts.write(SerializerFormat.JSON, line), UTF_8);
+    byte[] text = VisibleText.line(json).getBytes(UTF_8);
     try {
       if (hasFailed) {
         file.truncate(position);

@@ -2,6 +2,7 @@ package io.starling.administration.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.starling.settings.VisibleText;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -83,10 +84,13 @@ public record AuditSearch(String text, Instant before, int limit) {
     return block.length - end;
   }
 
+  /** A control character matches its escape. */
+  private static String searchable(String text) {
+    return VisibleText.lines(text).toLowerCase(Locale.ROOT);
+  }
+
   private @Nullable Map<String, @Nullable Object> matching(byte[] bytes) {
-    if (!new String(bytes, UTF_8)
-        .toLowerCase(Locale.ROOT)
-        .contains(text.toLowerCase(Locale.ROOT))) {
+    if (!searchable(new String(bytes, UTF_8)).contains(searchable(text))) {
       return null;
     }
     AuditFiles.Line line = AuditFiles.Line.read(bytes);

@@ -55,6 +55,19 @@ class AuditLogTest {
   }
 
   @Test
+  void aNameCannotSteerATerminalAndIsStillFound() throws IOException {
+    String name = "ada\u009B\u202E";
+    try (AuditLog log = open(400)) {
+      log.append(Map.of("object", name));
+    }
+
+    assertThat(Files.readString(files().getFirst())).contains("ada\\u009B\\u202E");
+    assertThat(AuditVerification.of(directory).problem()).isNull();
+    assertThat(new AuditSearch(name, Instant.MAX, 1).in(directory).entries().getFirst())
+        .containsEntry("object", name);
+  }
+
+  @Test
   void emptyLogIsWhole() throws IOException {
     open(400).close();
     assertThat(AuditVerification.of(directory))
