@@ -9,6 +9,7 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.starling.router.port.CallTimes;
 import io.starling.router.port.CallTimes.Outcome;
 import io.starling.router.port.CallTimes.Part;
+import io.starling.settings.VisibleText;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,7 +70,7 @@ public final class CallMetrics {
             return;
           }
           if (isNamed(realm)) {
-            add(series, realm.text(), numbers);
+            add(series, label(realm), numbers);
           } else {
             addToOthers(realm, numbers);
           }
@@ -105,7 +106,13 @@ public final class CallMetrics {
         || (named.size() < REALMS_MAX
             && !unnamed.containsKey(realm)
             && !realm.text().equals(OTHERS)
+            && named.stream().map(CallMetrics::label).noneMatch(label(realm)::equals)
             && named.add(realm));
+  }
+
+  /** Two realms have the same label if one spells out the other's escapes. */
+  private static String label(Uri realm) {
+    return VisibleText.line(realm.text());
   }
 
   private static void add(

@@ -9,7 +9,9 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.starling.kit.Feature.Measure;
 import io.starling.kit.Metric;
+import io.starling.settings.VisibleText;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +21,8 @@ import java.util.TreeMap;
 /**
  * The counters and gauges of one scrape. The Prometheus library refuses a series that occurs twice,
  * and a negative counter. Neither may fail the whole scrape, so a series keeps its first value, and
- * a counter is at least 0.
+ * a counter is at least 0. Labels contain names that users choose, so they become {@link
+ * VisibleText}.
  *
  * <p>Threads: belongs to one thread.
  */
@@ -30,7 +33,7 @@ public final class Samples {
 
   public void add(Measure measure) {
     Labels.Builder labels = Labels.builder();
-    measure.tags().forEach(labels::label);
+    measure.tags().forEach((name, value) -> labels.label(name, VisibleText.line(value)));
     add(measure.metric(), labels.build(), measure.value());
   }
 
@@ -45,7 +48,9 @@ public final class Samples {
   }
 
   private void add(String name, Metric.Kind kind, String help, Number value, String... labels) {
-    add(new Metric("starling." + name, kind, help, List.of()), Labels.of(labels), value);
+    String[] visible = labels.clone();
+    Arrays.setAll(visible, i -> VisibleText.line(labels[i]));
+    add(new Metric("starling." + name, kind, help, List.of()), Labels.of(visible), value);
   }
 
   private void add(Metric metric, Labels labels, Number value) {

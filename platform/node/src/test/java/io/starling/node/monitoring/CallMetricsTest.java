@@ -57,6 +57,17 @@ class CallMetricsTest {
     assertThat(calls("others")).isEqualTo(2);
   }
 
+  @Test
+  void aRealmWhoseLabelIsTakenIsAmongTheOthers() {
+    realms.clear();
+    assertThat(calls("others")).isEqualTo(1);
+    call(Uri.of("a\u202E"));
+    call(Uri.of("a\\u202E"));
+
+    assertThat(calls("a\\u202E")).isEqualTo(1);
+    assertThat(calls("others")).isEqualTo(2);
+  }
+
   private void call(Uri realm) {
     realms
         .computeIfAbsent(realm, _ -> List.of(new CallTimes()))

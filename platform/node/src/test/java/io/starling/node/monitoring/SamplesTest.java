@@ -31,7 +31,7 @@ class SamplesTest {
     samples.gauge("open", "Open things.", 1, "name", "a\"\\\n\u00e4", "realm", "");
 
     assertThat(lines())
-        .containsExactly("starling_open{name=\"a\\\"\\\\\\n\u00e4\",realm=\"\"} 1.0");
+        .containsExactly("starling_open{name=\"a\\\"\\\\\\\\n\u00e4\",realm=\"\"} 1.0");
   }
 
   private List<String> lines() {
