@@ -144,8 +144,8 @@ class MetaScenarioTest extends ScenarioTest {
         B <- nothing
         A -> [48, 16, {}, 'wamp.session.count', [], {'dry_run': true}]
         A <- [50, 16, {}, [2]]
-        A -> [48, 16, {}, 'wamp.session.kill_all', [], {'reason': null, 'security': {}}]
-        A <- [50, 16, {}, [1]]
+        A -> [48, 17, {}, 'wamp.session.kill_all', [], {'reason': null, 'security': {}}]
+        A <- [50, 17, {}, [1]]
         B <- [6, {}, 'wamp.close.killed']
         """);
   }
