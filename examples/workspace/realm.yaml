@@ -1,5 +1,4 @@
 uri: workspace
-binding_denials: true
 sources:
   - {usernames: all, authmethod: password}
   - {usernames: all, authmethod: ticket}

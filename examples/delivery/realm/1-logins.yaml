@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../schemas/realm.json
 uri: delivery
-binding_denials: true
 sources:
   - {usernames: all, authmethod: password}
   - {usernames: all, authmethod: ticket}

@@ -79,7 +79,7 @@ node:
 #       timeout: 5s
 #     dynamic_authorizers: null        # instead of it, for example [{roles: [staff], procedure: com.example.authorize}]
 #     grant_precedence: deny           # or most_specific: a narrow grant overrides a wider denial
-#     binding_denials: false           # true: choosing a role never removes a group's denials
+#     binding_denials: true            # false: choosing a role removes the other groups' denials
 #     limits: {}                       # for example {message_rate_per_user: 1000}
 #     groups: []                       # for example [{name: staff}]
 #     users: []                        # for example [{username: ann, password: "...", groups: [staff]}]

@@ -1,6 +1,5 @@
 # Who can log in, what they can do, and which events are stored. Nothing is allowed without a grant.
 uri: app
-binding_denials: true # A user cannot avoid a group's denials by choosing another role.
 sources:
   - {usernames: all, authmethod: password}
   - {usernames: all, authmethod: ticket}

@@ -1,6 +1,5 @@
 # Who can log in, what they can do, and how tasks are retried. Nothing is allowed without a grant.
 uri: app
-binding_denials: true # A user cannot avoid a group's denials by choosing another role.
 authmethods: [oauth2, password]
 oauth2_issuers: # Customers are not users of the realm. They log in with the account server's tokens.
   - issuer: accounts

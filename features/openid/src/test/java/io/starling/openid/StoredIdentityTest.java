@@ -97,7 +97,6 @@ class StoredIdentityTest {
 
   @Test
   void aDeclinedGroupBindsWhileTheLoginHasItAndAfterTheLogout() {
-    site.admin("realm.update", Site.REALM, Map.of("binding_denials", true));
     Principal asStaff =
         site.router.current(REALM, stored.withCredential(stored.credential() + " staff"));
     assertThat(asStaff.authrole()).isEqualTo("staff");

@@ -15,7 +15,6 @@ import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.FairPool;
-import io.starling.security.authorization.BindingDenials;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.IneffectiveLogins;
@@ -173,14 +172,6 @@ public final class AdminProcedures implements Services {
 
   private List<String> findings(AdminCall call) {
     explainer.risks().forEach(call::warn);
-    directory.realms().stream()
-        .filter(
-            realm ->
-                realm.effectiveRules().grants().stream()
-                    .anyMatch(rule -> BindingDenials.isAvoidable(realm, rule)))
-        .map(realm -> realm + ": " + BindingDenials.WARNING)
-        .sorted()
-        .forEach(call::warn);
     for (Realm realm : directory.realms()) {
       IneffectiveLogins.in(realm).forEach(warning -> call.warn(realm + ": " + warning));
     }

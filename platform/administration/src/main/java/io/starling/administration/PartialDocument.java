@@ -35,8 +35,7 @@ final class PartialDocument {
   private static final String HISTORIES = "event_history";
 
   /** Keys that stay without a warning, because keeping them surprises nobody. */
-  private static final Set<String> HARMLESS =
-      Set.of("description", "meta", "password", "binding_denials");
+  private static final Set<String> HARMLESS = Set.of("description", "meta", "password");
 
   /** More names would hide the others. */
   private static final int NAMES_MAX = 5;

@@ -6,7 +6,6 @@ import static io.starling.administration.Argument.text;
 
 import io.starling.router.port.Access;
 import io.starling.router.port.Principal.Rights;
-import io.starling.security.authorization.BindingDenials;
 import io.starling.security.authorization.ByName;
 import io.starling.security.authorization.Explanation;
 import io.starling.security.authorization.Policy;
@@ -98,14 +97,7 @@ final class RightsProcedures {
   private @Nullable Object create(AdminCall call) {
     List<Grant> grants = context.documents(call, call.realm()).grants(call.dict(0));
     context.changes().run(draft -> draft.addGrants(call.realm().uri(), grants));
-    warnIfAvoidable(call, grants);
     return null;
-  }
-
-  private static void warnIfAvoidable(AdminCall call, List<Grant> rules) {
-    if (rules.stream().anyMatch(rule -> BindingDenials.isAvoidable(call.realm(), rule))) {
-      call.warn(BindingDenials.WARNING);
-    }
   }
 
   /** Takes permissions away: of each grant of the same role, resource and effect those named. */
@@ -170,7 +162,6 @@ final class RightsProcedures {
     Question question = question(call);
     Rights subject = subject(call);
     Explanation why = explain(call.realm(), subject, question);
-    why.rule().ifPresent(rule -> warnIfAvoidable(call, List.of(rule.grant())));
     Map<String, @Nullable Object> answer = view(why);
     answer.put("decision", lower(decide(call.realm(), subject, question, why)));
     return answer;

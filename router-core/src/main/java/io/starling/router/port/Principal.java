@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param publicExtra the part of {@code authextra} that is in the session's details
  * @param roleLimit the only groups that a stored user's ticket or cookie allows, whichever role the
  *     session has asked for; empty for no limit
- * @param bindingGroups in a realm with {@code binding_denials}, all of the user's groups and their
- *     parents, whichever role the session has. Each of them can exclude or end the session
+ * @param bindingGroups all of the user's groups and their parents, whichever role the session has.
+ *     Each of them can exclude or end the session. Empty with {@code binding_denials: false}
  */
 public record Principal(
     String authid,

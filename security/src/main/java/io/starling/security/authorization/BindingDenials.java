@@ -2,7 +2,6 @@ package io.starling.security.authorization;
 
 import io.starling.router.port.Principal.Rights;
 import io.starling.security.directory.Realm;
-import io.starling.security.model.Grant;
 import io.starling.security.model.Group;
 import io.starling.security.model.User;
 import io.starling.wamp.message.Copies;
@@ -13,19 +12,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The groups that a session has <i>declined</i> by choosing roles. In a realm with {@code
- * binding_denials}, their denials and exclusions still apply to it.
+ * The groups that a session has <i>declined</i> by choosing roles. Their denials and exclusions
+ * still apply to it, unless the realm has {@code binding_denials: false}.
  *
  * <p>The realm does not know an external user's groups. Their session therefore has each declined
  * group as a role with a prefix that no group can have, and tasks, testaments and cookies store it
  * with the other roles.
  */
 public final class BindingDenials {
-
-  /** The warning about a denial that {@link #isAvoidable}. */
-  public static final String WARNING =
-      "a user can avoid a group's denials by requesting another authrole, or with a limited"
-          + " ticket; to prevent that, set 'binding_denials: true' on the realm";
 
   private static final String DECLINED = "denials_of/";
 
@@ -85,10 +79,5 @@ public final class BindingDenials {
         : user.groups().stream()
             .filter(group -> !roles.contains(group))
             .collect(Collectors.toUnmodifiableSet());
-  }
-
-  /** Returns whether a rule is a denial that a session of the realm can avoid by choosing roles. */
-  public static boolean isAvoidable(Realm realm, Grant rule) {
-    return rule.deniesGroup() && !realm.hasBindingDenials();
   }
 }

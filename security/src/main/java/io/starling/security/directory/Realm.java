@@ -270,7 +270,7 @@ public final class Realm {
 
   /** Returns whether a session that chooses roles keeps the denials of its other groups. */
   public boolean hasBindingDenials() {
-    return Boolean.TRUE.equals(inherited(realm -> realm.authorization().bindingDenials()));
+    return !Boolean.FALSE.equals(inherited(realm -> realm.authorization().bindingDenials()));
   }
 
   /** Returns the router that the realm imitates. */

@@ -1,11 +1,8 @@
 package io.starling.security.document;
 
 import io.starling.router.port.DynamicAuthorizer;
-import io.starling.security.authorization.BindingDenials;
 import io.starling.security.model.Authorization;
-import io.starling.security.model.Grant;
 import io.starling.security.model.GrantPrecedence;
-import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Role;
 import io.starling.security.model.RoleAuthorizer;
 import io.starling.settings.DocumentKeys;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A realm's keys {@code grant_precedence}, {@code binding_denials} and {@code dynamic_authorizers}.
@@ -84,20 +80,6 @@ final class AuthorizationDocument {
               "there is no group '" + name + "', so no session has that role");
         }
       }
-    }
-  }
-
-  /** Points out denials that users can avoid. */
-  static void checkDenials(
-      Location realm,
-      List<Grant> grants,
-      RealmDefinition own,
-      @Nullable RealmDefinition prototype) {
-    RealmDefinition deciding =
-        own.authorization().bindingDenials() == null && prototype != null ? prototype : own;
-    if (!Boolean.TRUE.equals(deciding.authorization().bindingDenials())
-        && grants.stream().anyMatch(Grant::deniesGroup)) {
-      realm.report(Severity.REMARK, "grants", BindingDenials.WARNING);
     }
   }
 

@@ -81,9 +81,9 @@ public record RealmDeclaration(
                     + " [`most_specific`](rights.md#let-the-most-specific-rule-win).")
         @Nullable String grantPrecedence,
     @Key(
-            unset = "inherited from the prototype, else false",
+            unset = "inherited from the prototype, else true",
             doc =
-                "Applies the [denials of all of a user's groups](rights.md#make-denials-binding),"
+                "Applies the [denials of all of a user's groups](rights.md#denials-are-binding),"
                     + " even if a session or ticket has only some of these roles.")
         @Nullable Boolean bindingDenials,
     @Key(

@@ -201,8 +201,6 @@ final class RealmReading implements Dependency {
                         grant, names, defined.routing().compatibility(), unresolved::takes)
                         .stream())
             .toList();
-    AuthorizationDocument.checkDenials(
-        section, grants, defined, prototype == null ? null : prototype.definition());
     List<Source> sources =
         section.child("sources").children().stream()
             .flatMap(source -> sources(source, names).stream())

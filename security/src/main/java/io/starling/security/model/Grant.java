@@ -38,9 +38,4 @@ public record Grant(Role role, Resource resource, Effect effect, Set<String> per
     rest.removeAll(revoked);
     return rest.isEmpty() ? Optional.empty() : Optional.of(new Grant(role, resource, effect, rest));
   }
-
-  /** Returns whether this is a denial for a group. */
-  public boolean deniesGroup() {
-    return effect == Effect.DENY && role instanceof Role.OfGroup;
-  }
 }

@@ -19,7 +19,6 @@ import io.starling.router.port.Authenticator.Challenge;
 import io.starling.router.port.Authenticator.Postpone;
 import io.starling.router.port.Authenticator.Step;
 import io.starling.router.port.Principal;
-import io.starling.router.port.RealmSettings;
 import io.starling.security.authentication.Logins.Client;
 import io.starling.security.document.ObjectForms;
 import io.starling.security.document.StoredObjects;
@@ -181,7 +180,8 @@ class OAuthMethodTest {
     assertThat(principal.authid()).isEqualTo("zoe");
     assertThat(principal.authrole()).isEqualTo("chiefs,staff");
     assertThat(principal.rights().isVouched()).isTrue();
-    assertThat(principal.rights().roles()).containsExactlyInAnyOrder("staff", "chiefs");
+    assertThat(principal.rights().roles())
+        .containsExactlyInAnyOrder("staff", "chiefs", "denials_of/nowhere");
   }
 
   @Test
@@ -200,20 +200,14 @@ class OAuthMethodTest {
         issuer.sign(claims().subject("zoe").claim("roles", List.of("boss", "employee")).build());
     Challenge challenge = logins.challenge(Client.of(null, "oauth2").as("staff"));
 
-    assertThat(Logins.accepted(answer(challenge, token)).rights().roles()).containsExactly("staff");
+    assertThat(Logins.accepted(answer(challenge, token)).rights().roles())
+        .containsExactlyInAnyOrder("staff", "denials_of/chiefs");
     assertThat(denied(answer(logins.challenge(Client.of(null, "oauth2").as("nowhere")), token)))
         .isEqualTo("wamp.error.no_such_role");
   }
 
   @Test
-  void withBindingDenialsTheOtherGroupsOfATokenStillBind() {
-    logins.directory.define(
-        StoredObjects.definition(
-            ObjectForms.changed(
-                ObjectForms.definition(logins.realm().definition()),
-                Map.of("binding_denials", true),
-                "uri"),
-            RealmSettings.lenient(REALM)));
+  void theOtherGroupsOfATokenStillBind() {
     String token =
         issuer.sign(claims().subject("zoe").claim("roles", List.of("boss", "employee")).build());
     Challenge challenge = logins.challenge(Client.of(null, "oauth2").as("staff"));

@@ -95,7 +95,6 @@ final class ImportedRealm {
     return Mapping.of("uri", name)
         .with("compatibility", "crossbar")
         .with("grant_precedence", "most_specific")
-        .with("binding_denials", true)
         .withAny("authmethods", methods)
         .withAny(
             "groups",

@@ -52,7 +52,6 @@ class ImporterTest {
               - uri: shop
                 compatibility: crossbar
                 grant_precedence: most_specific
-                binding_denials: true
                 authmethods: [anonymous]
                 groups:
                   - {name: staff}

@@ -68,8 +68,7 @@ class ConsumerPermissionsTest {
   }
 
   @Test
-  void withBindingDenialsAnExclusionSeesTheGroupThatTheCreatorDeclined() {
-    shop.root().call("starling.realm.update", "shop", Map.of("binding_denials", true)).join();
+  void anExclusionSeesTheGroupThatTheCreatorDeclined() {
     String url = "ws://" + shop.node().listeners().get("http").getFirst() + "/ws";
     ClientConfig asClerk =
         ClientConfig.builder(url, "shop")

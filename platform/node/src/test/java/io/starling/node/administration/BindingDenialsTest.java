@@ -1,6 +1,7 @@
 package io.starling.node.administration;
 
 import static io.starling.node.testing.TestNode.outcome;
+import static java.util.Collections.singletonMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,9 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +40,6 @@ class BindingDenialsTest {
       """
       realms:
         - uri: desk
-          binding_denials: true
           authmethods: [wampcra, ticket, password]
           dynamic_authenticator: {procedure: desk.login, authmethods: [password], timeout: 1m}
           groups: [{name: staff}, {name: outsiders}, {name: contractors, groups: [outsiders]}]
@@ -84,13 +85,13 @@ class BindingDenialsTest {
     first.close();
   }
 
-  @BeforeEach
-  void bind() {
-    setBinding(true);
+  @AfterEach
+  void removeTheKey() {
+    setBinding(null);
   }
 
-  private static void setBinding(boolean isBinding) {
-    admin.call("starling.realm.update", "desk", Map.of("binding_denials", isBinding)).join();
+  private static void setBinding(@Nullable Boolean isBinding) {
+    admin.call("starling.realm.update", "desk", singletonMap("binding_denials", isBinding)).join();
   }
 
   private static WampClient annAsStaff(String way) {
@@ -208,39 +209,14 @@ class BindingDenialsTest {
 
   @Test
   void aBackupAndAnExportHaveTheKey() {
+    setBinding(false);
     admin
         .call("starling.backup.create", Map.of("filename", "desk", "realms", List.of("desk")))
         .join();
-    setBinding(false);
+    setBinding(true);
 
     admin.call("starling.backup.restore", "desk").join();
 
-    assertThat(outcome(admin, "starling.realm.export", "desk")).contains("binding_denials=true");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aDenialThatMembersCanAvoidCausesWarnings(boolean isBinding) {
-    setBinding(isBinding);
-
-    assertThat(
-            List.of(
-                warns("doctor"),
-                warns("rbac.explain", "desk", "ann", "wamp.subscribe", "desk.payroll"),
-                warns("grant.create", "desk", denialFor("contractors")),
-                warns("realm.update", "desk", Map.of("grants", List.of(denialFor("contractors"))))))
-        .containsOnly(!isBinding);
-    assertThat(warns("grant.create", "desk", denialFor("ann"))).isFalse();
-    assertThat(warns("rbac.explain", "desk", "ann", "wamp.subscribe", "desk.lunch")).isFalse();
-    assertThat(outcome(admin, "starling.doctor")).as("no reason to fail").isEqualTo("done[[]]");
-  }
-
-  private static Map<String, String> denialFor(String role) {
-    return Map.of("roles", role, "permissions", "wamp.call", "uri", "desk.pay", "effect", "deny");
-  }
-
-  private static boolean warns(String procedure, Object... args) {
-    Object warnings = admin.call("starling." + procedure, args).join().kwargs().get("warnings");
-    return String.valueOf(warnings).contains("binding_denials: true");
+    assertThat(outcome(admin, "starling.realm.export", "desk")).contains("binding_denials=false");
   }
 }
