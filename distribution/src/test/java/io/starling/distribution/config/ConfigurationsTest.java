@@ -177,7 +177,6 @@ class ConfigurationsTest {
               users: [{username: ann, comment: "on leave"}]
               grants:
               - {permissions: wamp.call, roles: all, uri: com.shop.*}
-              - {permissions: wamp.call, roles: all, uri: com.keys., effect: deny}
             """);
 
     assertThat(loaded.warnings())
@@ -186,10 +185,7 @@ class ConfigurationsTest {
             "c:4:3: realms[0].x-owner: unknown key, treated as a comment",
             "c:5:36: realms[0].users[0].comment: unknown key, treated as a comment",
             "c:7:47: realms[0].grants[0].uri: 'com.shop.*' matches only"
-                + " a literal '*'; write 'com.shop.' with match: prefix",
-            "c:8:47: realms[0].grants[1].uri: 'com.keys.' matches only URIs with the"
-                + " same number of components; write match: prefix to match all URIs that"
-                + " start with it, or match: wildcard to confirm");
+                + " a literal '*'; write 'com.shop.' with match: prefix");
   }
 
   @Test

@@ -133,7 +133,8 @@ final class GrantDocument {
         }
       }
       Uri uri = Uri.of(text);
-      MatchPolicy policy = match == null ? derived(uri) : MatchPolicy.ofSubscription(match);
+      MatchPolicy policy =
+          match == null ? derived(resource, uri) : MatchPolicy.ofSubscription(match);
       if (policy == null) {
         resource.error("match", "is not allowed; allowed: exact, prefix, wildcard, mqtt");
       } else if (policy == MatchPolicy.FILTER && !isFilter(uri)) {
@@ -146,15 +147,6 @@ final class GrantDocument {
       } else if (!uri.isValid(policy.rule(false))) {
         resource.error("uri", "'" + text + "' is not a valid URI for match: " + policy.wireName());
       } else {
-        if (match == null && policy == MatchPolicy.WILDCARD && effect == Grant.Effect.DENY) {
-          resource.report(
-              Severity.REMARK,
-              "uri",
-              "'"
-                  + text
-                  + "' matches only URIs with the same number of components; write match:"
-                  + " prefix to match all URIs that start with it, or match: wildcard to confirm");
-        }
         if (policy == MatchPolicy.PREFIX && effect != Grant.Effect.DENY) {
           warnOfOpenPrefix(resource, text);
         }
@@ -164,6 +156,27 @@ final class GrantDocument {
         }
         to.add(new Resource(uri, policy));
       }
+    }
+
+    /**
+     * Returns the policy of a URI without {@code match}. As a wildcard pattern, a denial with a
+     * final dot would leave the deeper URIs open.
+     */
+    private MatchPolicy derived(Location resource, Uri uri) {
+      if (effect == Grant.Effect.DENY && uri.text().endsWith(".")) {
+        if (uri.isValid(MatchPolicy.PREFIX.rule(false))) {
+          return MatchPolicy.PREFIX;
+        }
+        resource.report(
+            Severity.UNUSABLE,
+            "uri",
+            "'"
+                + uri
+                + "' is ambiguous; write '"
+                + uri.text().replaceAll("(?<=^|\\.)(?=\\.)", "+")
+                + "#' with match: mqtt to deny all URIs below it, or add match: wildcard");
+      }
+      return firstValid(uri);
     }
 
     /** Returns the pattern that stars stand for, or null. A final star could also mean a prefix. */
@@ -206,7 +219,7 @@ final class GrantDocument {
     }
   }
 
-  private static @Nullable MatchPolicy derived(Uri uri) {
+  private static MatchPolicy firstValid(Uri uri) {
     for (MatchPolicy policy :
         List.of(MatchPolicy.EXACT, MatchPolicy.WILDCARD, MatchPolicy.PREFIX)) {
       if (uri.isValid(policy.rule(false))) {

@@ -171,6 +171,27 @@ class RealmDocumentsTest {
   }
 
   @Test
+  void aDenialThatEndsWithADotIsAPrefix() {
+    assertThat(matchOf("deny", "com.secret.")).isEqualTo(MatchPolicy.PREFIX);
+    assertThat(matchOf("deny", "com..key")).isEqualTo(MatchPolicy.WILDCARD);
+    assertThat(matchOf("allow", "com.secret.")).isEqualTo(MatchPolicy.WILDCARD);
+    assertThatThrownBy(() -> matchOf("deny", "com..secret."))
+        .hasMessageContaining("'com.+.secret.#' with match: mqtt");
+  }
+
+  private MatchPolicy matchOf(String effect, String uri) {
+    Map<String, String> grant =
+        Map.of("permissions", "wamp.call", "roles", "all", "effect", effect, "uri", uri);
+    return read(List.of(Map.of("uri", "com.example", "grants", List.of(grant))))
+        .realms()
+        .getFirst()
+        .grants()
+        .getFirst()
+        .resource()
+        .match();
+  }
+
+  @Test
   void tellsEverythingThatIsWrongWithItsPlace() {
     assertThatThrownBy(
             () ->
