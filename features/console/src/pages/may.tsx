@@ -171,6 +171,7 @@ const OUTCOMES: Record<string, string> = {
   not_granted: 'No grant allows it.',
   malformed: 'No URI looks like this.',
   security_off: 'This realm allows all operations without authorization.',
+  no_grant_needed: 'Every session may call this procedure.',
   no_such_user: 'The user is disabled.',
 }
 

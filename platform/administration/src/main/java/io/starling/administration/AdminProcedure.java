@@ -1,5 +1,6 @@
 package io.starling.administration;
 
+import io.starling.router.port.GrantRule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -43,6 +44,14 @@ public final class AdminProcedure {
     /** Tells whether the name of a realm may stand in front of the arguments. */
     public boolean namesRealm() {
       return this == OWN || this == REALM;
+    }
+
+    /** Returns which grants allow a call. */
+    public GrantRule grantRule() {
+      return switch (this) {
+        case MASTER, REALM -> GrantRule.NAMED;
+        case SELF, OWN -> GrantRule.COVERING;
+      };
     }
   }
 

@@ -7,6 +7,7 @@ import io.starling.administration.AdminProcedure.Scope;
 import io.starling.administration.backup.Backups;
 import io.starling.administration.backup.CombinedArchive;
 import io.starling.administration.backup.EventArchive;
+import io.starling.router.port.GrantRule;
 import io.starling.router.port.MemoryBudget;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal;
@@ -15,6 +16,7 @@ import io.starling.router.port.ServiceCall;
 import io.starling.router.port.Services;
 import io.starling.router.port.ValueMemory;
 import io.starling.security.authentication.FairPool;
+import io.starling.security.authorization.ProtectedProcedures;
 import io.starling.security.directory.Changer;
 import io.starling.security.directory.Findings;
 import io.starling.security.directory.IneffectiveLogins;
@@ -129,11 +131,7 @@ public final class AdminProcedures implements Services {
   }
 
   private RightsProcedures rightsProcedures() {
-    return new RightsProcedures(
-        context,
-        this::isForAdministrators,
-        (realm, uri) -> protection.protector(realm, uri),
-        () -> externals);
+    return new RightsProcedures(context, this::ruleOf, () -> protection, () -> externals);
   }
 
   /** Makes {@code why.call} and {@code rbac.*} take these protected procedures into account. */
@@ -302,10 +300,10 @@ public final class AdminProcedures implements Services {
     return procedures.keySet().stream().map(Uri::text).collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Returns whether a URI is that of a procedure that needs to be granted by name. */
-  boolean isForAdministrators(Uri uri) {
+  /** Returns which grants allow a call of any procedure. */
+  private GrantRule ruleOf(Uri realm, Uri uri) {
     Named named = procedures.get(uri);
-    return named != null && named.procedure.scope() != Scope.OWN;
+    return named == null ? protection.ruleOf(realm, uri) : named.procedure.scope().grantRule();
   }
 
   /** Returns {@link AdminProcedure#refusesUnreadInput}; true for any other procedure. */
@@ -517,11 +515,11 @@ public final class AdminProcedures implements Services {
             "allowed only for users of the realm, not for anonymous or externally"
                 + " authenticated clients");
       }
-    } else if (!context.isAdministrator(own, call.principal(), call.procedure())) {
+    }
+    GrantRule rule = procedure.scope().grantRule();
+    if (rule.isStrict() && !context.isAdministrator(own, call.principal(), call.procedure())) {
       throw new AdminException(
-          AdminException.NOT_AUTHORIZED,
-          "the caller needs a wamp.call grant that names this procedure or its namespace; a grant"
-              + " on all URIs is not enough");
+          AdminException.NOT_AUTHORIZED, "the caller needs " + rule.describe(call.procedure()));
     }
     if (procedure.needsPayloadGrant()
         && !context.isAdministrator(own, call.principal(), TraceProcedures.PAYLOADS)) {

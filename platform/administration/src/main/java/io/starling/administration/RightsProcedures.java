@@ -5,11 +5,12 @@ import static io.starling.administration.Argument.object;
 import static io.starling.administration.Argument.text;
 
 import io.starling.router.port.Access;
+import io.starling.router.port.GrantRule;
 import io.starling.router.port.Principal.Rights;
-import io.starling.security.authorization.ByName;
 import io.starling.security.authorization.Explanation;
-import io.starling.security.authorization.Policy;
+import io.starling.security.authorization.ProtectedProcedures;
 import io.starling.security.authorization.Question;
+import io.starling.security.authorization.StrictGrant;
 import io.starling.security.authorization.Subjects;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
@@ -25,8 +26,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,24 +44,24 @@ final class RightsProcedures {
       """;
 
   private final AdminContext context;
-  private final Predicate<Uri> isForAdministrators;
-  private final ProtectedProcedures protection;
+  private final BiFunction<Uri, Uri, GrantRule> rules;
+  private final Supplier<ProtectedProcedures> protection;
   private final Supplier<@Nullable ExternalUsers> externals;
 
   /**
    * Makes them.
    *
-   * @param isForAdministrators whether a procedure has to be granted by name
+   * @param rules gives the rule of a procedure, from the realm and its URI
    */
   RightsProcedures(
       AdminContext context,
-      Predicate<Uri> isForAdministrators,
-      ProtectedProcedures protection,
+      BiFunction<Uri, Uri, GrantRule> rules,
+      Supplier<ProtectedProcedures> protection,
       Supplier<@Nullable ExternalUsers> externals) {
     this.externals = externals;
     this.protection = protection;
     this.context = context;
-    this.isForAdministrators = isForAdministrators;
+    this.rules = rules;
   }
 
   /** Returns the procedures. */
@@ -84,7 +85,8 @@ final class RightsProcedures {
         ofRealm(
                 "rbac.authorize",
                 call ->
-                    explain(call.realm(), rights(call.realm(), call.text(0)), question(call))
+                    judge(call.realm(), rights(call.realm(), call.text(0)), question(call))
+                        .why()
                         .isAllowed(),
                 question)
             .returns("boolean"),
@@ -160,10 +162,9 @@ final class RightsProcedures {
 
   private Object explanation(AdminCall call) {
     Question question = question(call);
-    Rights subject = subject(call);
-    Explanation why = explain(call.realm(), subject, question);
-    Map<String, @Nullable Object> answer = view(why);
-    answer.put("decision", lower(decide(call.realm(), subject, question, why)));
+    Judgement judgement = judge(call.realm(), subject(call), question);
+    Map<String, @Nullable Object> answer = view(judgement.why());
+    answer.put("decision", lower(judgement.decision()));
     return answer;
   }
 
@@ -187,40 +188,43 @@ final class RightsProcedures {
     return groups.isEmpty() ? rights(call.realm(), name) : Rights.vouched(name, groups.getFirst());
   }
 
-  /** Returns the router's decision. No authorizer can replace a grant that must name its URI. */
-  Access decide(Realm realm, Rights subject, Question question, Explanation why) {
-    boolean isFinal =
-        protector(realm, question) != null
-            || isAdministration(question)
-            || why.outcome() == Explanation.Outcome.MALFORMED;
-    return Objects.requireNonNullElse(
-        isFinal ? null : Subjects.decide(realm, subject, question),
-        why.isAllowed() ? Access.ALLOW : Access.DENY);
-  }
+  /**
+   * The router's decision on a request, with its reasons.
+   *
+   * @param lacking the strict grant that the subject lacks, which {@code why} is then about
+   */
+  record Judgement(Access decision, Explanation why, @Nullable StrictGrant lacking) {}
 
-  private boolean isAdministration(Question question) {
-    return question.permission().equals(Permission.CALL)
-        && (isForAdministrators.test(question.uri())
-            || question.uri().text().equals("starling.session.reauthorize"));
-  }
-
-  /** Explains whether a subject may do something. */
-  Explanation explain(Realm realm, Rights subject, Question question) {
-    return Subjects.explain(realm, policyFor(realm, question), subject, question);
-  }
-
-  private Policy policyFor(Realm realm, Question question) {
-    if (protector(realm, question) != null) {
-      return ByName.exactly(realm, question.uri());
+  /** Decides and explains whether a subject may do something. */
+  Judgement judge(Realm realm, Rights subject, Question question) {
+    Explanation why = Subjects.explain(realm, Subjects.policy(realm), subject, question);
+    if (why.outcome() == Explanation.Outcome.MALFORMED) {
+      return new Judgement(Access.DENY, why, null);
     }
-    return isAdministration(question) ? ByName.of(realm) : Subjects.policy(realm);
+    StrictGrant needed = StrictGrant.neededFor(question, uri -> rules.apply(realm.uri(), uri));
+    if (needed != null && why.outcome() != Explanation.Outcome.DENIED) {
+      Explanation strict =
+          Subjects.explain(realm, needed.policy(realm), subject, needed.question());
+      if (!strict.isAllowed()) {
+        boolean asks = needed.rule().asksAuthorizer();
+        return new Judgement(
+            asks ? decide(realm, subject, question, strict) : Access.DENY, strict, needed);
+      }
+      why = needed.question().equals(question) ? strict : why;
+    }
+    return new Judgement(decide(realm, subject, question, why), why, null);
+  }
+
+  private Access decide(Realm realm, Rights subject, Question question, Explanation why) {
+    return why.isAllowed()
+        ? Access.ALLOW
+        : Objects.requireNonNullElse(
+            Subjects.decide(realm, protection.get(), subject, question), Access.DENY);
   }
 
   /** Returns what demands an exact grant for a call; null if nothing does. */
-  @Nullable String protector(Realm realm, Question question) {
-    return question.permission().equals(Permission.CALL)
-        ? protection.protector(realm.uri(), question.uri())
-        : null;
+  @Nullable String protector(Realm realm, Uri procedure) {
+    return protection.get().protector(realm.uri(), procedure);
   }
 
   /** Returns the rights of a stored user with all of their groups, or of {@code anonymous}. */

@@ -6,6 +6,7 @@ import io.starling.router.port.Principal.Rights;
 import io.starling.security.authorization.BindingDenials;
 import io.starling.security.authorization.Explanation;
 import io.starling.security.authorization.Question;
+import io.starling.security.authorization.StrictGrant;
 import io.starling.security.authorization.Subjects;
 import io.starling.security.directory.Realm;
 import io.starling.security.model.AuthMethod;
@@ -150,25 +151,28 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
 
   /** {@code grantee} is the user or group to which the remedy grants the permission. */
   private Check permission(Rights subject, String grantee, Question question) {
-    Explanation why = rights.explain(realm, subject, question);
-    String protector = rights.protector(realm, question);
+    RightsProcedures.Judgement judgement = rights.judge(realm, subject, question);
+    Explanation why = judgement.why();
+    StrictGrant lacking = judgement.lacking();
+    Question missing = lacking == null ? question : lacking.question();
     String grant =
         "starling grant create "
             + realm
             + " --role "
             + grantee
             + " --permission "
-            + question.permission()
+            + missing.permission()
             + " --uri "
-            + question.uri();
+            + missing.uri();
     DynamicAuthorizer dynamic =
-        switch (rights.decide(realm, subject, question, why)) {
+        switch (judgement.decision()) {
           case ASK -> Subjects.authorizer(realm, subject);
           case ALLOW, DENY -> null;
         };
-    if (protector != null && why.outcome() == Explanation.Outcome.NOT_GRANTED) {
-      return refused(
-          protector + " protects the procedure, and no grant names its exact URI", grant);
+    if (lacking != null && dynamic == null && why.outcome() == Explanation.Outcome.NOT_GRANTED) {
+      return refused(describe(lacking), grant);
+    } else if (why.outcome() == Explanation.Outcome.NO_GRANT_NEEDED) {
+      return Check.passes("right", "the procedure needs no grant");
     } else if (why.isAllowed()) {
       return Check.passes("right", "there is a grant to " + decidingRule(why));
     } else if (why.outcome() == Explanation.Outcome.DENIED) {
@@ -185,6 +189,13 @@ record WhyAccess(Realm realm, RightsProcedures rights, ExternalUsers externals) 
         : Check.passes(
             "right",
             "no grant applies, so the authorizer " + dynamic.procedure() + " decides each request");
+  }
+
+  private String describe(StrictGrant lacking) {
+    String protector = rights.protector(realm, lacking.procedure());
+    return protector == null
+        ? "it needs " + lacking.rule().describe(lacking.procedure())
+        : protector + " protects the procedure, and no grant names its exact URI";
   }
 
   private static Check refused(String text, String remedy) {

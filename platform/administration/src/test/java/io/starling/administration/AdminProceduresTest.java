@@ -19,8 +19,8 @@ class AdminProceduresTest extends AdminProceduresFixture {
     assertThat(call(SHOP, "ada", "starling.user.list", Map.of()))
         .asString()
         .startsWith(
-            "wamp.error.not_authorized: the caller needs a wamp.call grant that names this"
-                + " procedure");
+            "wamp.error.not_authorized: the caller needs a wamp.call grant that names"
+                + " starling.user.list");
     assertThat(call(SHOP, "anonymous", "starling.user.list", Map.of()))
         .asString()
         .startsWith("wamp.error.not_authorized");
@@ -79,7 +79,7 @@ class AdminProceduresTest extends AdminProceduresFixture {
   void whatIsSaidOfAdministrationIsWhatHappens() {
     assertThat(call(SHOP, "ada", "starling.user.list", Map.of()))
         .asString()
-        .contains("names this procedure");
+        .contains("names starling.user.list");
     assertThat(admin("rbac.authorize", "ada", "wamp.call", "starling.user.list")).isEqualTo(false);
     assertThat(admin("rbac.authorize", "ada", "wamp.call", "starling.ticket.issue"))
         .as("is for everybody")

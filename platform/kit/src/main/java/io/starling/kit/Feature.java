@@ -3,19 +3,18 @@ package io.starling.kit;
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.Explainer;
 import io.starling.administration.HistoryReader;
-import io.starling.administration.ProtectedProcedures;
 import io.starling.kit.document.DocumentStore;
 import io.starling.kit.http.ClientTls;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.history.api.HistoryStorage;
 import io.starling.router.policy.CallPolicies;
-import io.starling.router.port.Authorizer;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.router.port.Tracer;
 import io.starling.security.authentication.CookieLogins;
+import io.starling.security.authorization.ProtectedProcedures;
 import io.starling.transport.http.HttpRoutes;
 import io.starling.transport.link.StreamProtocol;
 import io.starling.wamp.uri.Uri;
@@ -71,8 +70,7 @@ public interface Feature extends AutoCloseable {
    *   <li>{@link Descriptions} describes procedures and topics.
    *   <li>{@link CallPolicies} holds the policies that the dealer applies.
    *   <li>{@link CookieLogins} accepts the cookies of browser logins.
-   *   <li>{@link ProtectedProcedures} names the procedures for which {@link #authorizer} demands an
-   *       exact grant.
+   *   <li>{@link ProtectedProcedures} names the procedures that need a grant on their exact URI.
    * </ul>
    */
   default Extensions extensions() {
@@ -92,15 +90,6 @@ public interface Feature extends AutoCloseable {
   /** Returns the procedures that administrators call; by default, those of its documents. */
   default List<AdminProcedure> procedures() {
     return documents().stream().flatMap(store -> store.procedures().stream()).toList();
-  }
-
-  /**
-   * Returns what decides about rights.
-   *
-   * @param rights what users have been granted
-   */
-  default Authorizer authorizer(Authorizer rights) {
-    return rights;
   }
 
   /** Returns the feature's own checks for {@code starling why}. */

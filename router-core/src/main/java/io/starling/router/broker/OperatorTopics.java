@@ -18,8 +18,6 @@ final class OperatorTopics {
   /** The receivers of an operator event. */
   static final Receivers NO_SESSION = new Receivers(null, null, null, Set.of(), null, null);
 
-  private static final Uri READ_AUDIT_LOG = Uri.of("starling.audit.read");
-
   private OperatorTopics() {}
 
   static boolean contain(Uri topic) {
@@ -28,6 +26,6 @@ final class OperatorTopics {
 
   /** Returns whether a subscriber gets an event although its receiver lists exclude it. */
   static boolean isFor(Uri topic, Peer subscriber, Rules rules) {
-    return contain(topic) && rules.isGrantedByName(subscriber, READ_AUDIT_LOG);
+    return contain(topic) && rules.isGrantedByName(subscriber, OperatorEvents.READ_AUDIT_LOG);
   }
 }

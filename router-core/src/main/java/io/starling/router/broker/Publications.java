@@ -481,7 +481,7 @@ final class Publications implements MetaEvents {
             + topic
             + " is full, or cannot be written or replicated;"
             + " 'starling alarm list' shows the cause"
-        : Decision.message(error, "publish to " + topic);
+        : Decision.message(error, Action.PUBLISH, topic);
   }
 
   private Publication publication(Peer publisher, Publish request, @Nullable IngressBatch batch) {

@@ -10,6 +10,7 @@ import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.protocol.NodeRequest.CanResetRevisions;
 import io.starling.router.protocol.NodeRequest.ClearRetained;
 import io.starling.router.realm.Rules;
@@ -39,13 +40,13 @@ final class RetentionMeta {
 
   void addTo(MetaProcedures procedures) {
     procedures.add(
-        "starling.retained.clear",
+        BuiltInProcedure.RETAINED_CLEAR,
         Signature.of(Argument.TEXT).optionally(Argument.DICT).onlyKeywords(),
         call -> clear(call, procedures));
     procedures.serve(CanResetRevisions.class, (_, _, reply) -> reply.accept(true));
     procedures.serve(ClearRetained.class, this::clearUpTo);
     procedures.add(
-        "starling.retained.list",
+        BuiltInProcedure.RETAINED_LIST,
         Signature.of(Argument.TEXT).optionally(Argument.DICT),
         this::list);
     new RetentionMirrorMeta(rules, retained).addTo(procedures);

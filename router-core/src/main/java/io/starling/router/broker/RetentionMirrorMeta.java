@@ -11,6 +11,7 @@ import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.protocol.NodeRequest.ClearRetained;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Rules;
@@ -43,9 +44,9 @@ final class RetentionMirrorMeta {
 
   void addTo(MetaProcedures procedures) {
     procedures.add(
-        "starling.retained.topics", Signature.of(Argument.TEXT, Argument.DICT), this::topics);
+        BuiltInProcedure.RETAINED_TOPICS, Signature.of(Argument.TEXT, Argument.DICT), this::topics);
     procedures.add(
-        "starling.retained.withdraw",
+        BuiltInProcedure.RETAINED_WITHDRAW,
         Signature.of(Argument.TEXTS, Argument.ID).onlyKeywords(),
         call -> withdraw(call, procedures));
   }

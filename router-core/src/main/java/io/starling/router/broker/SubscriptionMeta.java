@@ -15,6 +15,7 @@ import io.starling.router.meta.Refusal;
 import io.starling.router.meta.ScatterGather;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.realm.Rules;
 import io.starling.router.realm.Visibility;
@@ -51,19 +52,25 @@ final class SubscriptionMeta {
   }
 
   void addTo(MetaProcedures procedures) {
-    procedures.add("wamp.subscription.list", Signature.NONE, this::list);
+    procedures.add(BuiltInProcedure.SUBSCRIPTION_LIST, Signature.NONE, this::list);
     procedures.add(
-        "wamp.subscription.lookup",
+        BuiltInProcedure.SUBSCRIPTION_LOOKUP,
         Signature.of(Argument.TEXT).optionally(Argument.DICT),
         this::lookup);
-    procedures.add("wamp.subscription.match", Signature.of(Argument.TEXT), this::match);
-    procedures.add("wamp.subscription.get", ID, call -> call.result(details(find(call))));
+    procedures.add(BuiltInProcedure.SUBSCRIPTION_MATCH, Signature.of(Argument.TEXT), this::match);
+    procedures.add(BuiltInProcedure.SUBSCRIPTION_GET, ID, call -> call.result(details(find(call))));
     procedures.add(
-        "wamp.subscription.list_subscribers", ID, ScatterGather.IDS, this::listSubscribers);
+        BuiltInProcedure.SUBSCRIPTION_LIST_SUBSCRIBERS,
+        ID,
+        ScatterGather.IDS,
+        this::listSubscribers);
     procedures.add(
-        "wamp.subscription.count_subscribers", ID, ScatterGather.SUM, this::countSubscribers);
+        BuiltInProcedure.SUBSCRIPTION_COUNT_SUBSCRIBERS,
+        ID,
+        ScatterGather.SUM,
+        this::countSubscribers);
     procedures.add(
-        "wamp.subscription.remove_subscriber",
+        BuiltInProcedure.SUBSCRIPTION_REMOVE_SUBSCRIBER,
         Signature.of(Argument.ID, Argument.ID).onlyKeywords("reason"),
         new ScatterGather.Home(1),
         this::removeSubscriber);

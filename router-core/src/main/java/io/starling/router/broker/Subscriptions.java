@@ -173,7 +173,8 @@ final class Subscriptions {
     }
     Uri refusal = rules.refusal(subscriber.peer, Action.SUBSCRIBE, uri, match);
     if (refusal != null) {
-      refuse(subscriber, request, refusal, Decision.message(refusal, "subscribe to " + uri));
+      String text = rules.refusalMessage(refusal, subscriber.peer, Action.SUBSCRIBE, uri, match);
+      refuse(subscriber, request, refusal, text);
       return false;
     }
     return true;

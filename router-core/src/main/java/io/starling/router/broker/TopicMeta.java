@@ -10,6 +10,7 @@ import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.Signature;
 import io.starling.router.meta.SlicedList;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.Descriptions;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Rules;
@@ -40,8 +41,8 @@ final class TopicMeta {
   }
 
   void addTo(MetaProcedures meta) {
-    meta.add("starling.topic.list", Signature.NONE, this::list);
-    meta.add("starling.topic.get", Signature.of(Argument.TEXT), this::get);
+    meta.add(BuiltInProcedure.TOPIC_LIST, Signature.NONE, this::list);
+    meta.add(BuiltInProcedure.TOPIC_GET, Signature.of(Argument.TEXT), this::get);
   }
 
   private void list(MetaCall call) {

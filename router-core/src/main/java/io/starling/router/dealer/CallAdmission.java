@@ -13,7 +13,6 @@ import io.starling.router.port.Passage.Party;
 import io.starling.router.port.Resource;
 import io.starling.router.port.Span;
 import io.starling.router.port.Told;
-import io.starling.router.realm.Decision;
 import io.starling.router.realm.Errors;
 import io.starling.router.realm.ReservedUris;
 import io.starling.router.realm.Rules;
@@ -97,7 +96,9 @@ final class CallAdmission {
     }
     Uri denial = rules.refusal(caller.peer, Action.CALL, procedure, MatchPolicy.EXACT);
     if (denial != null) {
-      refuse(caller, request, denial, Decision.message(denial, "call " + procedure));
+      String text =
+          rules.refusalMessage(denial, caller.peer, Action.CALL, procedure, MatchPolicy.EXACT);
+      refuse(caller, request, denial, text);
     } else if (request.options().discloseMe() && rules.forbidsDisclosure()) {
       refuse(
           caller,

@@ -10,6 +10,7 @@ import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.Descriptions;
 import io.starling.router.port.Quota;
 import io.starling.router.port.Services;
@@ -75,10 +76,10 @@ final class ProcedureMeta {
 
   void addTo(MetaProcedures meta) {
     services = meta.services();
-    meta.add("starling.procedure.list", Signature.NONE, this::list);
-    meta.add("starling.procedure.describe", Signature.of(Argument.TEXT), this::describe);
+    meta.add(BuiltInProcedure.PROCEDURE_LIST, Signature.NONE, this::list);
+    meta.add(BuiltInProcedure.PROCEDURE_DESCRIBE, Signature.of(Argument.TEXT), this::describe);
     meta.add(
-        "starling.procedure.set_description",
+        BuiltInProcedure.PROCEDURE_SET_DESCRIPTION,
         Signature.of(Argument.TEXT).optionally(Argument.DICT).onlyKeywords(),
         this::setDescription);
   }

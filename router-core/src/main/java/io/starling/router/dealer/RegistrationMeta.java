@@ -14,6 +14,7 @@ import io.starling.router.meta.Refusal;
 import io.starling.router.meta.ScatterGather;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.realm.Rules;
 import io.starling.router.realm.Visibility;
 import io.starling.wamp.message.WampUris;
@@ -46,20 +47,21 @@ final class RegistrationMeta {
   }
 
   void addTo(MetaProcedures meta) {
-    meta.add("wamp.registration.list", Signature.NONE, this::list);
+    meta.add(BuiltInProcedure.REGISTRATION_LIST, Signature.NONE, this::list);
     meta.add(
-        "wamp.registration.lookup",
+        BuiltInProcedure.REGISTRATION_LOOKUP,
         Signature.of(Argument.TEXT).optionally(Argument.DICT),
         call -> answer(call, IdsByMatch.matchOption(call, 1), procedures::find));
     meta.add(
-        "wamp.registration.match",
+        BuiltInProcedure.REGISTRATION_MATCH,
         Signature.of(Argument.TEXT),
         call -> answer(call, MatchPolicy.EXACT, (exact, uri) -> procedures.match(uri)));
-    meta.add("wamp.registration.get", ID, call -> call.result(details(find(call))));
-    meta.add("wamp.registration.list_callees", ID, this::listCallees);
-    meta.add("wamp.registration.count_callees", ID, call -> call.result(find(call).size()));
+    meta.add(BuiltInProcedure.REGISTRATION_GET, ID, call -> call.result(details(find(call))));
+    meta.add(BuiltInProcedure.REGISTRATION_LIST_CALLEES, ID, this::listCallees);
     meta.add(
-        "wamp.registration.remove_callee",
+        BuiltInProcedure.REGISTRATION_COUNT_CALLEES, ID, call -> call.result(find(call).size()));
+    meta.add(
+        BuiltInProcedure.REGISTRATION_REMOVE_CALLEE,
         Signature.of(Argument.ID, Argument.ID).onlyKeywords("reason"),
         new ScatterGather.Home(1),
         this::removeCallee);

@@ -93,7 +93,7 @@ final class Registrations {
       problem = TaskConcurrency.problem(request.options());
     }
     if (denial != null) {
-      refuse(participant, request, denial, Decision.message(denial, "register " + uri));
+      refuse(participant, request, denial, Decision.message(denial, Action.REGISTER, uri));
     } else if (problem != null) {
       refuse(participant, request, WampUris.INVALID_ARGUMENT, problem);
     } else if (request.options().discloseCaller() && rules.forbidsDisclosure()) {

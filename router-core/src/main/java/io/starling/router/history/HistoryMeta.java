@@ -11,6 +11,7 @@ import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.protocol.FoundEvent;
 import io.starling.router.protocol.NodeRequest.FindEvents;
 import io.starling.router.protocol.NodeRequest.FindPositions;
@@ -69,10 +70,10 @@ public final class HistoryMeta {
 
   public void addTo(MetaProcedures procedures) {
     procedures.add(
-        "wamp.subscription.get_events",
+        BuiltInProcedure.SUBSCRIPTION_GET_EVENTS,
         Signature.of(Argument.ID).optionally(Argument.ID),
         call -> getEvents(withNewest(call), procedures));
-    procedures.add("starling.topic.history", Signature.of(Argument.TEXT), this::getPage);
+    procedures.add(BuiltInProcedure.TOPIC_HISTORY, Signature.of(Argument.TEXT), this::getPage);
     procedures.serve(FindPositions.class, this::tellPositions);
     procedures.serve(FindEvents.class, (request, call, _) -> tellEvents(request, call));
   }

@@ -1,6 +1,5 @@
 package io.starling.router.meta;
 
-import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.Counter;
 import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Decision;
@@ -40,8 +39,7 @@ public final class CallerAccess {
                         decision.isFailure()
                             ? Counter.AUTHORIZER_FAILURES
                             : Counter.NOT_AUTHORIZED);
-                call.refuse(
-                    error, Decision.message(error, verb(request.action()) + " " + request.uri()));
+                call.refuse(error, Decision.message(error, request.action(), request.uri()));
               }
             }));
   }
@@ -161,14 +159,5 @@ public final class CallerAccess {
             }
           }
         });
-  }
-
-  private static String verb(Action action) {
-    return switch (action) {
-      case CALL -> "call";
-      case REGISTER -> "register";
-      case PUBLISH -> "publish to";
-      case SUBSCRIBE -> "subscribe to";
-    };
   }
 }

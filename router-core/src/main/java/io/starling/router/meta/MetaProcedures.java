@@ -3,6 +3,7 @@ package io.starling.router.meta;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.meta.NodeQuestions.Reply;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Origin;
 import io.starling.router.port.Principal.Rights;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * the modules around it.
  *
  * <pre>{@code
- * procedures.add("wamp.session.get", Signature.of(Argument.ID), call -> call.result(...));
+ * procedures.add(SESSION_GET, Signature.of(Argument.ID), call -> call.result(...));
  * }</pre>
  *
  * <p>They have names in the router's own namespaces, so that no client can register them. A call of
@@ -101,8 +102,8 @@ public final class MetaProcedures {
   }
 
   /** Adds a procedure that each node can answer alone. */
-  public void add(String uri, Signature signature, MetaProcedure procedure) {
-    add(uri, signature, ScatterGather.HERE, procedure);
+  public void add(BuiltInProcedure name, Signature signature, MetaProcedure procedure) {
+    add(name, signature, ScatterGather.HERE, procedure);
   }
 
   /**
@@ -111,9 +112,10 @@ public final class MetaProcedures {
    * @param spread who answers it in a cluster
    * @param procedure answers for this node
    */
-  public void add(String uri, Signature signature, ScatterGather spread, MetaProcedure procedure) {
-    if (procedures.put(Uri.of(uri), new Entry(signature, spread, procedure)) != null) {
-      throw new IllegalArgumentException("there already: " + uri);
+  public void add(
+      BuiltInProcedure name, Signature signature, ScatterGather spread, MetaProcedure procedure) {
+    if (procedures.put(name.uri(), new Entry(signature, spread, procedure)) != null) {
+      throw new IllegalArgumentException("there already: " + name.uri());
     }
   }
 

@@ -19,6 +19,14 @@ public interface OperatorEvents {
   /** The start of every topic. */
   String PREFIX = "starling.operator.";
 
+  /** A subscriber also needs a grant that names this procedure or its namespace. */
+  Uri READ_AUDIT_LOG = Uri.of("starling.audit.read");
+
+  /** Returns whether a topic or pattern names these events, as opposed to merely covering them. */
+  static boolean areNamedBy(Uri pattern) {
+    return (pattern.text() + ".").startsWith(PREFIX);
+  }
+
   /**
    * Publishes an event.
    *

@@ -72,6 +72,15 @@ public interface RealmRights {
     return allowEverything();
   }
 
+  /**
+   * Describes the grant that a refused request lacks, if the refusal could surprise the client,
+   * because a broader grant or an authorizer covers the URI. Returns null otherwise.
+   */
+  default @Nullable String missingGrant(
+      Principal.Rights rights, Action action, Uri uri, MatchPolicy match) {
+    return null;
+  }
+
   /** Returns whether sessions act as members of a group, directly or through other groups. */
   default boolean isInGroup(Principal.Rights rights, String group) {
     return rights.roles().contains(group);

@@ -1,5 +1,6 @@
 package io.starling.router.realm;
 
+import io.starling.router.port.Authorizer.Action;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.util.OptionalLong;
@@ -33,8 +34,15 @@ public record Decision(
     return new Decision(refusal, false, OptionalLong.empty());
   }
 
-  /** Returns the message of a refusal. {@code request} is a verb with a URI. */
-  public static String message(Uri refusal, String request) {
+  /** Returns the message of a refusal. */
+  public static String message(Uri refusal, Action action, Uri uri) {
+    String request =
+        switch (action) {
+          case CALL -> "call " + uri;
+          case REGISTER -> "register " + uri;
+          case PUBLISH -> "publish to " + uri;
+          case SUBSCRIBE -> "subscribe to " + uri;
+        };
     return refusal.equals(WampUris.AUTHORIZATION_FAILED)
         ? "may not " + request + " now, because the authorizer failed; the router logs the cause"
         : "may not " + request;

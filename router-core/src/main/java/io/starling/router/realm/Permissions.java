@@ -116,6 +116,16 @@ public final class Permissions {
         && holds(() -> isOpen() || rights.allowByName(subject, Action.CALL, procedure));
   }
 
+  /** Returns {@link RealmRights#missingGrant}; not remembered. */
+  @Nullable String missingGrant(Rights subject, Action action, Uri uri, MatchPolicy match) {
+    try {
+      return rights.missingGrant(subject, action, uri, match);
+    } catch (RuntimeException e) {
+      logFailure(e);
+      return null;
+    }
+  }
+
   /** Returns whether a grant discloses the sender of a request that has just been allowed. */
   boolean discloses(Rights subject, Action action, Uri uri) {
     return grantsDisclosure

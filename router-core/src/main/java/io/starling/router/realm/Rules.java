@@ -4,6 +4,7 @@ import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Access;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.Compatibility;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Limits;
@@ -123,7 +124,7 @@ public final class Rules {
    * counted.
    */
   public @Nullable Uri refusal(Peer peer, Action action, Uri uri, MatchPolicy match) {
-    if (action == Action.CALL && ReservedUris.isFree(uri)) {
+    if (action == Action.CALL && BuiltInProcedure.needsNoGrant(uri)) {
       return null;
     }
     Decision asked = currentDecision(peer, action, uri, match);
@@ -138,6 +139,16 @@ public final class Rules {
               : Counter.AUTHORIZER_FAILURES);
     }
     return refusal;
+  }
+
+  /** Returns the message of a {@link #refusal}. It names a grant that is easy to overlook. */
+  public String refusalMessage(Uri refusal, Peer peer, Action action, Uri uri, MatchPolicy match) {
+    String message = Decision.message(refusal, action, uri);
+    String missing =
+        refusal.equals(WampUris.NOT_AUTHORIZED)
+            ? permissions.missingGrant(peer.principal().rights(), action, uri, match)
+            : null;
+    return missing == null ? message : message + " without " + missing;
   }
 
   /** Returns the authorizer's decision on the message that is being handled, or null. */

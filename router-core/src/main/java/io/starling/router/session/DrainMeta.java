@@ -9,10 +9,10 @@ import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.NodeRequests;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.protocol.NodeRequest.Done;
 import io.starling.router.protocol.NodeRequest.DrainSession;
 import io.starling.router.protocol.NodeRequest.SpreadRoutes;
-import io.starling.router.realm.ReservedUris;
 import io.starling.wamp.message.WampUris;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,9 @@ final class DrainMeta {
 
   void addProcedures() {
     meta.add(
-        ReservedUris.DRAIN_SELF.text(), Signature.NONE.onlyKeywords("moved"), DrainMeta::drainSelf);
+        BuiltInProcedure.SESSION_DRAIN_SELF,
+        Signature.NONE.onlyKeywords("moved"),
+        DrainMeta::drainSelf);
     meta.addInside(DrainSession.class, this::drainAnywhere);
     meta.serve(DrainSession.class, this::drainHere);
     meta.serve(

@@ -3,6 +3,7 @@ package io.starling.router.session;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Peer;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.CallOutcome;
 import io.starling.router.port.PresenceUris;
 import io.starling.router.port.TaskUris;
@@ -10,7 +11,6 @@ import io.starling.router.realm.AccessRequest;
 import io.starling.router.realm.Decision;
 import io.starling.router.realm.DynamicPermissions;
 import io.starling.router.realm.Inquiry;
-import io.starling.router.realm.ReservedUris;
 import io.starling.router.realm.Rules;
 import io.starling.router.realm.TestamentConsent;
 import io.starling.wamp.message.Call;
@@ -97,7 +97,7 @@ final class DynamicRights implements DynamicPermissions {
   private @Nullable AccessRequest question(Session session, Message message) {
     return switch (message) {
       case Call m when m.procedure().equals(TaskUris.START) -> taskQuestion(session, m);
-      case Call m when ReservedUris.isFree(m.procedure()) -> presenceQuestion(session, m);
+      case Call m when BuiltInProcedure.needsNoGrant(m.procedure()) -> presenceQuestion(session, m);
       case Call m when asks(session, Action.CALL, m.procedure(), MatchPolicy.EXACT) ->
           AccessRequest.of(m.procedure(), m.options());
       case Publish m when asks(session, Action.PUBLISH, m.topic(), MatchPolicy.EXACT) ->

@@ -1,6 +1,6 @@
 package io.starling.router.session;
 
-import io.starling.router.realm.ReservedUris;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Payload;
@@ -28,7 +28,7 @@ final class Heartbeat {
   }
 
   static boolean isPing(Call call) {
-    return ReservedUris.PING.equals(call.procedure())
+    return BuiltInProcedure.SESSION_PING.uri().equals(call.procedure())
         && !call.options().progress()
         && hasNoArguments(call.payload());
   }

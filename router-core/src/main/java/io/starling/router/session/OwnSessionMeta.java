@@ -5,7 +5,7 @@ import io.starling.router.meta.MetaCall;
 import io.starling.router.meta.MetaProcedures;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
-import io.starling.router.realm.ReservedUris;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 
@@ -16,9 +16,10 @@ final class OwnSessionMeta {
 
   static void addTo(MetaProcedures procedures) {
     // Only pings beyond the allowance of Heartbeat get here.
-    procedures.add(ReservedUris.PING.text(), Signature.NONE, call -> call.result(Payload.EMPTY));
     procedures.add(
-        ReservedUris.RENEW.text(),
+        BuiltInProcedure.SESSION_PING, Signature.NONE, call -> call.result(Payload.EMPTY));
+    procedures.add(
+        BuiltInProcedure.SESSION_RENEW,
         Signature.of(Argument.TEXT).onlyKeywords(),
         OwnSessionMeta::renew);
   }

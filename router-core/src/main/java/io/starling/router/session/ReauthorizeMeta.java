@@ -8,6 +8,7 @@ import io.starling.router.meta.NodeQuestions.Reply;
 import io.starling.router.meta.NodeRequests;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.protocol.NodeRequest.Reauthorize;
@@ -51,7 +52,7 @@ final class ReauthorizeMeta {
 
   void addProcedures() {
     meta.add(
-        "starling.session.reauthorize",
+        BuiltInProcedure.SESSION_REAUTHORIZE,
         Signature.NONE.onlyKeywords("authid", "uri"),
         this::onAllNodes);
     meta.serve(Reauthorize.class, (_, call, reply) -> onThisNode(call.loop(), scope(call), reply));
@@ -74,11 +75,6 @@ final class ReauthorizeMeta {
   }
 
   private void onAllNodes(MetaCall call) {
-    if (!rules.isGrantedByName(call.caller(), call.procedure())) {
-      throw new Refusal(
-          WampUris.NOT_AUTHORIZED,
-          call.procedure() + " needs a grant that names it or its namespace");
-    }
     AccessScope scope = scope(call);
     RemoteRoutes cluster = call.loop().nodes();
     Set<String> unconfirmed = new TreeSet<>(cluster.otherMembers());

@@ -11,6 +11,7 @@ import io.starling.router.meta.Page;
 import io.starling.router.meta.Refusal;
 import io.starling.router.meta.ScatterGather;
 import io.starling.router.meta.Signature;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.realm.Rules;
 import io.starling.wamp.message.Authrole;
@@ -61,12 +62,12 @@ final class SessionMeta {
   }
 
   void addTo(MetaProcedures procedures) {
-    procedures.add("wamp.session.count", ROLES, ScatterGather.SUM, this::count);
-    procedures.add("wamp.session.list", ROLES, ScatterGather.IDS, this::list);
-    procedures.add("wamp.session.get", ID, FIRST, this::get);
-    procedures.add("wamp.session.kill", ID.onlyKeywords(FAREWELL), FIRST, this::kill);
+    procedures.add(BuiltInProcedure.SESSION_COUNT, ROLES, ScatterGather.SUM, this::count);
+    procedures.add(BuiltInProcedure.SESSION_LIST, ROLES, ScatterGather.IDS, this::list);
+    procedures.add(BuiltInProcedure.SESSION_GET, ID, FIRST, this::get);
+    procedures.add(BuiltInProcedure.SESSION_KILL, ID.onlyKeywords(FAREWELL), FIRST, this::kill);
     procedures.add(
-        "wamp.session.kill_by_authid",
+        BuiltInProcedure.SESSION_KILL_BY_AUTHID,
         Signature.of(Argument.TEXT).onlyKeywords(FAREWELL),
         ScatterGather.IDS,
         call -> {
@@ -74,7 +75,7 @@ final class SessionMeta {
           kill(call, session -> session.principal().authid().equals(authid), call::result);
         });
     procedures.add(
-        "wamp.session.kill_by_authrole",
+        BuiltInProcedure.SESSION_KILL_BY_AUTHROLE,
         Signature.of(Argument.TEXT).onlyKeywords(FAREWELL),
         ScatterGather.SUM,
         call -> {
@@ -88,12 +89,12 @@ final class SessionMeta {
               killed -> call.result(killed.size()));
         });
     procedures.add(
-        "wamp.session.kill_all",
+        BuiltInProcedure.SESSION_KILL_ALL,
         Signature.NONE.onlyKeywords(FAREWELL),
         ScatterGather.SUM,
         this::killAll);
     procedures.add(
-        "wamp.session.modify_details",
+        BuiltInProcedure.SESSION_MODIFY_DETAILS,
         Signature.of(Argument.ID, Argument.DICT).onlyKeywords(),
         FIRST,
         this::modifyDetails);

@@ -8,6 +8,7 @@ import io.starling.router.meta.Refusal;
 import io.starling.router.meta.Signature;
 import io.starling.router.port.Access;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.Counter;
 import io.starling.router.port.EventLimits;
 import io.starling.router.realm.AccessRequest;
@@ -43,13 +44,15 @@ final class TestamentMeta {
 
   void addTo(MetaProcedures procedures) {
     procedures.add(
-        "wamp.session.add_testament",
+        BuiltInProcedure.SESSION_ADD_TESTAMENT,
         Signature.of(Argument.TEXT)
             .optionally(Argument.LIST, Argument.DICT)
             .onlyKeywords("scope", "publish_options"),
         this::add);
     procedures.add(
-        "wamp.session.flush_testaments", Signature.NONE.onlyKeywords("scope"), this::flush);
+        BuiltInProcedure.SESSION_FLUSH_TESTAMENTS,
+        Signature.NONE.onlyKeywords("scope"),
+        this::flush);
   }
 
   private void add(MetaCall call) {

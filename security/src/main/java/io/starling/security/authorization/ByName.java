@@ -69,7 +69,7 @@ public final class ByName {
   }
 
   /** Returns a realm's grants on exactly one URI, and all its denials. */
-  public static Policy exactly(Realm realm, Uri uri) {
+  static Policy exactly(Realm realm, Uri uri) {
     return Subjects.policy(realm).only(uri);
   }
 

@@ -4,12 +4,12 @@ import io.starling.router.port.Authorizer;
 import io.starling.router.port.Principal;
 import io.starling.router.port.RealmRights;
 import io.starling.security.directory.Change;
-import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.model.User;
 import io.starling.wamp.uri.Uri;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,40 +29,70 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: safe for all. A change of the directory counts for each question that is asked after
  * it has been told to the listeners of the directory.
  */
-public final class DirectoryAuthorizer implements Authorizer {
+public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedures {
 
   private final SecurityDirectory directory;
+  private final ProtectedProcedures ofFeatures;
+  private final DecidingProcedures deciding = new DecidingProcedures();
   private final ConcurrentMap<Uri, DirectoryRights> rights = new ConcurrentHashMap<>();
 
   /** Makes an authorizer that follows a directory from now on. */
   public DirectoryAuthorizer(SecurityDirectory directory) {
+    this(directory, ProtectedProcedures.NONE);
+  }
+
+  /** Makes an authorizer that protects further procedures than authenticators and authorizers. */
+  public DirectoryAuthorizer(SecurityDirectory directory, ProtectedProcedures ofFeatures) {
     this.directory = directory;
+    this.ofFeatures = ofFeatures;
     directory.onChange(this::changed);
+    directory.realms().forEach(realm -> findDeciding(realm.uri()));
+  }
+
+  @Override
+  public @Nullable String protector(Uri realm, Uri procedure) {
+    return deciding.contain(realm, procedure)
+        ? "its use as an authenticator or authorizer"
+        : ofFeatures.protector(realm, procedure);
+  }
+
+  /** A change of an authenticator or authorizer raises only the version of the affected realm. */
+  @Override
+  public long version() {
+    return ofFeatures.version();
   }
 
   @Override
   public RealmRights in(Uri realm) {
-    return rights.computeIfAbsent(realm, uri -> new DirectoryRights(() -> directory.realm(uri)));
+    return rights.computeIfAbsent(
+        realm, uri -> new DirectoryRights(uri, () -> directory.realm(uri), this));
   }
 
   private void changed(Change change) {
     switch (change) {
       case Change.RealmRemoved(Uri realm) -> {
+        findDeciding(realm);
         outdate(realm);
         rights.remove(realm);
         // A loop can still ask about a deleted realm, until the router has closed it.
         rights.keySet().removeIf(other -> directory.realm(other) == null);
       }
-      case Change.RealmAdded(Uri realm) -> outdate(realm);
-      case Change.DefinitionChanged(Uri realm) -> outdateWithHeirs(realm);
-      case Change.RulesChanged(Uri realm) -> outdateWithHeirs(realm);
+      case Change.RealmAdded(Uri realm) -> {
+        withHeirs(realm, this::findDeciding);
+        outdate(realm);
+      }
+      case Change.DefinitionChanged(Uri realm) -> {
+        withHeirs(realm, this::findDeciding);
+        withHeirs(realm, this::outdate);
+      }
+      case Change.RulesChanged(Uri realm) -> withHeirs(realm, this::outdate);
       case Change.UserChanged user -> {
         if (changesRights(user.before(), user.after())) {
           outdate(user.realm());
           directory.relyingOn(user.realm(), user.username()).forEach(realm -> outdate(realm.uri()));
         }
       }
-      case Change.SourcesChanged(Uri realm) -> {}
+      case Change.SourcesChanged(Uri realm) -> withHeirs(realm, this::findDeciding);
     }
   }
 
@@ -74,11 +104,13 @@ public final class DirectoryAuthorizer implements Authorizer {
         || !before.groups().equals(after.groups());
   }
 
-  private void outdateWithHeirs(Uri realm) {
-    outdate(realm);
-    for (Realm heir : directory.inheriting(realm)) {
-      outdate(heir.uri());
-    }
+  private void withHeirs(Uri realm, Consumer<Uri> action) {
+    action.accept(realm);
+    directory.inheriting(realm).forEach(heir -> action.accept(heir.uri()));
+  }
+
+  private void findDeciding(Uri realm) {
+    deciding.update(realm, directory.realm(realm), this::outdate);
   }
 
   private void outdate(Uri realm) {

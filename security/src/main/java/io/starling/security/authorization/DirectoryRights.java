@@ -2,6 +2,7 @@ package io.starling.security.authorization;
 
 import io.starling.router.port.Authorizer.Action;
 import io.starling.router.port.DynamicAuthorizer;
+import io.starling.router.port.GrantRule;
 import io.starling.router.port.Principal.Rights;
 import io.starling.router.port.Privilege;
 import io.starling.router.port.RealmRights;
@@ -10,16 +11,13 @@ import io.starling.security.directory.Rules;
 import io.starling.security.model.GrantPrecedence;
 import io.starling.security.model.Permission;
 import io.starling.security.model.Role;
-import io.starling.security.model.RoleAuthorizer;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +29,14 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryRights implements RealmRights {
 
   private static final int SUBJECTS_KEPT_MAX = 4_096;
+  private static final int EXACT_POLICIES_MAX = 64;
 
   /** The cache is emptied whenever it has taken this many {@link Rights#excessBytes}. */
   private static final long EXCESS_BYTES_MAX = 1 << 20;
 
+  private final Uri name;
   private final Supplier<@Nullable Realm> realm;
+  private final ProtectedProcedures protection;
   private final AtomicLong version = new AtomicLong();
   private volatile @Nullable Present present;
 
@@ -44,6 +45,7 @@ final class DirectoryRights implements RealmRights {
    *
    * @param realm null when there is none
    * @param named those of the grants that count only by name
+   * @param exact the policies of protected procedures that clients have called
    */
   private record Present(
       long version,
@@ -51,7 +53,8 @@ final class DirectoryRights implements RealmRights {
       boolean open,
       Rules rules,
       Compiled policy,
-      Compiled named) {}
+      Compiled named,
+      Map<Uri, Policy> exact) {}
 
   /** A policy, and what those may do who were asked about. */
   private record Compiled(
@@ -62,8 +65,10 @@ final class DirectoryRights implements RealmRights {
     }
   }
 
-  DirectoryRights(Supplier<@Nullable Realm> realm) {
+  DirectoryRights(Uri name, Supplier<@Nullable Realm> realm, ProtectedProcedures protection) {
+    this.name = name;
     this.realm = realm;
+    this.protection = protection;
   }
 
   /** What was known counts no more. */
@@ -73,7 +78,7 @@ final class DirectoryRights implements RealmRights {
 
   @Override
   public long version() {
-    return version.get();
+    return version.get() + protection.version(); // Both only rise.
   }
 
   @Override
@@ -87,11 +92,46 @@ final class DirectoryRights implements RealmRights {
     if (now.open()) {
       return true;
     }
+    return isCovered(rights, action, uri, match) && lacking(rights, action, uri) == null;
+  }
+
+  /** Returns whether the grants allow a request, however broad they are. */
+  private boolean isCovered(Rights rights, Action action, Uri uri, MatchPolicy match) {
     if (rights.equals(Rights.BRIDGE)) {
-      return !deny(rights, action, uri, match);
+      return !hasDenial(rights, action, uri, match);
     }
+    Present now = present();
     Policy.Subject subject = subject(now, now.policy(), rights);
     return subject != null && subject.allows(Permission.of(action), uri, match);
+  }
+
+  /** Returns the strict grant that a request needs and its session lacks, or null. */
+  private @Nullable StrictGrant lacking(Rights rights, Action action, Uri uri) {
+    StrictGrant needed = StrictGrant.neededFor(action, uri, it -> protection.ruleOf(name, it));
+    return needed == null || holds(rights, needed) ? null : needed;
+  }
+
+  private boolean holds(Rights rights, StrictGrant grant) {
+    if (grant.rule() != GrantRule.EXACT) {
+      return allowByName(rights, Action.CALL, grant.procedure());
+    }
+    Present now = present();
+    Realm found = now.realm();
+    if (now.exact().size() > EXACT_POLICIES_MAX) {
+      now.exact().clear();
+    }
+    Policy exact = now.exact().computeIfAbsent(grant.procedure(), now.policy().policy()::only);
+    Policy.Subject subject = found == null ? null : Subjects.of(found, exact, rights);
+    return subject != null && subject.allows(Permission.CALL, grant.procedure(), MatchPolicy.EXACT);
+  }
+
+  @Override
+  public @Nullable String missingGrant(Rights rights, Action action, Uri uri, MatchPolicy match) {
+    boolean isSurprising =
+        isCovered(rights, action, uri, match)
+            || (dynamic(rights) != null && !hasDenial(rights, action, uri, match));
+    StrictGrant missing = isSurprising ? lacking(rights, action, uri) : null;
+    return missing == null ? null : missing.rule().describe(missing.procedure());
   }
 
   @Override
@@ -101,7 +141,9 @@ final class DirectoryRights implements RealmRights {
     }
     Present now = present();
     Policy.Subject subject = subject(now, now.policy(), rights);
-    return subject != null && subject.allowsSome(Permission.of(action), uri, match);
+    return subject != null
+        && subject.allowsSome(Permission.of(action), uri, match)
+        && lacking(rights, action, uri) == null;
   }
 
   @Override
@@ -145,12 +187,7 @@ final class DirectoryRights implements RealmRights {
   @Override
   public List<DynamicAuthorizer> dynamicAuthorizers() {
     Realm found = present().realm();
-    return found == null
-        ? List.of()
-        : Stream.concat(
-                found.roleAuthorizers().stream().map(RoleAuthorizer::authorizer),
-                Optional.ofNullable(found.authorizer()).stream())
-            .toList();
+    return found == null ? List.of() : found.authorizers();
   }
 
   @Override
@@ -165,9 +202,15 @@ final class DirectoryRights implements RealmRights {
     return present().policy().policy().grantsDisclosure();
   }
 
-  /** Who is not a user of the realm, or disabled, is denied everything. */
   @Override
   public boolean deny(Rights rights, Action action, Uri uri, MatchPolicy match) {
+    StrictGrant missing = lacking(rights, action, uri);
+    return (missing != null && !missing.rule().asksAuthorizer())
+        || hasDenial(rights, action, uri, match);
+  }
+
+  /** Who is not a user of the realm, or disabled, is denied everything. */
+  private boolean hasDenial(Rights rights, Action action, Uri uri, MatchPolicy match) {
     Present now = present();
     Policy.Subject subject = subject(now, now.policy(), rights);
     return subject == null || subject.denies(Permission.of(action), uri, match);
@@ -222,6 +265,13 @@ final class DirectoryRights implements RealmRights {
       policy = new Policy(rules.groups().values(), rules.grants(), precedence);
       named = ByName.of(policy);
     }
-    return new Present(current, found, open, rules, Compiled.of(policy), Compiled.of(named));
+    return new Present(
+        current,
+        found,
+        open,
+        rules,
+        Compiled.of(policy),
+        Compiled.of(named),
+        new ConcurrentHashMap<>());
   }
 }

@@ -32,6 +32,8 @@ public record Explanation(
     MALFORMED,
     /** The realm has security switched off, so that everything is allowed. */
     SECURITY_OFF,
+    /** Every session may call this built-in procedure. */
+    NO_GRANT_NEEDED,
     /** There is no such user in the realm, or the user is disabled. */
     NO_SUCH_USER
   }
@@ -74,6 +76,8 @@ public record Explanation(
 
   /** Returns whether it is allowed. */
   public boolean isAllowed() {
-    return outcome == Outcome.ALLOWED || outcome == Outcome.SECURITY_OFF;
+    return outcome == Outcome.ALLOWED
+        || outcome == Outcome.SECURITY_OFF
+        || outcome == Outcome.NO_GRANT_NEEDED;
   }
 }

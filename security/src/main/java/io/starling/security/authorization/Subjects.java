@@ -2,6 +2,7 @@ package io.starling.security.authorization;
 
 import io.starling.router.port.Access;
 import io.starling.router.port.Authorizer.Action;
+import io.starling.router.port.BuiltInProcedure;
 import io.starling.router.port.DynamicAuthorizer;
 import io.starling.router.port.PresenceUris;
 import io.starling.router.port.Principal.Rights;
@@ -48,13 +49,18 @@ public final class Subjects {
       return Explanation.without(Explanation.Outcome.SECURITY_OFF);
     }
     Policy.Subject of = of(realm, policy, rights);
-    return of == null
-        ? Explanation.without(Explanation.Outcome.NO_SUCH_USER)
+    if (of == null) {
+      return Explanation.without(Explanation.Outcome.NO_SUCH_USER);
+    }
+    return question.permission().equals(Permission.CALL)
+            && BuiltInProcedure.needsNoGrant(question.uri())
+        ? Explanation.without(Explanation.Outcome.NO_GRANT_NEEDED)
         : of.explain(question.permission(), question.uri(), question.match());
   }
 
   /** Returns the router's decision, or null for a permission that no message needs. */
-  public static @Nullable Access decide(Realm realm, Rights rights, Question question) {
+  public static @Nullable Access decide(
+      Realm realm, ProtectedProcedures protection, Rights rights, Question question) {
     Action action =
         switch (question.permission()) {
           case Permission.CALL -> Action.CALL;
@@ -71,7 +77,8 @@ public final class Subjects {
       return null;
     }
     Uri uri = isRoom ? PresenceUris.eventTopic(question.uri()) : question.uri();
-    return Access.decide(new DirectoryRights(() -> realm), rights, action, uri, question.match());
+    DirectoryRights grants = new DirectoryRights(realm.uri(), () -> realm, protection);
+    return Access.decide(grants, rights, action, uri, question.match());
   }
 
   /** Returns the dynamic authorizer that is asked about a session, or null. */

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -250,6 +251,14 @@ public final class Realm {
       }
     }
     return authorizer();
+  }
+
+  /** Returns every authorizer that {@link #authorizerOf} can return. */
+  public List<DynamicAuthorizer> authorizers() {
+    return Stream.concat(
+            roleAuthorizers().stream().map(RoleAuthorizer::authorizer),
+            Stream.ofNullable(authorizer()))
+        .toList();
   }
 
   /** Returns the realm's dynamic authenticator and the authenticators of its sources. */

@@ -2,8 +2,7 @@ package io.starling.contract.heap;
 
 import io.starling.contract.Exceptions;
 import io.starling.node.config.ListenerSettings;
-import io.starling.router.realm.ReservedUris;
-import io.starling.wamp.uri.Uri;
+import io.starling.router.port.BuiltInProcedure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,11 +42,8 @@ class LoadCoverageTest {
 
   @Test
   void everyProcedureThatIsNotAdministrativeHasALoad() {
-    Set<String> procedures = find("\"starling.", "\"(starling\\.[a-z_.]+)\"");
-    procedures.removeIf(name -> !ReservedUris.isFree(Uri.of(name)));
-    // A name that is not a literal appears as its expression, and fails.
-    procedures.addAll(
-        find("MetaProcedures", "(?:procedures|meta)\\.add\\(\\s*+(?!ReservedUris)\"?([^\",]+)"));
+    Set<String> procedures = new TreeSet<>();
+    Stream.of(BuiltInProcedure.values()).forEach(it -> procedures.add(it.uri().text()));
     find("AdminProcedure", "\\bof(?:User|Session)\\(\\s*\"([^\"]+)")
         .forEach(name -> procedures.add("starling." + name));
 

@@ -53,7 +53,7 @@ final class ImportedRealm {
   /** Returns whether clients can have a role. The role {@link #TRUSTED} is added on first use. */
   boolean useRole(String role) {
     if (role.equals(TRUSTED)) {
-      addRole(TRUSTED, List.of(Rule.allowEverywhere(Rule.ALL_PERMISSIONS)));
+      addRole(TRUSTED, List.of(Rule.allowEverywhere(Rule.ALL_PERMISSIONS), Rule.META_API_GRANT));
     }
     return roles.containsKey(role);
   }

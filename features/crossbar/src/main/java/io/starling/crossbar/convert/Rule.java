@@ -30,6 +30,10 @@ record Rule(Effect effect, List<String> permissions, String uri, MatchPolicy mat
   static final Rule META_API_DENIAL =
       new Rule(Effect.DENY, List.of(CALL, SUBSCRIBE), "wamp.", MatchPolicy.PREFIX);
 
+  /** A grant on all URIs does not cover the procedures that act on other sessions. */
+  static final Rule META_API_GRANT =
+      new Rule(Effect.ALLOW, List.of(CALL), "wamp.", MatchPolicy.PREFIX);
+
   static Rule allowEverywhere(List<String> permissions) {
     return new Rule(Effect.ALLOW, permissions, "", MatchPolicy.PREFIX);
   }

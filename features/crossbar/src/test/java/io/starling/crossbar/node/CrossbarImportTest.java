@@ -207,11 +207,11 @@ class CrossbarImportTest {
   }
 
   @Test
-  void aClientWithEveryPermissionCannotKillATrustedSession() throws IOException {
+  void aClientWithTheMetaApiCannotKillATrustedSession() throws IOException {
     Files.writeString(
         file,
         ORIGINAL
-            .replace("uri: shop., match", "uri: '', match")
+            .replace("uri: shop., match", "uri: wamp., match")
             .replace("role: backend", "role: trusted"));
     Node node = startImported();
     String address = node.listeners().get("web-8080").getFirst();

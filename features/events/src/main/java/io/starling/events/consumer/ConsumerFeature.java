@@ -2,7 +2,6 @@ package io.starling.events.consumer;
 
 import io.starling.administration.AdminProcedure;
 import io.starling.administration.HistoryReader;
-import io.starling.administration.ProtectedProcedures;
 import io.starling.events.EventStorage.Name;
 import io.starling.events.consumer.definition.ConsumerAccess;
 import io.starling.events.consumer.definition.Definition;
@@ -18,7 +17,7 @@ import io.starling.kit.document.DocumentStore;
 import io.starling.kit.report.Status;
 import io.starling.router.Router;
 import io.starling.router.history.api.Place;
-import io.starling.router.port.Authorizer;
+import io.starling.security.authorization.ProtectedProcedures;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +43,7 @@ public final class ConsumerFeature implements Feature {
     this.node = node;
     this.consumers =
         new Consumers(node.cluster(), node.realms(), node.folders(), node.messaging().budget());
-    this.guard = new HandlerGuard(node.realms().directory(), consumers.definitions());
+    this.guard = new HandlerGuard(consumers.definitions());
     ConsumerAccess access = new ConsumerAccess(consumers.grants(), node.realms().masterRealm());
     ConsumerEdits edits = new ConsumerEdits(consumers, node.realms().directory(), settings, access);
     this.documents = new DocumentStore<>(new ConsumerKind(), node.realms().documents(), edits);
@@ -55,11 +54,6 @@ public final class ConsumerFeature implements Feature {
   /** Returns the places behind which consumers have yet to do the events of a history. */
   public List<Place> places(Name history) {
     return consumers.unread().places(history);
-  }
-
-  @Override
-  public Authorizer authorizer(Authorizer rights) {
-    return guard.over(rights);
   }
 
   @Override

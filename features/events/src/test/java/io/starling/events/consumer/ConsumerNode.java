@@ -7,12 +7,12 @@ import io.starling.client.InvocationHandler;
 import io.starling.client.WampClient;
 import io.starling.client.auth.Authentication;
 import io.starling.events.consumer.definition.Definition;
+import io.starling.kit.Extensions;
 import io.starling.kit.Feature;
 import io.starling.kit.FeatureContext;
 import io.starling.kit.testing.PlainFolders;
 import io.starling.kit.testing.SmallNode;
 import io.starling.router.Router;
-import io.starling.router.port.Authorizer;
 import io.starling.wamp.uri.Uri;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,8 +77,8 @@ public final class ConsumerNode implements AutoCloseable {
     }
 
     @Override
-    public Authorizer authorizer(Authorizer rights) {
-      return feature.authorizer(rights);
+    public Extensions extensions() {
+      return feature.extensions();
     }
 
     @Override

@@ -37,7 +37,9 @@ class RetainedEventsTest {
       realms:
         - uri: shop
           authmethods: [anonymous]
-          grants: [{permissions: [wamp.publish, wamp.subscribe, wamp.call], uri: "", match: prefix, roles: all}]
+          grants:
+            - {permissions: [wamp.publish, wamp.subscribe, wamp.call], uri: "", match: prefix, roles: all}
+            - {permissions: [wamp.call], uri: starling.retained.clear, roles: all}
           sources: [{usernames: all, authmethod: anonymous, cidr: 0.0.0.0/0}]
       """;
 

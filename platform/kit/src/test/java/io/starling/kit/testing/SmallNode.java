@@ -58,6 +58,7 @@ import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.DirectoryAuthorizer;
 import io.starling.security.authorization.Enforcement;
+import io.starling.security.authorization.ProtectedProcedures;
 import io.starling.security.directory.Change;
 import io.starling.security.directory.SecurityDirectory;
 import io.starling.security.document.RealmDocuments;
@@ -233,7 +234,9 @@ public final class SmallNode
             new Ports(
                 directory,
                 logins.guard(authenticator),
-                feature.authorizer(new DirectoryAuthorizer(directory)),
+                new DirectoryAuthorizer(
+                    directory,
+                    feature.extensions().get(ProtectedProcedures.class, ProtectedProcedures.NONE)),
                 procedures.and(feature.services()),
                 RemoteRoutes.NONE,
                 feature.outlet(),

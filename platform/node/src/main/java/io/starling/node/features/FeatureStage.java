@@ -1,7 +1,6 @@
 package io.starling.node.features;
 
 import io.starling.administration.AdminProcedures;
-import io.starling.administration.ProtectedProcedures;
 import io.starling.administration.backup.CombinedArchive;
 import io.starling.administration.backup.EventArchive;
 import io.starling.kit.Feature;
@@ -86,7 +85,6 @@ public record FeatureStage(
     AdminProcedures procedures = administration.procedures();
     procedures.with(all.procedures());
     documents.addTo(administration);
-    procedures.explain(all.extensions().get(ProtectedProcedures.class, ProtectedProcedures.NONE));
     procedures.explain(all.explainer());
     procedures.consult(
         all::historyReaders, () -> LossReports.durable(losses), () -> LossReports.skipped(losses));

@@ -13,7 +13,6 @@ import io.starling.kit.job.StopSteps;
 import io.starling.kit.report.Status;
 import io.starling.node.host.CloseStack;
 import io.starling.router.Router;
-import io.starling.router.port.Authorizer;
 import io.starling.router.port.Outlet;
 import io.starling.router.port.Services;
 import io.starling.transport.http.HttpRoutes;
@@ -89,15 +88,6 @@ public final class Features implements Feature {
   @Override
   public List<AdminProcedure> procedures() {
     return all.stream().flatMap(feature -> feature.procedures().stream()).toList();
-  }
-
-  @Override
-  public Authorizer authorizer(Authorizer rights) {
-    Authorizer decides = rights;
-    for (Feature feature : all) {
-      decides = feature.authorizer(decides);
-    }
-    return decides;
   }
 
   @Override

@@ -25,6 +25,7 @@ import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Tracer;
 import io.starling.security.authentication.CookieLogins;
 import io.starling.security.authorization.DirectoryAuthorizer;
+import io.starling.security.authorization.ProtectedProcedures;
 import io.starling.transport.NettyTransport;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,10 +69,15 @@ public record ListenerStage(Router router, NettyTransport transport, OpenListene
   private static Ports ports(StorageStage storage, ClusterStage cluster, Feature features) {
     Administration administration = storage.administration();
     Logins logins = storage.logins();
+    DirectoryAuthorizer authorizer =
+        new DirectoryAuthorizer(
+            administration.directory(),
+            features.extensions().get(ProtectedProcedures.class, ProtectedProcedures.NONE));
+    administration.procedures().explain(authorizer);
     return new Ports(
         administration.directory(),
         cluster.gate().guard(logins.port(), administration.masterRealm(), logins.origin()),
-        features.authorizer(new DirectoryAuthorizer(administration.directory())),
+        authorizer,
         administration.procedures().and(features.services()),
         cluster.node() == null ? RemoteRoutes.NONE : cluster.node().routes(),
         features.outlet(),

@@ -50,6 +50,12 @@ class MetaApiRightsTest {
           grants:
             - {permissions: [wamp.call, wamp.register, wamp.subscribe, wamp.publish], roles: [administrators, ann], uri: "*"}
             - {permissions: [wamp.call], roles: [administrators], resources: [{uri: starling., match: prefix}]}
+            - permissions: [wamp.call]
+              roles: [administrators, ann]
+              resources:
+                - {uri: wamp.session.kill, match: prefix}
+                - {uri: wamp.registration.remove_callee}
+                - {uri: wamp.subscription.remove_subscriber}
             - {permissions: [wamp.call, wamp.register, wamp.subscribe, wamp.publish], roles: [ann], effect: deny, resources: [{uri: com.secret., match: prefix}]}
             - {permissions: [wamp.call, wamp.subscribe], roles: [watch], resources: [{uri: wamp., match: prefix}]}
             - {permissions: [wamp.call, wamp.subscribe], roles: [bob], uri: com.shop.buy}
