@@ -39,6 +39,9 @@ final class PemFile {
   private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END) [A-Z0-9 ]+-----");
   private static final Pattern END = Pattern.compile("-----END ");
 
+  /** A line whose first visible character is {@code #}. OpenSSL finds no boundary in it. */
+  private static final Pattern COMMENT = Pattern.compile("(?<![^\\r\\n])[^\\r\\n!-~]*#[^\\r\\n]*");
+
   private static final Set<String> CERTIFICATE =
       Set.of(
           PEMParser.TYPE_CERTIFICATE,
@@ -55,7 +58,7 @@ final class PemFile {
     // The parser skips a block whose boundaries do not have lines of their own, as after a
     // byte-order mark or in joined files. PEM is ASCII, which UTF-16 only pads with NUL.
     String ascii = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
-    this.text = BOUNDARY.matcher(ascii).replaceAll("\n$0\n");
+    this.text = BOUNDARY.matcher(COMMENT.matcher(ascii).replaceAll("")).replaceAll("\n$0\n");
   }
 
   static PemFile read(Path path) throws IOException {

@@ -127,6 +127,22 @@ class CredentialsTest {
   }
 
   @Test
+  void commentedOutBlocksAreIgnored() throws Exception {
+    String retired = pem(issuer.certificate()) + pem(pkcs8(issuer.key()));
+    String current = pem(own.certificate()) + pem(pkcs8(own.key()));
+
+    for (String comment :
+        List.of(
+            retired.replaceAll("(?m)^", "# "),
+            retired.replaceAll("(?m)^-", "#-"),
+            "\uFEFF# Åsa: paste the key with its line -----BEGIN PRIVATE KEY-----\r\n")) {
+      Path file = file("commented.pem", comment + current + comment);
+
+      assertThat(Credentials.read(file, file, null).chain()).containsExactly(own.certificate());
+    }
+  }
+
+  @Test
   void aDamagedBlockIsNotSkipped() throws Exception {
     String whole = pem(issuer.certificate());
     for (String damaged :
