@@ -190,7 +190,7 @@ export class Channel extends Lease<Subscriber> {
       this.#expectGap('disconnected') // Other routers ignore a position.
       this.#position = undefined
     }
-    // Older nodes send no position. "now" would later mean another moment, and hide a gap.
+    // Other routers send no position. "now" would later mean another moment, and hide a gap.
     this.#position = position ?? (this.#position === 'now' ? undefined : this.#position)
   }
 

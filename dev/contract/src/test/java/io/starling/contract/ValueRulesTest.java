@@ -43,7 +43,6 @@ class ValueRulesTest {
         .map(kind -> Named.of(kind.name(), kind));
   }
 
-  /** Equal stored forms also mean that nodes of the previous release can read each spelling. */
   @ParameterizedTest
   @MethodSource("kinds")
   void allSpellingsAreStoredLikeTheStandardOne(DocumentKind<?> kind) {

@@ -386,9 +386,9 @@ class HttpTasksTest extends TaskCluster {
     assertThat(orders() - before).isEqualTo(3);
   }
 
-  /** An earlier release used the delivery id as the user's plain key. */
+  /** A stored task can have the delivery id as the user's plain key. */
   @Test
-  void aRedeliveryFindsTheTaskOfAnEarlierRelease() throws GeneralSecurityException {
+  void aRedeliveryFindsTheTaskWithAPlainKey() throws GeneralSecurityException {
     worker
         .call(
             CallRequest.to("starling.task.start")

@@ -208,7 +208,7 @@ class CopyingTest {
     assertThat(firstPage(other, 1).events()).map(PlacedEvent::number).isEqualTo(ids(11, 20));
   }
 
-  /** Leaves a node's replicas as older releases wrote them. */
+  /** Leaves a node's replicas without a record of where they start. */
   private static void deleteLateStarts(Path data) {
     try (Stream<Path> files = Files.walk(data)) {
       for (Path file : files.toList()) {

@@ -68,7 +68,8 @@ public record AmqpMessage(
 
   /**
    * Returns whether this message carries one of the realm's own events back, unchanged. A dead
-   * letter is news, and so is a reply that has copied the headers. Older releases send no checksum.
+   * letter is news, and so is a reply that has copied the headers. A queued message may have no
+   * checksum.
    */
   boolean isEcho(RealmMark mark) {
     Object sum = headers.get(CHECKSUM);

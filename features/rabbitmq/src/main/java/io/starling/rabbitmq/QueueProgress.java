@@ -33,7 +33,7 @@ final class QueueProgress {
     String saved = checkpoint.get(positionKey);
     StreamPosition start =
         saved == null ? new StreamPosition.Since(Instant.now()) : StreamPosition.of(saved);
-    // Earlier releases save only the offset, so a checksum names the offset that it belongs to.
+    // An offset can be saved without a checksum, so a checksum names the offset that it belongs to.
     String checksum = checkpoint.getOrDefault(checksumKey, "");
     String prefix = saved + " ";
     this.position =

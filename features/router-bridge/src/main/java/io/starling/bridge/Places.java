@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The saved positions of durable entries. They are not part of a job's checkpoint, because nodes of
- * cluster protocol 4 read and write these entries too.
+ * The saved positions of durable entries. They are store entries of their own, and not part of a
+ * job's checkpoint.
  *
  * <p>Threads: safe for all.
  */

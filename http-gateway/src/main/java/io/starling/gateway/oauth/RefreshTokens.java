@@ -89,7 +89,7 @@ final class RefreshTokens {
       return hash.isEmpty();
     }
 
-    /** An older node stores no start, so its last renewal counts instead. */
+    /** If the entry has no start, its last renewal counts instead. */
     private static Family of(SecretStore.Entry entry, OAuthTokenSettings settings) {
       Map<?, ?> kept = Json.read(entry.value()) instanceof Map<?, ?> map ? map : Map.of();
       Instant expires = Instant.parse(String.valueOf(kept.get("expires")));

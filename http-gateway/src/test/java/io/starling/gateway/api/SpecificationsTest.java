@@ -166,7 +166,7 @@ class SpecificationsTest {
     assertThatThrownBy(() -> new Node().load(1, wrong)).hasMessageContaining(fault);
   }
 
-  /** Earlier versions have taken it. */
+  /** A stored specification can contain these mistakes. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

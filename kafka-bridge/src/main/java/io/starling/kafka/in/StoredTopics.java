@@ -72,8 +72,8 @@ public final class StoredTopics {
   }
 
   /**
-   * Removes the tags of the topics that edits remove or add. An added topic can have a tag that a
-   * closing reader or an older release has left.
+   * Removes the tags of the topics that edits remove or add. An added topic can have a leftover
+   * tag, for example from a closing reader.
    */
   public void commit(List<Edit<RuleDocument>> edits, SecretStore.Writing writing) {
     for (Edit<RuleDocument> edit : edits) {

@@ -333,8 +333,7 @@ class LiveHeapIT {
     return pools(tenant, node).get("mqtt_sessions") instanceof Long bytes ? bytes : 0;
   }
 
-  /** Older releases have no pools. */
   private static Map<?, ?> pools(Tenant tenant, NodeProcess node) {
-    return tenant.status(node).get("memory_pools") instanceof Map<?, ?> pools ? pools : Map.of();
+    return (Map<?, ?>) tenant.status(node).get("memory_pools");
   }
 }

@@ -118,7 +118,7 @@ final class ClusterHealth {
     status.put("features", states(answers));
     status.put("lost", lost());
     status.put("warnings", warnings);
-    status.put("critical", critical); // Also among the warnings, where older clients look.
+    status.put("critical", critical); // These are also among the warnings.
     status.put("summaries", summaries);
     return status;
   }
