@@ -183,7 +183,7 @@ abstract class ImportRules {
                 .filter(type -> !type.isAssignableTo(FeatureProvider.class))
                 .map(JavaClass::getSimpleName))
         .as("pass a class only the parts of the FeatureContext that it uses")
-        .containsExactlyInAnyOrder("FeatureStage", "NodeContext", "FeatureSettings");
+        .containsExactlyInAnyOrder("NodeContext", "FeatureSettings");
   }
 
   /** The compiler sees to it in the other modules, which have descriptors. */
