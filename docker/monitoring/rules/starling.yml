@@ -352,6 +352,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot use the document {{ $labels.subject }}"
           runbook_url: http://127.0.0.1:18081/manual/alarms.html#configuration
+      - alert: StarlingTrustWithoutCidr
+        expr: starling_alarm{name="trust_without_cidr"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "Anyone can log in to {{ $labels.subject }} without proof"
+          runbook_url: http://127.0.0.1:18081/manual/alarms.html#configuration
       - alert: StarlingConfigMistake
         expr: starling_alarm{name="config_mistake"} == 1
         for: 5m

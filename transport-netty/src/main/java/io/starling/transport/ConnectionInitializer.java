@@ -346,7 +346,7 @@ final class ConnectionInitializer implements ListenerContext {
     Channel channel =
         channelOrStream instanceof Http2StreamChannel ? channelOrStream.parent() : channelOrStream;
     InetAddress peer = peer(channel);
-    if (peer != null && !hops.equals(Hops.NONE) && !isProxy(peer)) {
+    if (peer != null && hops.isByProxy() && !isProxy(peer)) {
       reportUntrustedProxy(peer);
     }
     Sender one = sender(peer, hops.forwarded());
@@ -367,7 +367,8 @@ final class ConnectionInitializer implements ListenerContext {
     if (sender.address != null && channel.hasAttr(FORWARDED)) {
       count(sender.address, channel, channel.attr(FORWARDED).get());
     }
-    return arrival(channel, sender.address).calledBy(sender.scheme);
+    ConnectionInfo client = arrival(channel, sender.address).calledBy(sender.scheme);
+    return hops.isByProxy() && !sender.isClient ? client.hiddenByProxy() : client;
   }
 
   /** Logs only once, because any client can send these headers. */
@@ -401,8 +402,9 @@ final class ConnectionInitializer implements ListenerContext {
    * Who has sent a request.
    *
    * @param scheme by which it was sent, as far as a trusted proxy says so; else empty
+   * @param isClient whether trusted proxies name the sender, and no one before it
    */
-  private record Sender(@Nullable InetAddress address, String scheme) {}
+  private record Sender(@Nullable InetAddress address, String scheme, boolean isClient) {}
 
   /**
    * Returns who has sent a request by a way that was told: whom the last trusted proxy speaks of.
@@ -419,7 +421,10 @@ final class ConnectionInitializer implements ListenerContext {
       address = client;
       believed++;
     }
-    return new Sender(address, isProxy(peer) ? told.scheme(Math.max(1, believed)) : "");
+    return new Sender(
+        address,
+        isProxy(peer) ? told.scheme(Math.max(1, believed)) : "",
+        believed > 0 && believed == clients.size());
   }
 
   private boolean isProxy(@Nullable InetAddress address) {

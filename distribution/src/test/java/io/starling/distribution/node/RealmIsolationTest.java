@@ -50,7 +50,8 @@ class RealmIsolationTest extends TwoTenants {
           n -> Map.of("procedure", "starling.user.list", "args", List.of(n.realm())),
           n -> Map.of("filename", n.realm(), "realms", List.of(n.realm())),
           n -> grant(List.of(n.group()), List.of("wamp.call"), n.uri()),
-          n -> Map.of("usernames", List.of(n.user()), "authmethod", "trust"));
+          n ->
+              Map.of("usernames", List.of(n.user()), "authmethod", "trust", "cidr", "127.0.0.0/8"));
 
   @ParameterizedTest
   @ValueSource(strings = {"ann", "admin"})

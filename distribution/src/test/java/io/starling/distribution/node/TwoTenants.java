@@ -314,7 +314,10 @@ abstract class TwoTenants {
           n -> List.of(n.realm, Map.of("name", n.group)),
           n -> List.of(n.realm, "ann", Map.of("meta", Map.of())),
           n -> List.of(n.realm, grant(List.of("all"), List.of("wamp.call"), "starling.")),
-          n -> List.of(n.realm, Map.of("usernames", "all", "authmethod", "trust")),
+          n ->
+              List.of(
+                  n.realm,
+                  Map.of("usernames", "all", "authmethod", "trust", "cidr", "127.0.0.0/8")),
           n -> List.of(n.realm, "all", "10.66.0.0/16", "ticket"),
           n -> List.of(Map.of("uri", n.realm)),
           n -> List.of(Map.of("uri", "com.tenant.d", "prototype_uri", n.realm)),
@@ -322,7 +325,10 @@ abstract class TwoTenants {
           n -> List.of(Map.of("username", n.user, "groups", List.of(n.group))),
           n -> List.of(Map.of("name", n.group, "groups", List.of(n.group))),
           n -> List.of(grant(List.of(n.group), List.of("wamp.call"), n.uri)),
-          n -> List.of(Map.of("usernames", List.of(n.user), "authmethod", "trust")),
+          n ->
+              List.of(
+                  Map.of(
+                      "usernames", List.of(n.user), "authmethod", "trust", "cidr", "127.0.0.0/8")),
           n -> List.of(n.user),
           n -> List.of(n.user, n.group),
           n -> List.of("ann", n.group),

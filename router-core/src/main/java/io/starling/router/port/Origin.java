@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param stranger the web page whose script connects ({@code https://example.com}), when it is of
  *     somebody else and nobody has chosen to admit it; otherwise null
  * @param cookies the login cookies of the HTTP request
+ * @param isHiddenByProxy whether forwarding headers suggest that the address is only a proxy's
  */
 public record Origin(
     String listener,
@@ -30,7 +31,8 @@ public record Origin(
     Map<String, String> headers,
     ChannelBindings bindings,
     @Nullable String stranger,
-    LoginCookies cookies) {
+    LoginCookies cookies,
+    boolean isHiddenByProxy) {
 
   /** The entry of {@code headers} that has the {@link #path()}, named as in HTTP/2. */
   public static final String PATH = ":path";
@@ -55,7 +57,8 @@ public record Origin(
         headers,
         bindings,
         null,
-        LoginCookies.NONE);
+        LoginCookies.NONE,
+        false);
   }
 
   /** Where a connection came from that logins cannot be bound to. */
@@ -92,7 +95,8 @@ public record Origin(
         headers,
         bindings,
         stranger,
-        cookies);
+        cookies,
+        isHiddenByProxy);
   }
 
   /** Returns this origin with other login cookies. */
@@ -107,6 +111,7 @@ public record Origin(
         headers,
         bindings,
         stranger,
-        other);
+        other,
+        isHiddenByProxy);
   }
 }

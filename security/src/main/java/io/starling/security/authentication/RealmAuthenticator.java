@@ -303,6 +303,7 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
       if (method == null
           || !isAvailable(method, realm, name, whyNot)
           || isLured(method, attempt, whyNot)
+          || isTrustOfProxy(method, attempt.origin(), whyNot)
           || !isAdmitted(method, realm, attempt.origin(), whyNot)) {
         continue;
       }
@@ -381,6 +382,18 @@ public final class RealmAuthenticator implements Authenticator, AutoCloseable {
       whyNot.add(lured);
     }
     return lured != null;
+  }
+
+  /** A source that trusts a proxy's address must not admit everyone who can reach that proxy. */
+  private static boolean isTrustOfProxy(AuthMethod method, Origin origin, List<String> whyNot) {
+    boolean isRefused = method == AuthMethod.TRUST && origin.isHiddenByProxy();
+    if (isRefused) {
+      whyNot.add(
+          "trust needs the client's address, but the request has a forwarding header that no"
+              + " trusted proxy confirms; set trusted-proxies and forwarded-header of the listener "
+              + origin.listener());
+    }
+    return isRefused;
   }
 
   private static boolean isAdmitted(

@@ -109,6 +109,9 @@ public final class ObjectDocuments {
   /** Reads sources, one for each user of the document. */
   public List<Source> sources(Map<String, ?> document) {
     List<Source> sources = read(document, section -> RealmReading.sources(section, names()));
+    if (sources.stream().anyMatch(source -> OpenTrust.isNew(source, realm))) {
+      throw new DocumentException(List.of(new DocumentProblem("cidr", OpenTrust.MISSING)));
+    }
     IneffectiveLogins.ofSources(realm.definition(), realm.effectiveMethods(), sources)
         .forEach(warning -> remarks.accept(new DocumentProblem("", warning)));
     return sources;

@@ -175,7 +175,8 @@ public record RealmDeclaration(
   record SourceKeys(
       @Key(doc = "Users, `all` or `anonymous`.") List<String> usernames,
       @Key(min = "1", doc = "The login method.") String authmethod,
-      @Key(unset = "all", doc = "The clients' network.") @Nullable String cidr,
+      @Key(unset = "all", doc = "The clients' network. Required for `trust`.")
+          @Nullable String cidr,
       @Key(fallback = "{}", doc = "Your own data.") Map<String, Object> meta,
       @Key(unset = "all", doc = "The listener that it applies to.") @Nullable String listener,
       @Key(unset = "all", doc = "The URL path on that listener.") @Nullable String path,

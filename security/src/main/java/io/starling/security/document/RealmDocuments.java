@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -37,8 +36,11 @@ public final class RealmDocuments {
 
   private final List<RealmContent> realms;
   private final Problems problems;
+  private final List<DocumentProblem> mistakes;
 
-  private RealmDocuments(List<RealmContent> realms, Problems problems) {
+  private RealmDocuments(
+      List<RealmContent> realms, Problems problems, List<DocumentProblem> mistakes) {
+    this.mistakes = mistakes;
     this.realms = realms;
     this.problems = problems;
   }
@@ -66,6 +68,11 @@ public final class RealmDocuments {
     return problems.remarks();
   }
 
+  /** Returns the errors that must not keep a node from starting with its configuration. */
+  public List<DocumentProblem> mistakes() {
+    return mistakes;
+  }
+
   /**
    * Reads documents. Paths of problems begin with the position of the document, as in {@code
    * [2].users[0].groups[1]}.
@@ -74,7 +81,7 @@ public final class RealmDocuments {
    * @throws DocumentException with everything that is wrong
    */
   public static RealmDocuments read(List<Document> documents, PasswordMaker maker) {
-    return read(documents, uri -> null, maker);
+    return read(documents, uri -> null, maker, new Problems()).valid();
   }
 
   /**
@@ -85,7 +92,7 @@ public final class RealmDocuments {
    */
   public static RealmDocuments read(
       List<Document> documents, Function<Uri, @Nullable Realm> present, PasswordMaker maker) {
-    return read(documents, present, maker, new Problems()).valid();
+    return read(documents, present, maker, new Problems()).strict().valid();
   }
 
   /** Reads documents that were made of stored objects, even if nobody could write them any more. */
@@ -97,9 +104,14 @@ public final class RealmDocuments {
   /** Returns everything for which a node without realms would refuse to apply the documents. */
   public static List<DocumentProblem> check(
       List<Document> documents, Consumer<DocumentProblem> remarks) {
-    RealmDocuments read = read(documents, _ -> null, (_, _) -> List.of(), new Problems());
+    RealmDocuments read = read(documents, _ -> null, (_, _) -> List.of(), new Problems()).strict();
     read.remarks().forEach(remarks);
     return Stream.concat(read.problems.errors().stream(), read.warnings().stream()).toList();
+  }
+
+  private RealmDocuments strict() {
+    mistakes.forEach(mistake -> problems.error(mistake.path(), mistake.message()));
+    return this;
   }
 
   private RealmDocuments valid() {
@@ -125,13 +137,18 @@ public final class RealmDocuments {
         section.error("uri", reading.definition.uri() + " is defined twice");
       }
     }
-    List<RealmContent> realms =
-        readings.stream()
-            .map(reading -> reading.content(uri -> dependency(uri, byUri, present), maker))
-            .filter(Objects::nonNull)
-            .sorted(Comparator.comparingInt(RealmDocuments::dependence))
-            .toList();
-    return new RealmDocuments(realms, problems);
+    List<RealmContent> realms = new ArrayList<>();
+    List<DocumentProblem> mistakes = new ArrayList<>();
+    for (int i = 0; i < readings.size(); i++) {
+      RealmContent realm = readings.get(i).content(uri -> dependency(uri, byUri, present), maker);
+      if (realm != null) {
+        realms.add(realm);
+        OpenTrust.missingKeys(all.item(i), realm.sources(), present.apply(realm.definition().uri()))
+            .forEach(key -> mistakes.add(new DocumentProblem(key.toString(), OpenTrust.MISSING)));
+      }
+    }
+    realms.sort(Comparator.comparingInt(RealmDocuments::dependence));
+    return new RealmDocuments(List.copyOf(realms), problems, List.copyOf(mistakes));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.starling.security.directory.Changer;
 import io.starling.security.directory.Changes;
 import io.starling.security.directory.Realm;
 import io.starling.security.directory.SecurityDirectory;
+import io.starling.security.document.OpenTrust;
 import io.starling.security.document.PasswordMaker;
 import io.starling.security.model.RealmContent;
 import io.starling.security.model.User;
@@ -152,7 +153,7 @@ public final class DurableDirectory implements Changes {
    */
   public List<Uri> declare(Collection<RealmContent> realms) {
     Declarations declarations = new Declarations(this, store, abandoned);
-    declarations.apply(realms);
+    declarations.apply(realms.stream().map(it -> OpenTrust.withoutNew(it, directory)).toList());
     List<Uri> undeclared = declarations.abandoned(realms, directory);
     undeclared.forEach(declarations::abandon);
     return undeclared;

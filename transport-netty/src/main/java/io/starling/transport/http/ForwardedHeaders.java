@@ -1,5 +1,6 @@
 package io.starling.transport.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import io.starling.transport.link.Hops;
@@ -23,9 +24,7 @@ final class ForwardedHeaders {
   private ForwardedHeaders() {}
 
   static Hops hops(HttpHeaders headers) {
-    if (!headers.contains(FORWARDED)
-        && !headers.contains(FORWARDED_FOR)
-        && !headers.contains(FORWARDED_PROTO)) {
+    if (!isByProxy(headers) && !headers.contains(FORWARDED_PROTO)) {
       return Hops.NONE;
     }
     List<String> forwarded = elements(headers, FORWARDED);
@@ -35,7 +34,16 @@ final class ForwardedHeaders {
             forwarded.stream().map(element -> member(element, "proto")).toList()),
         new Hops.Told(
             elements(headers, FORWARDED_FOR).stream().map(ForwardedHeaders::host).toList(),
-            elements(headers, FORWARDED_PROTO)));
+            elements(headers, FORWARDED_PROTO)),
+        true);
+  }
+
+  /** Clients that come by a proxy on this machine are not on this machine themselves. */
+  static boolean isByProxy(HttpHeaders headers) {
+    return headers.contains(FORWARDED_FOR)
+        || headers.contains(FORWARDED)
+        || headers.contains("x-real-ip")
+        || headers.contains(HttpHeaderNames.VIA);
   }
 
   private static List<String> elements(HttpHeaders headers, AsciiString name) {

@@ -153,7 +153,8 @@ final class Pages {
             || isLocal(page, headers.get(HttpHeaderNames.HOST))
             || isLink(headers)
             || isOwnByTls(page, headers)
-            || ((isWebSocket || !headers.contains(HttpHeaderNames.ORIGIN)) && isByProxy(headers))
+            || ((isWebSocket || !headers.contains(HttpHeaderNames.ORIGIN))
+                && ForwardedHeaders.isByProxy(headers))
         ? connectionInfo
         : connectionInfo.ofStranger(shortened(page));
   }
@@ -164,14 +165,6 @@ final class Pages {
    */
   private static boolean isOwnByTls(String page, HttpHeaders headers) {
     return page.startsWith("https://") && headers.contains(SITE, SAME_ORIGIN, true);
-  }
-
-  /** Clients that come by a proxy on this machine are not on this machine themselves. */
-  private static boolean isByProxy(HttpHeaders headers) {
-    return headers.contains("x-forwarded-for")
-        || headers.contains("forwarded")
-        || headers.contains("x-real-ip")
-        || headers.contains(HttpHeaderNames.VIA);
   }
 
   // Which page it is.

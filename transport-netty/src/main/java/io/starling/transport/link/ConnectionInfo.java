@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param stranger as in {@link Origin}
  * @param isByHttps whether the client has called by {@code https}, here or at a trusted proxy
  * @param cookies as in {@link Origin}
+ * @param isHiddenByProxy as in {@link Origin}
  */
 public record ConnectionInfo(
     String listener,
@@ -36,7 +37,8 @@ public record ConnectionInfo(
     boolean tooMany,
     @Nullable String stranger,
     boolean isByHttps,
-    LoginCookies cookies) {
+    LoginCookies cookies,
+    boolean isHiddenByProxy) {
 
   /** A client that is no web page of a stranger. */
   public ConnectionInfo(
@@ -59,12 +61,13 @@ public record ConnectionInfo(
         tooMany,
         null,
         secure,
-        LoginCookies.NONE);
+        LoginCookies.NONE,
+        false);
   }
 
   /** Returns the same client, which is the script of a web page. */
   public ConnectionInfo ofStranger(String page) {
-    return with(page, isByHttps);
+    return with(page, isByHttps, isHiddenByProxy);
   }
 
   /**
@@ -72,10 +75,17 @@ public record ConnectionInfo(
    * nothing.
    */
   public ConnectionInfo calledBy(String scheme) {
-    return scheme.isEmpty() ? this : with(stranger, scheme.equalsIgnoreCase("https"));
+    return scheme.isEmpty()
+        ? this
+        : with(stranger, scheme.equalsIgnoreCase("https"), isHiddenByProxy);
   }
 
-  private ConnectionInfo with(@Nullable String page, boolean byHttps) {
+  /** Returns the same client, whose address is probably only that of its proxy. */
+  public ConnectionInfo hiddenByProxy() {
+    return with(stranger, isByHttps, true);
+  }
+
+  private ConnectionInfo with(@Nullable String page, boolean byHttps, boolean isHidden) {
     return new ConnectionInfo(
         listener,
         realms,
@@ -87,7 +97,8 @@ public record ConnectionInfo(
         tooMany,
         page,
         byHttps,
-        cookies);
+        cookies,
+        isHidden);
   }
 
   /** Returns this client with the login cookies of its request. */
@@ -103,7 +114,8 @@ public record ConnectionInfo(
         tooMany,
         stranger,
         isByHttps,
-        login);
+        login,
+        isHiddenByProxy);
   }
 
   /** Returns the client's address as such; null for Unix sockets. */
@@ -123,7 +135,8 @@ public record ConnectionInfo(
         headers,
         bindings,
         stranger,
-        cookies);
+        cookies,
+        isHiddenByProxy);
   }
 
   /** Returns the origin of a client whose messages may come by more than one connection. */
@@ -138,6 +151,7 @@ public record ConnectionInfo(
         headers,
         ChannelBindings.NONE,
         stranger,
-        cookies);
+        cookies,
+        isHiddenByProxy);
   }
 }

@@ -7,12 +7,13 @@ import java.util.List;
  *
  * @param forwarded by {@code Forwarded} (RFC 7239)
  * @param forwardedFor by {@code X-Forwarded-For} and {@code X-Forwarded-Proto}
+ * @param isByProxy whether the request has any header that proxies add
  */
-public record Hops(Told forwarded, Told forwardedFor) {
+public record Hops(Told forwarded, Told forwardedFor, boolean isByProxy) {
 
   /** No proxy has said anything. */
   public static final Hops NONE =
-      new Hops(new Told(List.of(), List.of()), new Told(List.of(), List.of()));
+      new Hops(new Told(List.of(), List.of()), new Told(List.of(), List.of()), false);
 
   /**
    * What one kind of header tells, that of the first proxy first.

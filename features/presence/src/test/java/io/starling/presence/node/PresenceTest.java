@@ -65,7 +65,7 @@ class PresenceTest {
             - {username: bob, password: secret}
             - {username: carol, password: secret}
             - {username: mallory, password: secret}
-          sources: [{usernames: all, authmethod: wampcra}, {usernames: all, authmethod: trust}]
+          sources: [{usernames: all, authmethod: wampcra}, {usernames: all, authmethod: trust, cidr: 127.0.0.0/8}]
           grants:
             - permissions: [starling.presence.join, starling.presence.watch]
               roles: [alice, bob, carol]
@@ -85,7 +85,7 @@ class PresenceTest {
         - uri: dynamic
           authmethods: [wampcra, trust]
           users: [{username: alice, password: secret}]
-          sources: [{usernames: all, authmethod: wampcra}, {usernames: all, authmethod: trust}]
+          sources: [{usernames: all, authmethod: wampcra}, {usernames: all, authmethod: trust, cidr: 127.0.0.0/8}]
           dynamic_authorizer: {procedure: app.authorize, realm: open}
       """;
 

@@ -101,7 +101,7 @@ public final class NodeMonitoring {
     all.addAll(ofConfiguration);
 
     all.add(CertificateConditions.revocationLists(listeners.transport()::revocationProblems));
-    all.add(storage.logins().condition());
+    all.addAll(storage.logins().conditions());
     ClusterNode cluster = node.cluster().node();
     if (cluster != null) {
       all.addAll(ClusterConditions.of(cluster));

@@ -185,12 +185,16 @@ public record Configuration(
     return new ConfigException(ofRealms.problems().stream().map(Configuration::problem).toList());
   }
 
-  /** Returns what is doubtful in the documents of the realms. */
-  List<ConfigProblem> realmWarnings() {
+  /** What is doubtful, and what is wrong but tolerated, in the documents of the realms. */
+  record RealmProblems(List<ConfigProblem> warnings, List<ConfigProblem> mistakes) {}
+
+  RealmProblems realmProblems() {
     RealmDocuments read = read(realms);
-    return Stream.concat(read.warnings().stream(), read.remarks().stream())
-        .map(Configuration::problem)
-        .toList();
+    return new RealmProblems(
+        Stream.concat(read.warnings().stream(), read.remarks().stream())
+            .map(Configuration::problem)
+            .toList(),
+        read.mistakes().stream().map(Configuration::problem).toList());
   }
 
   /** Returns the documents of the realms, for the one who reads them. */

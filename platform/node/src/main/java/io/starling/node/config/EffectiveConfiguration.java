@@ -31,6 +31,7 @@ public final class EffectiveConfiguration {
   private final Map<String, String> environment;
   private final @Nullable Path file;
   private final List<ConfigProblem> unknownInRealms;
+  private final List<ConfigProblem> mistakes;
   private final List<ConfigProblem> warnings;
 
   EffectiveConfiguration(
@@ -44,12 +45,13 @@ public final class EffectiveConfiguration {
     this.bound = bound;
     this.hostEnvironment = hostEnvironment;
     this.firstUser = firstUser;
-    this.unknownInRealms =
-        bound.value().realmWarnings().stream()
-            .map(found -> new ConfigProblem(origin(found.key()), found.key(), found.message()))
+    Configuration.RealmProblems inRealms = bound.value().realmProblems();
+    this.unknownInRealms = inRealms.warnings().stream().map(this::located).toList();
+    this.mistakes =
+        Stream.concat(bound.mistakes().stream(), inRealms.mistakes().stream().map(this::located))
             .toList();
     List<ConfigProblem> all = new ArrayList<>(bound.warnings());
-    all.addAll(bound.mistakes());
+    all.addAll(mistakes);
     all.addAll(unknownInRealms);
     warnOfClosedRealms(all);
     warnOfUninheritedKeys(all);
@@ -171,7 +173,11 @@ public final class EffectiveConfiguration {
    * Returns the warnings that {@code config check} refuses, and that a node raises an alarm for.
    */
   public List<ConfigProblem> mistakes() {
-    return bound.mistakes();
+    return mistakes;
+  }
+
+  private ConfigProblem located(ConfigProblem found) {
+    return new ConfigProblem(origin(found.key()), found.key(), found.message());
   }
 
   /**

@@ -12,9 +12,11 @@ import io.starling.security.authentication.LoginServices;
 import io.starling.security.authentication.NodeLogins;
 import io.starling.security.authentication.RealmAuthenticator;
 import io.starling.security.authorization.Enforcement;
+import io.starling.security.document.OpenTrust;
 import io.starling.security.oauth.Issuers;
 import java.time.Clock;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -63,9 +65,14 @@ public final class Logins {
     return internal.origin();
   }
 
-  /** Returns the alarm condition for unreachable token issuers. */
-  public Condition condition() {
-    return new Condition("issuer_away", Condition.Severity.WARNING, issuers::away);
+  /** Returns the alarm conditions for unreachable token issuers, and for unsafe sources. */
+  public List<Condition> conditions() {
+    return List.of(
+        new Condition("issuer_away", Condition.Severity.WARNING, issuers::away),
+        new Condition(
+            "trust_without_cidr",
+            Condition.Severity.WARNING,
+            () -> OpenTrust.alarms(administration.directory())));
   }
 
   /** Connects the authenticator to a router, and ends sessions whose login is no longer valid. */
