@@ -115,6 +115,20 @@ class LoginFlowTest {
   }
 
   @Test
+  void anUnverifiedAddressNeitherAdmitsNorNamesAUser() {
+    site.provider.idClaims =
+        claims -> claims.putAll(Map.of("email", "boss@example.com", "email_verified", false));
+    site.load(Map.of("name_claim", "email"));
+    assertThat(site.loggedIn().welcome().toString()).doesNotContain("boss@example.com");
+
+    site.load(Map.of("required_claims", Map.of("email", "boss@example.com")));
+    assertThat(site.browser().logIn().body()).contains("email is not verified");
+
+    site.provider.idClaims = claims -> claims.put("email", "boss@example.com");
+    assertThat(site.loggedIn().welcome().get("authrole")).isEqualTo("staff");
+  }
+
+  @Test
   void anIdTokenThatIsNotForThisLoginIsRefused() {
     List<Consumer<Map<String, Object>>> changes =
         List.of(

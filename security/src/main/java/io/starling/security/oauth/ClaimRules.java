@@ -19,12 +19,15 @@ public final class ClaimRules {
       "the provider has left the groups out of the token, because the user has too many (group"
           + " overage); use app roles, or let it send only the application's groups";
 
+  /** The claims that have a {@code _verified} companion (OpenID Connect Core, section 5.1). */
+  private static final List<String> VERIFIABLE = List.of("email", "phone_number");
+
   private ClaimRules() {}
 
   /**
-   * Checks the claims that an issuer's tokens must have.
+   * Checks the claims that an issuer's tokens must have, and those that decide about access.
    *
-   * @throws TokenException if one is missing or has another value
+   * @throws TokenException if one is missing, has another value, or {@link #isUnverified}
    */
   public static void checkRequired(OAuthIssuer issuer, Token token) throws TokenException {
     for (Map.Entry<String, Object> required : issuer.requiredClaims().entrySet()) {
@@ -33,6 +36,20 @@ public final class ClaimRules {
             "its claim " + required.getKey() + " does not have the required value");
       }
     }
+    for (String claim : VERIFIABLE) {
+      boolean decides =
+          claim.equals(issuer.authidClaim())
+              || claim.equals(issuer.groupsClaim())
+              || issuer.requiredClaims().containsKey(claim);
+      if (decides && isUnverified(token, claim)) {
+        throw new TokenException("its " + claim + " is not verified");
+      }
+    }
+  }
+
+  /** Returns whether a token says that its user has not proven to own the value of a claim. */
+  public static boolean isUnverified(Token token, String claim) {
+    return VERIFIABLE.contains(claim) && isSame(token.claim(claim + "_verified"), false);
   }
 
   private static boolean has(@Nullable Object found, Object required) {

@@ -52,6 +52,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins by tokens of an issuer that is really asked for its keys, over TLS. */
 @Timeout(60)
@@ -528,6 +530,32 @@ class OAuthMethodTest {
 
     accepted("ann", issuer.sign(claims.build()));
     assertThat(denied(login(null, issuer.sign(claims.subject("zoe").build())))).isEqualTo(DENIED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"email", "phone_number"})
+  void anUnverifiedAddressNamesNoUser(String claim) {
+    String verified = claim + "_verified";
+    accepted("ann", issuer.sign(claims().claim(verified, false).build()));
+    OAuthIssuer byAddress =
+        new OAuthIssuer(
+            issuer.name(),
+            new Keys.At(URI.create(issuer.keysAddress())),
+            Set.copyOf(claims().build().getAudience()),
+            claim,
+            null,
+            Map.of(),
+            VerifyingKey.ALGORITHMS,
+            Map.of(),
+            OAuthIssuer.AUDIENCE,
+            List.of());
+    logins.directory.define(
+        logins.realm().definition().withOAuth(new OAuth(List.of(byAddress), true)));
+
+    accepted("ann", issuer.sign(claims().claim(claim, "ann").build()));
+    accepted("ann", issuer.sign(claims().claim(claim, "ann").claim(verified, true).build()));
+    assertRefused(issuer.sign(claims().claim(claim, "ann").claim(verified, false).build()));
+    assertRefused(issuer.sign(claims().claim(claim, "ann").claim(verified, "false").build()));
   }
 
   @Test

@@ -110,6 +110,7 @@ final class UserClaims {
     String chosen = provider.nameClaim();
     return (chosen == null ? NAME_CLAIMS : List.of(chosen))
         .stream()
+            .filter(claim -> !ClaimRules.isUnverified(all, claim))
             .map(all::text)
             .filter(name -> name != null && !name.isBlank() && name.length() <= NAME_MAX)
             .findFirst()
