@@ -29,9 +29,6 @@ public final class Findings {
   private final Map<String, List<String>> warnings;
   private final Map<String, List<String>> ineffective;
 
-  /** The texts of the warnings that a strict check accepts. */
-  private final Set<String> advice;
-
   /** Where a document comes from. A stricter check must not stop what already runs. */
   private enum Source {
     CALLER,
@@ -56,7 +53,6 @@ public final class Findings {
     this.faults = new LinkedHashMap<>();
     this.warnings = new LinkedHashMap<>();
     this.ineffective = new LinkedHashMap<>();
-    this.advice = new HashSet<>();
   }
 
   private Findings(Findings whole, String root) {
@@ -66,7 +62,6 @@ public final class Findings {
     this.faults = whole.faults;
     this.warnings = whole.warnings;
     this.ineffective = whole.ineffective;
-    this.advice = whole.advice;
   }
 
   /** Returns a view of these findings whose pointers are relative to {@code pointer}. */
@@ -105,8 +100,8 @@ public final class Findings {
   }
 
   /**
-   * Reports a part that has no effect. It is a fault, unless the document is already stored. Such a
-   * document keeps running, and raises an alarm.
+   * Reports a part that has no effect, or not the intended one. It is a fault, unless the document
+   * is already stored. Such a document keeps running, and raises an alarm.
    */
   public void ineffective(String pointer, String text) {
     add(source == Source.STORE ? ineffective : faults, pointer, text);
@@ -115,12 +110,6 @@ public final class Findings {
   /** Tells what is odd at a JSON pointer, and does no harm. */
   public void warn(String pointer, String text) {
     add(warnings, pointer, text);
-  }
-
-  /** Warns of a risk that can be intended, so that even a strict check accepts the document. */
-  public void advise(String pointer, String text) {
-    advice.add(text);
-    warn(pointer, text);
   }
 
   void report(Severity severity, String pointer, String text) {
@@ -191,8 +180,7 @@ public final class Findings {
         (pointer, texts) -> {
           int line =
               withParents(pointer).map(lines::get).filter(Objects::nonNull).findFirst().orElse(0);
-          texts.forEach(
-              text -> problems.add(new Problem(line, pointer, text, advice.contains(text))));
+          texts.forEach(text -> problems.add(new Problem(line, pointer, text)));
         });
     problems.sort(Comparator.comparingInt(Problem::line));
     return problems;

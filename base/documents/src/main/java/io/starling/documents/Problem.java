@@ -5,14 +5,8 @@ package io.starling.documents;
  *
  * @param line from 1; 0 if it is unknown
  * @param pointer a JSON pointer; empty for the whole document
- * @param isAdvice whether it is a warning that a strict check accepts
  */
-public record Problem(int line, String pointer, String message, boolean isAdvice) {
-
-  /** Creates a problem that fails a strict check. */
-  public Problem(int line, String pointer, String message) {
-    this(line, pointer, message, false);
-  }
+public record Problem(int line, String pointer, String message) {
 
   @Override
   public String toString() {

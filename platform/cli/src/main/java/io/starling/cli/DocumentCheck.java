@@ -57,7 +57,7 @@ public final class DocumentCheck {
           try {
             ParsedDocuments<?> parsed = ParsedDocuments.offline(kind, source.apply(file));
             List<Problem> found = parsed.warningProblems();
-            if (strict && parsed.failsStrictCheck()) {
+            if (strict && !parsed.warningProblems().isEmpty()) {
               throw new InvalidDocumentException(found);
             }
             found.forEach(warning -> warnings.add(locate(file, warning)));

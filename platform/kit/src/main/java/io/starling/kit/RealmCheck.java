@@ -16,13 +16,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The problems that one realm's definition has without a node. Keys are relative to the realm.
- *
- * @param advice further warnings, which a strict check accepts
- */
-public record RealmCheck(
-    List<ConfigProblem> errors, List<ConfigProblem> warnings, List<ConfigProblem> advice) {
+/** The problems that one realm's definition has without a node. Keys are relative to the realm. */
+public record RealmCheck(List<ConfigProblem> errors, List<ConfigProblem> warnings) {
 
   /** A file can add to a realm, so what it names can already be on the node. */
   private static final Pattern DEPENDS_ON_NODE =
@@ -33,7 +28,7 @@ public record RealmCheck(
     List<RealmCheck> checks = new ArrayList<>();
     List<RealmDocuments.Document> documents = new ArrayList<>();
     for (Map<String, @Nullable Object> realm : realms) {
-      checks.add(new RealmCheck(new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+      checks.add(new RealmCheck(new ArrayList<>(), new ArrayList<>()));
       Map<String, Object> own = new LinkedHashMap<>();
       realm.forEach((key, value) -> own.compute(key, (_, _) -> value));
       for (DocumentKind<?> kind : RealmFormat.kinds()) {
@@ -63,7 +58,7 @@ public record RealmCheck(
       try {
         ParsedDocuments.offline(kind, list)
             .warningProblems()
-            .forEach(it -> (it.isAdvice() ? advice : warnings).add(in(kind, it)));
+            .forEach(it -> warnings.add(in(kind, it)));
       } catch (InvalidDocumentException e) {
         e.problems().forEach(it -> errors.add(in(kind, it)));
       } catch (IllegalArgumentException e) {

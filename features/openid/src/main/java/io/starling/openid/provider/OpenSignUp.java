@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Warns if strangers can get a provider's default groups by creating an account there. Discovery
+ * Refuses default groups that strangers can get by creating an account at the provider. Discovery
  * does not reveal who can sign up, so this relies on a list of well-known services.
  */
 final class OpenSignUp {
@@ -55,14 +55,14 @@ final class OpenSignUp {
     if (PUBLIC_HOSTS.contains(host)
         || tenants.allows(PERSONAL_TENANT)
         || keys.issuer().contains(PERSONAL_TENANT)) {
-      warn(findings, "anyone can sign up at " + host);
+      refuse(findings, "anyone can sign up at " + host);
     } else if (CUSTOMER_HOSTS.matcher(host).matches()) {
-      warn(findings, "unless you have turned it off, anyone can sign up at " + host);
+      refuse(findings, "unless you have turned it off, anyone can sign up at " + host);
     }
   }
 
-  private static void warn(Findings findings, String signUp) {
-    findings.advise(
+  private static void refuse(Findings findings, String signUp) {
+    findings.ineffective(
         "/default_groups",
         signUp
             + ", and gets these groups; limit the accounts with required_claims, or use"

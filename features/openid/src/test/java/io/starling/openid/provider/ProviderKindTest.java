@@ -102,13 +102,16 @@ class ProviderKindTest {
           false | login.microsoftonline.com/aaaabbbb-0000-cccc-1111-dddd2222eeee/v2.0 |
           true  | login.microsoftonline.com/{tenantid}/v2.0 | allowed_tenants: [9188040d-6c67-4c5b-b112-36a304b66dad]
           """)
-  void defaultGroupsThatAnyoneCanGetCauseAWarning(boolean warns, String issuer, String line) {
+  void defaultGroupsThatAnyoneCanGetAreRefused(boolean isOpen, String issuer, String line) {
     String mapped = EXAMPLE.replace("login.example.org", issuer) + Objects.toString(line, "");
 
     assertThat(KIND.check(mapped)).isEmpty();
-    assertThat(KIND.check(mapped + "\ndefault_groups: [staff]"))
-        .hasSize(warns ? 1 : 0)
-        .allMatch(warning -> warning.contains("required_claims"));
+    String forAll = mapped + "\ndefault_groups: [staff]";
+    if (isOpen) {
+      assertThatThrownBy(() -> KIND.check(forAll)).hasMessageContaining("required_claims");
+    } else {
+      assertThat(KIND.check(forAll)).isEmpty();
+    }
   }
 
   @Test

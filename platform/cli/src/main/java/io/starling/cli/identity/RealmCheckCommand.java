@@ -52,7 +52,6 @@ final class RealmCheckCommand implements Callable<Integer> {
         RealmCheck result = results.next();
         errors.addAll(file.located(realm, result.errors()));
         (check.isStrict() ? errors : warnings).addAll(file.located(realm, result.warnings()));
-        warnings.addAll(file.located(realm, result.advice()));
       }
       if (realms.isEmpty()) {
         errors.add(new ConfigProblem(new Origin.InFile(path.toString(), 1, 0), "", "is empty"));

@@ -367,7 +367,7 @@ public final class DocumentEditor<T> {
 
   private Plan<T> plan(@Nullable Object input, Request request, Findings findings) {
     ParsedDocuments<T> parsed = parse(input, request, findings);
-    if (request.isStrict() && parsed.failsStrictCheck()) {
+    if (request.isStrict() && !parsed.warningProblems().isEmpty()) {
       throw new IllegalArgumentException(String.join("\n", parsed.warnings()));
     }
     List<Edit<T>> edits = parsed.items().stream().map(item -> edit(item, request)).toList();

@@ -50,11 +50,6 @@ public record ParsedDocuments<T>(
     return warningProblems.stream().map(Problem::toString).toList();
   }
 
-  /** Returns whether there is a warning that is more than advice. */
-  public boolean failsStrictCheck() {
-    return !warningProblems.stream().allMatch(Problem::isAdvice);
-  }
-
   /** Returns what the parser has made of each document. */
   public List<T> contents() {
     return items.stream().map(Item::content).toList();

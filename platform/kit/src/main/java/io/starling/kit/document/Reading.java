@@ -184,8 +184,7 @@ public record Reading(
 
   List<Problem> redact(List<Problem> problems) {
     return problems.stream()
-        .map(
-            it -> new Problem(it.line(), redact(it.pointer()), redact(it.message()), it.isAdvice()))
+        .map(it -> new Problem(it.line(), redact(it.pointer()), redact(it.message())))
         .toList();
   }
 

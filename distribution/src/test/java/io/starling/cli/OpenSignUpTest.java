@@ -12,9 +12,9 @@ import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Open sign-up can be intended, so its warning does not fail a strict command. */
+/** No command accepts a provider whose default groups anyone can get by signing up. */
 @FullTier
-class OpenSignUpWarningTest extends NodeCommands {
+class OpenSignUpTest extends NodeCommands {
 
   /** The issuer's path is the tenant of all personal Microsoft accounts. */
   private static final String PROVIDER =
@@ -30,7 +30,7 @@ class OpenSignUpWarningTest extends NodeCommands {
   }
 
   @Test
-  void strictCommandsPrintTheWarningAndSucceed() throws IOException {
+  void checkAndLoadRefuseTheDocument() throws IOException {
     String text = PROVIDER.formatted(URI.create(url()).getAuthority());
     String provider = file("provider.yaml", text).toString();
     String realm = file("realm.yaml", "{uri: realm1, openid_providers: [" + text + "]}").toString();
@@ -38,12 +38,12 @@ class OpenSignUpWarningTest extends NodeCommands {
 
     List<CommandRun> runs =
         List.of(
-            CommandRun.of(commands(), "openid", "check", "--strict", provider),
-            CommandRun.of(commands(), "realm", "check", "--strict", realm),
-            run("openid", "load", "realm1", provider, "--strict"));
+            CommandRun.of(commands(), "openid", "check", provider),
+            CommandRun.of(commands(), "realm", "check", realm),
+            run("openid", "load", "realm1", provider));
 
     assertThat(runs)
         .allMatch(run -> (run.out() + run.err()).contains("anyone can sign up"))
-        .allMatch(run -> run.code() == ExitCode.DONE);
+        .allMatch(run -> run.code() != ExitCode.DONE);
   }
 }
