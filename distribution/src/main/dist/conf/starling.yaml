@@ -67,7 +67,7 @@ node:
 #     authmethods: [anonymous, password, wampcra, ticket]
 #     oauth2_issuers: []               # for example [{issuer: https://login.example.com, audiences: [starling]}]
 #     oauth2_close_on_expiry: true
-#     ticket_close_on_expiry: false    # true: a session ends with the ticket that it has logged in with
+#     ticket_close_on_expiry: true     # false: a session outlives the ticket that it has logged in with
 #     dynamic_authenticator:           # a procedure of a client decides on logins; none by default
 #       procedure: com.example.login
 #       realm: com.example.auth        # where it is registered; the realm itself by default

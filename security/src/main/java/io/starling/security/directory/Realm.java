@@ -224,7 +224,7 @@ public final class Realm {
 
   /** Returns whether a session ends when the ticket does that it has logged in with. */
   public boolean endsWithTickets() {
-    return Boolean.TRUE.equals(inherited(RealmDefinition::ticketCloseOnExpiry));
+    return !Boolean.FALSE.equals(inherited(RealmDefinition::ticketCloseOnExpiry));
   }
 
   /** Returns who decides on logins by some methods instead of the users, or null. */

@@ -59,7 +59,7 @@ public record RealmDeclaration(
             doc = "Closes an `oauth2` session when its token expires.")
         @Nullable Boolean oauth2CloseOnExpiry,
     @Key(
-            unset = "inherited from the prototype, else false",
+            unset = "inherited from the prototype, else true",
             doc = "Closes a `ticket` session when its ticket expires.")
         @Nullable Boolean ticketCloseOnExpiry,
     @Key(doc = "A procedure that checks logins in place of the realm's users.")

@@ -67,8 +67,6 @@ enum Identity {
         Map.of(
             "authmethods",
             List.of("wampcra", "password", "trust", "anonymous", "ticket", "oauth2", "cookie"),
-            "ticket_close_on_expiry",
-            true,
             "oauth2_issuers",
             List.of(issuer)));
     for (String method :

@@ -32,13 +32,12 @@ class TicketExpiryTest {
       """
       realms:
         - uri: com.strict
-          ticket_close_on_expiry: true
           users: &users [{username: ann, password: of the ann}]
           sources: &sources [{usernames: all, authmethod: wampcra}, {usernames: all, authmethod: ticket}]
           grants: &grants
             - {permissions: [wamp.call], roles: all, uri: "*"}
             - {permissions: [starling.issue], roles: all, resources: [{uri: starling.ticket.scope., match: prefix}]}
-        - {uri: com.lax, users: *users, sources: *sources, grants: *grants}
+        - {uri: com.lax, ticket_close_on_expiry: false, users: *users, sources: *sources, grants: *grants}
       """;
 
   @TempDir private Path directory;
@@ -141,7 +140,7 @@ class TicketExpiryTest {
   }
 
   @Test
-  void aRealmCanEndSessionsWithTheirTicket() throws Exception {
+  void aSessionEndsWithItsTicketUnlessTheRealmSaysOtherwise() throws Exception {
     BlockingQueue<String> ends = new LinkedBlockingQueue<>();
     WampClient stays = joinWithShortTicket("com.lax", ends);
     joinWithShortTicket("com.strict", ends);
