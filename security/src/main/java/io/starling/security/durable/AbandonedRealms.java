@@ -56,22 +56,22 @@ final class AbandonedRealms {
    */
   void removed(Uri uri, SecurityDirectory draft, Proposal proposal) {
     Realm realm = draft.realm(uri);
-    boolean admitsEveryone =
-        realm != null
-            && !realm.definition().prototype()
-            && !realm.isSecurityEnabled()
-            && realm.allowsConnections();
-    if (admitsEveryone) {
-      draft.define(realm.definition().withoutConnections());
-      proposal.afterCommit(
-          () ->
-              LOG.atWarn()
-                  .addKeyValue("realm", uri)
-                  .log(
-                      "a realm without security was removed from the configuration, and admits no"
-                          + " one; to open it, define it there again, or use 'starling apply'"));
+    if (realm == null
+        || realm.definition().prototype()
+        || realm.isSecurityEnabled()
+        || !realm.allowsConnections()) {
+      proposal.put(noteOf(uri), SETTLED);
+      return;
     }
-    proposal.put(noteOf(uri), admitsEveryone ? CLOSED : SETTLED);
+    draft.define(realm.definition().withoutConnections());
+    proposal.put(noteOf(uri), CLOSED);
+    proposal.afterCommit(
+        () ->
+            LOG.atWarn()
+                .addKeyValue("realm", uri)
+                .log(
+                    "a realm without security was removed from the configuration, and admits no"
+                        + " one; to open it, define it there again, or use 'starling apply'"));
   }
 
   /** Deletes the note of a realm that is in the configuration again. */

@@ -90,7 +90,7 @@ public final class DeclaredDocuments<T> {
     }
     remember(declared);
     if (hasRemoved) { // A renamed document can have conflicted with its predecessor.
-      Stream.concat(files.retries.stream(), realms.retries.stream()).forEach(Supplier::get);
+      Stream.concat(files.retries.stream(), realms.retries.stream()).forEach(Runnable::run);
     }
     files.retries.clear();
     return refusals;
@@ -162,7 +162,7 @@ public final class DeclaredDocuments<T> {
   /** What a part of the configuration declares. */
   private final class Loads {
     final List<DocumentId> ids = new ArrayList<>();
-    final List<Supplier<Plan<T>>> retries = new ArrayList<>();
+    final List<Runnable> retries = new ArrayList<>();
 
     /** An input that cannot be parsed may be any of the remembered documents. */
     boolean hasUnreadable;
@@ -173,7 +173,11 @@ public final class DeclaredDocuments<T> {
         plan.documents().forEach(document -> ids.add(DocumentId.of(document)));
         return;
       }
-      retries.add(load); // A plan omits each refused document, and has a warning instead.
+      // A plan omits each refused document, and has a warning instead.
+      retries.add(
+          () -> {
+            var _ = load.get();
+          });
       try {
         ids.addAll(store.editor().idsIn(input, realm));
       } catch (IllegalArgumentException | AdminException _) {

@@ -259,8 +259,8 @@ public final class DocumentEditor<T> {
     Request request = new Request(null, key.realm(), false, false);
     apply(
         () -> {
-          List<Document<T>> found = Stream.ofNullable(store.find(key.realm(), key.id())).toList();
-          Plan<T> plan = planChange(action, found, request);
+          Document<T> found = store.find(key.realm(), key.id());
+          Plan<T> plan = planChange(action, found == null ? List.of() : List.of(found), request);
           plan.edits().forEach(edit -> edit.isRemoval = true);
           return plan;
         });
