@@ -493,7 +493,7 @@ public final class RetainedEvents {
   /**
    * Returns what a node does not have, or has otherwise.
    *
-   * @param digest that of the other node, empty when it knows nothing
+   * @param other the digest of the other node, empty when it knows nothing
    * @param after the topic behind which to begin, or null
    */
   public Part missing(long[] other, @Nullable Uri after, long now) {
