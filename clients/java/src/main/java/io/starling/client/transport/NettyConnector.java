@@ -191,28 +191,33 @@ public final class NettyConnector implements Connector {
       }
       ProxyHandler tunnel = tunnel(address, settings.proxy().login());
       tunnel.setConnectTimeoutMillis(settings.connectTimeout().toMillis());
-      ChannelHandler quiet =
+      ChannelHandler untilOpen =
           new ChannelInboundHandlerAdapter() {
+            /** Until the proxy accepts, a failure concerns only the {@link AddressRace}. */
+            @Override
+            public void channelActive(ChannelHandlerContext context) {
+              Future<Channel> ignored =
+                  tunnel
+                      .connectFuture()
+                      .addListener(
+                          done -> {
+                            if (done.isSuccess()) {
+                              channel.pipeline().remove(this);
+                              addProtocols(channel);
+                              channel.pipeline().context(tunnel).fireChannelActive();
+                            } else {
+                              listener.closed(
+                                  NotConnectedException.byProxy(settings.endpoint(), done.cause()));
+                            }
+                          });
+            }
+
             @Override
             public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
               // The tunnel's future reports it. Netty would log it with a stack trace.
             }
           };
-      channel.pipeline().addLast(tunnel, quiet);
-      Future<Channel> ignored =
-          tunnel
-              .connectFuture()
-              .addListener(
-                  done -> {
-                    if (done.isSuccess()) {
-                      channel.pipeline().remove(quiet);
-                      addProtocols(channel);
-                      channel.pipeline().context(tunnel).fireChannelActive();
-                    } else {
-                      listener.closed(
-                          NotConnectedException.byProxy(settings.endpoint(), done.cause()));
-                    }
-                  });
+      channel.pipeline().addLast(tunnel, untilOpen);
     }
 
     private void addProtocols(Channel channel) {

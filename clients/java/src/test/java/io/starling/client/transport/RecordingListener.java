@@ -3,6 +3,7 @@ package io.starling.client.transport;
 import io.starling.wamp.message.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Writes down what a connection tells. */
@@ -10,6 +11,7 @@ final class RecordingListener implements TransportListener {
 
   final List<String> heard = new ArrayList<>();
   final List<Message> messages = new ArrayList<>();
+  final CompletableFuture<Boolean> closed = new CompletableFuture<>();
   @Nullable Transport transport;
   @Nullable Throwable cause;
 
@@ -42,5 +44,6 @@ final class RecordingListener implements TransportListener {
   public void closed(@Nullable Throwable why) {
     cause = why;
     heard.add("closed");
+    closed.complete(true);
   }
 }
