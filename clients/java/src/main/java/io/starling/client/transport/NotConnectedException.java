@@ -43,7 +43,7 @@ public final class NotConnectedException extends IOException {
   /** The proxy on the way does not connect to it. */
   static NotConnectedException byProxy(Endpoint endpoint, Throwable cause) {
     return new NotConnectedException(
-        endpoint, "the proxy opened no tunnel: " + cause.getMessage(), cause);
+        endpoint, "the proxy opened no tunnel: " + FailureText.of(cause), cause);
   }
 
   /** Who has accepted it speaks something else. */

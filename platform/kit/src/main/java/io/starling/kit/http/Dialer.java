@@ -16,6 +16,7 @@ import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.starling.transport.IoBackend;
+import io.starling.wamp.text.FailureText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -221,7 +222,7 @@ public final class Dialer {
                       } else {
                         ready.tryFailure(
                             new IOException(
-                                "the proxy opened no tunnel: " + done.cause().getMessage()));
+                                "the proxy opened no tunnel: " + FailureText.of(done.cause())));
                       }
                     });
           });
