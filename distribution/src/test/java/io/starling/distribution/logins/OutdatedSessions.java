@@ -37,6 +37,7 @@ final class OutdatedSessions implements AutoCloseable {
       uri: %s
       authmethods: [password, wampcra, ticket, oauth2]
       oauth2_close_on_expiry: false
+      ticket_close_on_expiry: false
       groups: [{name: api_clients}, {name: resource_owners}]
       sources:
         - {usernames: all, authmethod: password}
