@@ -80,6 +80,7 @@ final class TicketProcedures {
                 text("client_ticket"),
                 text("device_id"),
                 array("roles"))
+            .ignoresFromBondy("client_instance_id")
             .tells("ticket.issued"),
         ofUser("ticket.verify", call -> view(verified(call, call.text(0))), text("ticket"))
             .returns(TICKET_SHAPE),

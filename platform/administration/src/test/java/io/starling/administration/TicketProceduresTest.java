@@ -216,6 +216,12 @@ class TicketProceduresTest {
   }
 
   @Test
+  void clientsOfBondyMayNameTheirInstance() {
+    assertThat(map(call("ann", "bondy.ticket.issue", Map.of("client_instance_id", "phone"))))
+        .containsEntry("authid", "ann");
+  }
+
+  @Test
   void whatTheyAskForIsHeeded() {
     Map<String, Object> issued =
         map(
