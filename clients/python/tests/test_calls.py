@@ -153,7 +153,12 @@ async def test_a_receiver_list_in_the_payload_is_refused(app: Client, name: str,
     with pytest.raises(TypeError, match='every subscriber'):
         await app.add_testament(name, **kwargs)
     await app.publish(Topic(name), **kwargs)
-    await app.publish(name, eligible=True, exclude=['nuts'], options={'size': 'L'})
+
+
+@pytest.mark.parametrize('kwargs', [{'eligible': True}, {'exclude': ['nuts']}, {'exclude': []}, {'exclude': None}])
+async def test_ordinary_keywords_are_no_receiver_lists(app: Client, name: str, kwargs: dict[str, object]) -> None:
+    await app.publish(name, **kwargs)
+    await app.publish(name, options=kwargs)
 
 
 async def test_errors(app, peer, name, errors):

@@ -27,6 +27,12 @@ def refuse_receivers_in_payload(kwargs: Mapping[str, Any]) -> None:
     """Raises TypeError if an event's keyword arguments look like a receiver list."""
     misplaced = _NAMED_RECEIVERS.intersection(kwargs)
     if isinstance(options := kwargs.get('options'), Mapping):
-        misplaced |= _RECEIVERS.intersection(options)
+        misplaced |= _NAMED_RECEIVERS.intersection(options)
+        # Both are also ordinary words, so only their values show what is meant.
+        misplaced |= {name for name in ('eligible', 'exclude') if _has_session_ids(options.get(name))}
     if misplaced:
         raise TypeError(f'{min(misplaced)} would reach every subscriber as payload; use Topic(uri, options=...)')
+
+
+def _has_session_ids(value: object) -> bool:
+    return isinstance(value, list | tuple | set) and any(isinstance(item, int) for item in value)
