@@ -69,3 +69,15 @@ CREATE FUNCTION publish_member() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER publish AFTER INSERT OR UPDATE OR DELETE ON members FOR EACH ROW EXECUTE FUNCTION publish_member();
+
+-- Hosted services, such as Supabase, open everything new to their web clients. List here what you add above.
+DO $$ DECLARE wide name; BEGIN
+  FOR wide IN SELECT 'public' UNION
+    SELECT rolname FROM pg_roles WHERE rolname IN ('anon', 'anonymous', 'authenticated', 'web_anon')
+  LOOP
+    EXECUTE format('REVOKE ALL ON users, rooms, members, cards, messages, ex_members, revisions
+      FROM %I CASCADE', wide);
+    EXECUTE format('REVOKE ALL ON ROUTINE audience, publish_message, mirror, publish_card, publish_member
+      FROM %I CASCADE', wide);
+  END LOOP;
+END $$;

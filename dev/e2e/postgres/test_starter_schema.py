@@ -1,10 +1,11 @@
-"""A starter project's schema.sql closes everything that it creates to a hosted database's web clients."""
+"""The schemas of the starter and the workspace example close all their objects to a hosted database's web clients."""
 
 import pathlib
 
 from e2e.postgres.database import Database
 from harness.node import run_command
 
+WORKSPACE = pathlib.Path(__file__).parents[3] / 'examples/workspace'
 SUPABASE_GRANTS = """
 CREATE ROLE anon; CREATE ROLE authenticated;
 ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO anon, authenticated;
@@ -20,9 +21,18 @@ SELECT proname FROM pg_proc WHERE pronamespace = 'public'::regnamespace AND has_
 """
 
 
-def test_web_clients_reach_only_the_projects_other_tables(tmp_path: pathlib.Path) -> None:
+def test_the_starter_is_closed(tmp_path: pathlib.Path) -> None:
     run_command('init', str(tmp_path / 'shop'), '--postgres')
-    schema = (tmp_path / 'shop/schema.sql').read_text(encoding='utf-8')
+    check_closed(tmp_path / 'shop/schema.sql')
+
+
+def test_the_workspace_example_is_closed() -> None:
+    check_closed(WORKSPACE / 'schema.sql', WORKSPACE / 'samples.sql')
+
+
+def check_closed(*files: pathlib.Path) -> None:
+    """Checks that web clients reach only the database's other tables."""
+    schema = ''.join(file.read_text(encoding='utf-8') for file in files)
     with Database() as database:
         database.sql(f'{SUPABASE_GRANTS} CREATE TABLE other ()')
         database.sql(database.schema + schema)
