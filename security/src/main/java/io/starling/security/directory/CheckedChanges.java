@@ -45,6 +45,11 @@ public record CheckedChanges(Changes inner, Consumer<SecurityDirectory> rule) im
   }
 
   @Override
+  public boolean isClosedByRemoval(Uri realm) {
+    return inner.isClosedByRemoval(realm);
+  }
+
+  @Override
   public boolean keeps(Uri realm, String username) {
     return inner.keeps(realm, username);
   }
