@@ -189,6 +189,20 @@ class ConfigurationsTest {
   }
 
   @Test
+  void anAmbiguousDenialDoesNotStopTheStart() {
+    EffectiveConfiguration loaded =
+        Configurations.parse(
+            "c",
+            """
+            realms:
+            - uri: a
+              grants: [{permissions: wamp.call, roles: all, uri: com..keys., effect: deny}]
+            """);
+
+    assertThat(loaded.warnings()).anyMatch(it -> it.message().contains("is ambiguous"));
+  }
+
+  @Test
   void exampleFileSaysNothingButTheDefaults() {
     Path example = Path.of("src/main/dist/conf/starling.yaml");
 

@@ -168,7 +168,7 @@ final class GrantDocument {
           return MatchPolicy.PREFIX;
         }
         resource.report(
-            Severity.UNUSABLE,
+            Severity.WARNING,
             "uri",
             "'"
                 + uri

@@ -175,20 +175,20 @@ class RealmDocumentsTest {
     assertThat(matchOf("deny", "com.secret.")).isEqualTo(MatchPolicy.PREFIX);
     assertThat(matchOf("deny", "com..key")).isEqualTo(MatchPolicy.WILDCARD);
     assertThat(matchOf("allow", "com.secret.")).isEqualTo(MatchPolicy.WILDCARD);
-    assertThatThrownBy(() -> matchOf("deny", "com..secret."))
-        .hasMessageContaining("'com.+.secret.#' with match: mqtt");
+    assertThat(readGrant("deny", "com..secret.").warnings())
+        .singleElement()
+        .asString()
+        .contains("'com.+.secret.#' with match: mqtt");
   }
 
   private MatchPolicy matchOf(String effect, String uri) {
+    return readGrant(effect, uri).realms().getFirst().grants().getFirst().resource().match();
+  }
+
+  private RealmDocuments readGrant(String effect, String uri) {
     Map<String, String> grant =
         Map.of("permissions", "wamp.call", "roles", "all", "effect", effect, "uri", uri);
-    return read(List.of(Map.of("uri", "com.example", "grants", List.of(grant))))
-        .realms()
-        .getFirst()
-        .grants()
-        .getFirst()
-        .resource()
-        .match();
+    return read(List.of(Map.of("uri", "com.example", "grants", List.of(grant))));
   }
 
   @Test
