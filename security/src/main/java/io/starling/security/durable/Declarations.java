@@ -14,10 +14,14 @@ import io.starling.security.model.RealmDefinition;
 import io.starling.security.model.Source;
 import io.starling.security.model.User;
 import io.starling.settings.ConfigException;
+import io.starling.store.Cell;
+import io.starling.store.Entry;
+import io.starling.store.Hlc;
 import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -82,11 +86,22 @@ final class Declarations {
     return directory.realms().stream()
         .map(Realm::uri)
         .filter(uri -> !present.contains(uri.text()))
-        .filter(
-            uri ->
-                PastDeclarations.of(store.view(), uri)
-                    .isGone(new Key(uri.text(), EntryForms.REALM, "")))
+        .filter(uri -> hasLeftTheConfiguration(new Key(uri.text(), EntryForms.REALM, "")))
         .toList();
+  }
+
+  /** A realm that was created after the edit only has the name of the one that left. */
+  private boolean hasLeftTheConfiguration(Key realm) {
+    Entry edit = store.get(PastDeclarations.edit(realm));
+    Entry stored = store.get(realm);
+    if (edit == null
+        || stored == null
+        || !Arrays.equals(edit.value(Cell.WHOLE), PastDeclarations.GONE)) {
+      return false;
+    }
+    long created = Incarnation.createdMillis(stored.value(Cell.WHOLE));
+    return edit.cells().stream()
+        .anyMatch(cell -> cell.field().equals(Cell.WHOLE) && Hlc.millis(cell.hlc()) >= created);
   }
 
   /** Applies the removal of a realm from the configuration, unless a node has done so. */

@@ -2,6 +2,7 @@ package io.starling.security.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.starling.router.port.RealmSettings;
 import io.starling.security.directory.Realm;
@@ -16,6 +17,7 @@ import io.starling.security.model.Source;
 import io.starling.security.model.User;
 import io.starling.security.password.PasswordSettings;
 import io.starling.security.password.Passwords;
+import io.starling.store.Hlc;
 import io.starling.store.Key;
 import io.starling.store.Store;
 import io.starling.store.StoreException;
@@ -454,5 +456,33 @@ class DeclarationsTest {
 
     node.startWith(FILE);
     assertThat(node.shop().definition().routing()).isEqualTo(RealmSettings.strict(SHOP));
+  }
+
+  /** A store can record a removal without the note that the removal has had its effect. */
+  private Node withUnnotedRemovalOfAnOpenRealm() {
+    String other = "{'uri': 'com.other'}";
+    Node node = new Node().declare(other, "{'uri': 'com.shop', 'security_enabled': false}");
+    node.declare(other);
+    node.durable.run(draft -> draft.define(RealmDefinition.of(SHOP).withSecurityEnabled(false)));
+    node.store.commit(new Transaction().remove(new Key("", "abandoned", SHOP.text()))).join();
+    return node;
+  }
+
+  @Test
+  void aRemovalThatHasHadNoEffectClosesAnOpenRealm() {
+    Node node = withUnnotedRemovalOfAnOpenRealm();
+
+    assertThat(node.startWith("{'uri': 'com.other'}").shop().allowsConnections()).isFalse();
+  }
+
+  @Test
+  void aRemovalThatHasHadNoEffectSparesALaterRealmOfTheSameName() {
+    Node node = withUnnotedRemovalOfAnOpenRealm();
+    long removed = Hlc.millis(node.store.view().hlc());
+    await().until(() -> System.currentTimeMillis() > removed);
+    node.durable.run(draft -> draft.remove(SHOP));
+    node.durable.run(draft -> draft.define(RealmDefinition.of(SHOP).withSecurityEnabled(false)));
+
+    assertThat(node.startWith("{'uri': 'com.other'}").shop().allowsConnections()).isTrue();
   }
 }
