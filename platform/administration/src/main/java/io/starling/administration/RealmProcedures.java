@@ -245,6 +245,7 @@ final class RealmProcedures {
             List.of(
                 new RealmDocuments.Document(
                     said, RealmSettings.lenient(uri).withHistories(before.histories()))),
+            directory::realm,
             staying,
             maker);
     if (!read.warnings().isEmpty()) {

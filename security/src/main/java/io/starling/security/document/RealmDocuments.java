@@ -81,30 +81,35 @@ public final class RealmDocuments {
    * @throws DocumentException with everything that is wrong
    */
   public static RealmDocuments read(List<Document> documents, PasswordMaker maker) {
-    return read(documents, uri -> null, maker, new Problems()).valid();
+    return read(documents, _ -> null, _ -> null, maker, new Problems()).valid();
   }
 
   /**
    * Reads documents of realms that may depend upon realms that are there already, and name users
    * and groups that their own realm has already.
    *
+   * @param stored finds the realms as they are now, including those that the documents replace
    * @param present finds those that stay when the documents are applied
    */
   public static RealmDocuments read(
-      List<Document> documents, Function<Uri, @Nullable Realm> present, PasswordMaker maker) {
-    return read(documents, present, maker, new Problems()).strict().valid();
+      List<Document> documents,
+      Function<Uri, @Nullable Realm> stored,
+      Function<Uri, @Nullable Realm> present,
+      PasswordMaker maker) {
+    return read(documents, stored, present, maker, new Problems()).strict().valid();
   }
 
   /** Reads documents that were made of stored objects, even if nobody could write them any more. */
   public static RealmDocuments readStored(
       List<Document> documents, Function<Uri, @Nullable Realm> present, PasswordMaker maker) {
-    return read(documents, present, maker, Problems.ofStored()).valid();
+    return read(documents, present, present, maker, Problems.ofStored()).valid();
   }
 
   /** Returns everything for which a node without realms would refuse to apply the documents. */
   public static List<DocumentProblem> check(
       List<Document> documents, Consumer<DocumentProblem> remarks) {
-    RealmDocuments read = read(documents, _ -> null, (_, _) -> List.of(), new Problems()).strict();
+    RealmDocuments read =
+        read(documents, _ -> null, _ -> null, (_, _) -> List.of(), new Problems()).strict();
     read.remarks().forEach(remarks);
     return Stream.concat(read.problems.errors().stream(), read.warnings().stream()).toList();
   }
@@ -121,6 +126,7 @@ public final class RealmDocuments {
 
   private static RealmDocuments read(
       List<Document> documents,
+      Function<Uri, @Nullable Realm> stored,
       Function<Uri, @Nullable Realm> present,
       PasswordMaker maker,
       Problems problems) {
@@ -143,7 +149,7 @@ public final class RealmDocuments {
       RealmContent realm = readings.get(i).content(uri -> dependency(uri, byUri, present), maker);
       if (realm != null) {
         realms.add(realm);
-        OpenTrust.missingKeys(all.item(i), realm.sources(), present.apply(realm.definition().uri()))
+        OpenTrust.missingKeys(all.item(i), realm.sources(), stored.apply(realm.definition().uri()))
             .forEach(key -> mistakes.add(new DocumentProblem(key.toString(), OpenTrust.MISSING)));
       }
     }

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.starling.client.CallRequest;
 import io.starling.client.WampClient;
 import io.starling.node.testing.TestNode;
 import io.starling.router.port.RealmSettings;
@@ -98,6 +99,12 @@ class TrustSourcesTest {
 
       assertThat(hello(node)).startsWith(WELCOME);
       assertThat(outcome(root, "starling.realm.apply", exported)).startsWith("done");
+      root.call(
+              CallRequest.to("starling.realm.apply")
+                  .withArgs(exported)
+                  .withKwargs(Map.of("prune", true)))
+          .join();
+      assertThat(hello(node)).startsWith(WELCOME);
       await().untilAsserted(() -> assertThat(alarms(root)).contains(ALARM));
 
       root.call("starling.source.delete", "shop", "all", "0.0.0.0/0", "trust").join();
