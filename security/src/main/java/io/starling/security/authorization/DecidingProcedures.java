@@ -32,6 +32,11 @@ final class DecidingProcedures {
     return !uses.isEmpty() && uses.containsKey(new Registered(realm, procedure));
   }
 
+  /** Returns whether a realm named any procedure at its last {@link #update}. */
+  synchronized boolean hasAnyOf(Uri realm) {
+    return namedByRealm.containsKey(realm);
+  }
+
   /**
    * Records the procedures that a realm names now.
    *

@@ -78,11 +78,11 @@ public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedure
         rights.keySet().removeIf(other -> directory.realm(other) == null);
       }
       case Change.RealmAdded(Uri realm) -> {
-        withHeirs(realm, this::findDeciding);
+        findDecidingWithHeirs(realm);
         outdate(realm);
       }
       case Change.DefinitionChanged(Uri realm) -> {
-        withHeirs(realm, this::findDeciding);
+        findDecidingWithHeirs(realm);
         withHeirs(realm, this::outdate);
       }
       case Change.RulesChanged(Uri realm) -> withHeirs(realm, this::outdate);
@@ -92,7 +92,7 @@ public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedure
           directory.relyingOn(user.realm(), user.username()).forEach(realm -> outdate(realm.uri()));
         }
       }
-      case Change.SourcesChanged(Uri realm) -> withHeirs(realm, this::findDeciding);
+      case Change.SourcesChanged(Uri realm) -> findDecidingWithHeirs(realm);
     }
   }
 
@@ -107,6 +107,15 @@ public final class DirectoryAuthorizer implements Authorizer, ProtectedProcedure
   private void withHeirs(Uri realm, Consumer<Uri> action) {
     action.accept(realm);
     directory.inheriting(realm).forEach(heir -> action.accept(heir.uri()));
+  }
+
+  /** The search for heirs reads all realms, so it runs only if there is something to inherit. */
+  private void findDecidingWithHeirs(Uri realm) {
+    boolean hadAny = deciding.hasAnyOf(realm);
+    findDeciding(realm);
+    if (hadAny || deciding.hasAnyOf(realm)) {
+      directory.inheriting(realm).forEach(heir -> findDeciding(heir.uri()));
+    }
   }
 
   private void findDeciding(Uri realm) {
