@@ -274,8 +274,8 @@ class WebhookRepairTest {
               try (InputStream scraped = metrics.toURL().openStream()) {
                 assertThat(scraped)
                     .asString(StandardCharsets.UTF_8)
-                    .contains(
-                        "subject=\"webhook named in shop\"", "subject=\"shop/webhook-named\"");
+                    .contains("subject=\"webhook named in shop\"")
+                    .doesNotContain("subject=\"shop/webhook-named\"");
               }
             });
     assertThatThrownBy(() -> site.administer("history.delete", "shop", "com.named"))
