@@ -193,7 +193,7 @@ public final class NettyConnector implements Connector {
       tunnel.setConnectTimeoutMillis(settings.connectTimeout().toMillis());
       ChannelHandler untilOpen =
           new ChannelInboundHandlerAdapter() {
-            /** Until the proxy accepts, a failure concerns only the {@link AddressRace}. */
+            // Until the proxy accepts, a failure concerns only the AddressRace.
             @Override
             public void channelActive(ChannelHandlerContext context) {
               Future<Channel> ignored =
