@@ -14,7 +14,7 @@ class ChurnTest {
   @Test
   @FullTier
   void aFewCyclesLeaveNothingBehind(@TempDir Path folder) throws Exception {
-    Sweeps.runOnce(Churn.class, folder, "6 to 24", Seeds.first());
+    Sweeps.runOnce(Churn.class, folder, "24 to 42", Seeds.first());
   }
 
   @Test
