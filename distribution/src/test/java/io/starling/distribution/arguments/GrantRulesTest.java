@@ -24,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @FullTier
 class GrantRulesTest {
 
-  private static final Pattern RESERVED =
-      Pattern.compile("\"((?:wamp|starling)(?:\\.[a-z_]+)+)\"");
+  private static final Pattern RESERVED = Pattern.compile("\"((?:wamp|starling)(?:\\.[a-z_]+)+)\"");
 
   @Test
   void aGrantOnAllUrisCoversOnlyTheProceduresThatDeclareIt(@TempDir Path folder)
