@@ -107,7 +107,7 @@ final class SessionMeta {
       return session -> true;
     }
     Set<String> roles = Copies.ofSet(call.texts(0));
-    return session -> Authrole.isOneOf(session.principal().authrole(), roles);
+    return session -> Authrole.matches(session.principal().authrole(), roles);
   }
 
   private void count(MetaCall call) {

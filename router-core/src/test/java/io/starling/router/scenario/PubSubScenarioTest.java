@@ -178,6 +178,24 @@ class PubSubScenarioTest extends ScenarioTest {
   }
 
   @Test
+  void anEligibleRoleSelectsItsMembersWhoHaveFurtherGroups() {
+    play(
+        """
+        A joins realm1 as al/billing,staff
+        B joins
+        A -> [32, 1, {}, 'com.topic']
+        A <- [33, 1, $sub]
+        B -> [16, 1, {'eligible_authrole': ['bill', 'billing,other']}, 'com.topic', [1]]
+        B -> [16, 2, {'eligible_authrole': ['billing']}, 'com.topic', [2]]
+        B -> [16, 3, {'eligible_authrole': ['billing,staff']}, 'com.topic', [3]]
+        A <- [36, $sub, *, {}, [2]]
+        A <- [36, $sub, *, {}, [3]]
+        B -> [48, 4, {}, 'wamp.session.list', [['staff']]]
+        B <- [50, 4, {}, [[$A]]]
+        """);
+  }
+
+  @Test
   void t041_publisherNeedsToBeEligibleToo() {
     play(
         """

@@ -45,8 +45,13 @@ public final class Authrole {
         || (hasEscapes(authrole) && names.contains(unescaped(authrole)));
   }
 
+  /** Returns whether one of some names is the whole authrole, or a role that it lists. */
+  public static boolean matches(String authrole, Set<String> names) {
+    return isOneOf(authrole, names) || listsAny(authrole, names);
+  }
+
   /** Returns whether an authrole lists one of some roles. */
-  public static boolean listsAny(String authrole, Set<String> roles) {
+  static boolean listsAny(String authrole, Set<String> roles) {
     if (roles.size() > COMPARED_MAX || hasEscapes(authrole)) {
       return split(authrole).stream().anyMatch(roles::contains);
     }

@@ -50,15 +50,11 @@ public record Receivers(
         && (excludeAuthrole == null || Collections.disjoint(excludeAuthrole, bindingGroups));
   }
 
-  /**
-   * Returns whether an {@link Authrole} passes the role lists. It must be eligible as a whole, but
-   * one excluded role excludes it.
-   */
+  /** Returns whether an {@link Authrole} passes the role lists. */
   public static boolean includesRole(
       @Nullable Set<String> eligible, @Nullable Set<String> excluded, String authrole) {
-    return (eligible == null || Authrole.isOneOf(authrole, eligible))
-        && (excluded == null
-            || !(Authrole.isOneOf(authrole, excluded) || Authrole.listsAny(authrole, excluded)));
+    return (eligible == null || Authrole.matches(authrole, eligible))
+        && (excluded == null || !Authrole.matches(authrole, excluded));
   }
 
   /** Returns whether the lists depend on session ids, which mean nothing to a later reader. */
