@@ -185,7 +185,7 @@ public final class MemoryBudget {
     }
   }
 
-  private boolean hasRoom(MemoryAccount account, long bytes) {
+  synchronized boolean hasRoom(MemoryAccount account, long bytes) {
     long free = size - used;
     if (account.realm().equals(NO_REALM)) {
       return bytes <= free;

@@ -62,6 +62,11 @@ public final class Reservation implements LongConsumer, AutoCloseable {
     return change(size, false);
   }
 
+  /** Returns whether the budget has room for more bytes at present. It counts no refusal. */
+  public boolean canGrow(long more) {
+    return account.budget().hasRoom(account, more);
+  }
+
   /**
    * Changes the size even if that overdraws the budget. Use it to correct an estimate once the data
    * is in memory. An overdrawn realm gets no more memory until it has released the excess.

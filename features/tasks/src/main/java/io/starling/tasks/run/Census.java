@@ -145,12 +145,16 @@ public record Census(
     IdentityHashMap<Mandate, Obstacle> obstacles = new IdentityHashMap<>();
     long now = context.now();
     long slowestNow = context.slowestNow();
+    boolean isCrowded = context.room().isCrowded();
     double expired = 0;
     double expiredBytes = 0;
     for (Task task : context.table().all()) {
-      if (!task.isKept(slowestNow)) {
+      boolean isKept = task.isKept(slowestNow);
+      if (!isKept || (isCrowded && !task.isCurrent(slowestNow))) {
         expired++;
         expiredBytes += task.bytes();
+      }
+      if (!isKept) {
         continue;
       }
       TaskState state = task.state();

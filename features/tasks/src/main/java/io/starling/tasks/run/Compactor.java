@@ -40,7 +40,9 @@ final class Compactor {
   /** About the size of an entry without a part. */
   private static final int STATE_BYTES = 256;
 
-  private record Pass(Floor end, Deque<UUID> batch, long foreignEntries, long gaps) {}
+  /** If the realm {@code isCrowded}, a pass also deletes the expired failures that are unread. */
+  private record Pass(
+      Floor end, Deque<UUID> batch, long foreignEntries, long gaps, boolean isCrowded) {}
 
   private final RealmContext context;
   private final TaskLog log;
@@ -75,9 +77,9 @@ final class Compactor {
     // A missing member may have the entries of a gap.
     if (gaps > 0 ? isWhole : isWorthwhile) {
       isRunning = true;
-      step(
-          new Pass(
-              new Floor(0, log.coverage().ends()), new ArrayDeque<>(), log.foreignEntries(), gaps));
+      Floor end = new Floor(0, log.coverage().ends());
+      boolean isCrowded = isFull || context.room().isCrowded();
+      step(new Pass(end, new ArrayDeque<>(), log.foreignEntries(), gaps, isCrowded));
     }
   }
 
@@ -126,16 +128,15 @@ final class Compactor {
   }
 
   private boolean needsCopy(Task task, Pass pass, long now) {
-    return task.isKept(now)
-        && task.hasEntryBelow(pass.end)
-        && !expiresWithFloor(task, pass.end, now);
+    return task.isKept(now) && task.hasEntryBelow(pass.end) && !expiresWithFloor(task, pass, now);
   }
 
   /** A task whose input is above the floor would stay visible, so its expiry must be stored. */
-  private boolean expiresWithFloor(Task task, Floor end, long now) {
-    return task.state().phase().isFinal()
-        && now >= retention.applyTo(task).expires()
-        && end.covers(Objects.requireNonNull(task.part(Slot.INPUT)).address());
+  private boolean expiresWithFloor(Task task, Pass pass, long now) {
+    TaskState state = retention.applyTo(task);
+    return state.hasExpired(now)
+        && (pass.isCrowded || now >= state.keptUntil())
+        && pass.end.covers(Objects.requireNonNull(task.part(Slot.INPUT)).address());
   }
 
   private void copySome(Pass pass) throws IOException {

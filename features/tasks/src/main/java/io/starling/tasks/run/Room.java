@@ -107,6 +107,14 @@ final class Room {
     return hasMemory(own, 0, expectedOutput) ? null : "limits.memory-budget";
   }
 
+  /** Returns whether a user who owns all of the realm's tasks has reached half of a limit. */
+  boolean isCrowded() {
+    Usage all = table.usage();
+    return machine.freeSpace() / 2 < settings.spaceLeft()
+        || 4 * all.disk() > settings.realmSize() * DISK_FOR_NEW_TASKS
+        || !index.canGrow(all.memory());
+  }
+
   /** Returns whether a finished task can start over, which unpacks it. */
   boolean takesRetry(Task task) {
     Usage own = table.usageOf(task.state().mandate().caller().user());

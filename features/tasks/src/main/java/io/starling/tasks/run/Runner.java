@@ -200,7 +200,7 @@ final class Runner implements TaskTable.Listener {
       throw new TaskRefusal(WampUris.NOT_AUTHORIZED, "the session's credential was revoked");
     }
     Task known = context.table().find(start.id());
-    if (known != null && known.isKept(context.slowestNow())) {
+    if (known != null && known.isCurrent(context.slowestNow())) {
       if (!repeats(start, known)) {
         throw new TaskRefusal(
             TaskUris.KEY_CONFLICT,
@@ -209,7 +209,7 @@ final class Runner implements TaskTable.Listener {
       return started(start.id(), false);
     }
     Task earlier = context.table().find(start.plainId());
-    if (earlier != null && earlier.isKept(context.slowestNow()) && repeats(start, earlier)) {
+    if (earlier != null && earlier.isCurrent(context.slowestNow()) && repeats(start, earlier)) {
       return started(start.plainId(), false);
     }
     if (compactor.hasUnreplicatedFloor()) {
@@ -266,7 +266,7 @@ final class Runner implements TaskTable.Listener {
     boolean isFirst =
         state.isUnreadFailure() && state.isSeen() && state.updated() == read.failedAt();
     if (isFirst) {
-      context.log().put(state.read());
+      context.log().put(state.read(context.slowestNow()));
     }
     return isFirst;
   }

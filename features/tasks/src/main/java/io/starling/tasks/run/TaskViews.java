@@ -65,7 +65,7 @@ final class TaskViews {
     view.put("attempt", (long) dispatcher.attemptOf(task));
     view.put("created", time(state.createdMicros() / 1000));
     view.put("updated", time(state.updated()));
-    view.put("expires", time(state.expires()));
+    view.put("expires", time(state.keptUntil()));
     view.put("output_count", (long) state.output().count());
     if (state.due() > context.now()) {
       view.put("due", time(state.due()));

@@ -81,7 +81,12 @@ public final class Task {
 
   /** Returns whether clients can see the task at a time. */
   public boolean isKept(long now) {
-    return hasInput() && (!state.phase().isFinal() || now < state.expires());
+    return hasInput() && (!state.phase().isFinal() || now < state.keptUntil());
+  }
+
+  /** Returns whether the task holds its key and its room. An expired failure holds neither. */
+  public boolean isCurrent(long now) {
+    return hasInput() && !state.hasExpired(now);
   }
 
   /** Returns a part that covers a slot, or null. */

@@ -1,5 +1,6 @@
 package io.starling.tasks.state;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -34,6 +35,9 @@ public record TaskState(
     boolean isSeen,
     boolean isRead,
     long keep) {
+
+  /** The minimum retention of a failure that no client has read, while its realm has room. */
+  private static final long UNREAD_KEEP = Duration.ofDays(14).toMillis();
 
   /** Oldest first. */
   public static final Comparator<TaskState> BY_AGE =
@@ -125,9 +129,12 @@ public record TaskState(
     return marked(expires, keep, true, isRead);
   }
 
-  /** Returns this seen state after a client has received its error. */
-  public TaskState read() {
-    return marked(expires, keep, true, true);
+  /**
+   * Returns this seen state after a client has received its error. An expired task's retention
+   * starts again, so that the client can retry it.
+   */
+  public TaskState read(long now) {
+    return marked(hasExpired(now) ? now + keep : expires, keep, true, true);
   }
 
   /** Returns this seen state as one that has expired by every clock. */
@@ -137,8 +144,23 @@ public record TaskState(
 
   /** Returns this finished state with another retention, which starts at the same time. */
   public TaskState keptFor(long millis) {
-    long start = keep == 0 ? updated : expires - keep;
-    return marked(start + millis, millis, isSeen, isRead);
+    return marked(keptSince() + millis, millis, isSeen, isRead);
+  }
+
+  private long keptSince() {
+    return keep == 0 ? updated : expires - keep;
+  }
+
+  /** Returns whether the task has finished, and its policy's retention has ended. */
+  public boolean hasExpired(long now) {
+    return phase.isFinal() && now >= expires;
+  }
+
+  /** Returns {@link #expires}, or the later time until which an unread failure is kept. */
+  public long keptUntil() {
+    return isUnreadFailure() && expires != 0
+        ? Math.max(expires, keptSince() + UNREAD_KEEP)
+        : expires;
   }
 
   private TaskState marked(long keptUntil, long keptFor, boolean wasSeen, boolean wasRead) {

@@ -63,7 +63,7 @@ class TaskMergeTest {
       write(ended, ended.outcomeSlot());
       if (random.nextBoolean()) {
         write(ended.seen(), Slot.NONE);
-        write(random.nextBoolean() ? ended.read() : ended.deleted(), Slot.NONE);
+        write(random.nextBoolean() ? ended.read(0) : ended.deleted(), Slot.NONE);
       }
     }
   }
