@@ -41,7 +41,7 @@ node:
 #     disclosure: negotiated           # or always, never
 #     compatibility: none              # or crossbar, bondy: see docs/migration.md
 #     relay_custom_attributes: []      # for example [_trace_id, x_tenant]
-#     call_timeout_maximum: 10m        # or off
+#     call_timeout_maximum: off        # or a duration
 #     trust_levels_by_authid: {}       # for example {alice: 5}
 #     trust_levels_by_authrole: {}     # for example {staff: 2}
 #     deduplicate_by_transaction_hash: false

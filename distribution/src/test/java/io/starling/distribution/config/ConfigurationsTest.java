@@ -349,7 +349,7 @@ class ConfigurationsTest {
         .containsExactly(Conformance.LENIENT, Conformance.STRICT, Conformance.STRICT);
     assertThat(realms)
         .extracting(realm -> realm.routing().callTimeoutMaximum())
-        .containsExactly(Duration.ofMinutes(10), Duration.ofSeconds(90), Duration.ofMinutes(10));
+        .containsExactly(Duration.ZERO, Duration.ofSeconds(90), Duration.ZERO);
   }
 
   @Test

@@ -176,11 +176,11 @@ class RealmProceduresTest extends AdminProceduresFixture {
     assertThat(master("realm.apply", Map.of("uri", SHOP, "disclosure", "never")))
         .asString()
         .contains("disclosure: default -> never");
-    master("realm.update", SHOP, Map.of("conformance", "strict", "call_timeout_maximum", "0s"));
+    master("realm.update", SHOP, Map.of("conformance", "strict", "call_timeout_maximum", "5s"));
     call(MASTER, "admin", "starling.realm.apply", Map.of("prune", true), Map.of("uri", SHOP));
 
     assertThat(shop().effectiveRouting().isStrict()).isTrue();
-    assertThat(shop().effectiveRouting().callTimeoutMax()).isZero();
+    assertThat(shop().effectiveRouting().callTimeoutMax()).hasSeconds(5);
     assertThat(map(master("realm.get", SHOP))).containsEntry("disclosure", "never");
 
     reset.put("conformance", null);
@@ -214,7 +214,7 @@ class RealmProceduresTest extends AdminProceduresFixture {
 
   @Test
   void aRealmsOwnAdministratorCannotChangeItsRoutingSettings() {
-    Map<String, Object> document = Map.of("uri", SHOP, "call_timeout_maximum", "0s");
+    Map<String, Object> document = Map.of("uri", SHOP, "call_timeout_maximum", "5s");
 
     assertThat(admin("realm.update", SHOP, document)).asString().contains("not_authorized");
     assertThat(admin("realm.apply", document)).asString().contains("not_authorized");

@@ -16,6 +16,10 @@ import java.util.concurrent.TimeUnit;
 record BondyCall(long timeoutMillis, boolean hasDeadline, long deadline, int retries) {
 
   private static final long DEFAULT_TIMEOUT_MILLIS = 30_000;
+
+  /** What {@code timeout: 0} means if the realm has no maximum. */
+  private static final long ZERO_TIMEOUT_MILLIS = 600_000;
+
   private static final int RETRIES_MAX = 100;
 
   /**
@@ -28,7 +32,8 @@ record BondyCall(long timeoutMillis, boolean hasDeadline, long deadline, int ret
     int retries = retries(options);
     long timeout = options.timeoutMillis();
     if (timeout == 0 && (needsTimeout || retries > 0)) {
-      timeout = options.hasZeroTimeout() ? maxMillis : DEFAULT_TIMEOUT_MILLIS;
+      long longest = maxMillis == CallTimeouts.TIME_LIMIT_MAX ? ZERO_TIMEOUT_MILLIS : maxMillis;
+      timeout = options.hasZeroTimeout() ? longest : DEFAULT_TIMEOUT_MILLIS;
     }
     timeout = Math.min(timeout, maxMillis);
     long total =

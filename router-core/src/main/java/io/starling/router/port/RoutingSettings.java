@@ -69,7 +69,7 @@ public record RoutingSettings(
                     + " PUBLISH to EVENT and from CALL to INVOCATION.")
         List<String> relayCustomAttributes,
     @Key(
-            fallback = "10m",
+            fallback = "off",
             min = "1ms",
             max = "30d",
             zero = "none",

@@ -4,6 +4,7 @@ import io.starling.router.policy.CallPolicy;
 import io.starling.router.port.Compatibility;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RealmSettings.Disclosure;
+import io.starling.router.port.RoutingSettings;
 import io.starling.router.port.TrustLevels;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
@@ -101,6 +102,26 @@ class BondyScenarioTest extends ScenarioTest {
         C <- nothing
         after 10000 ms
         C <- [8, 48, 2, {}, 'wamp.error.timeout', ...]
+        """);
+  }
+
+  @Test
+  void aTimeoutOfZeroMeansTenMinutesIfTheRealmHasNoMaximum() {
+    scenario()
+        .put(
+            new RealmSettings(
+                REALM, RoutingSettings.LENIENT.withCompatibility(Compatibility.BONDY)));
+    scenario().cluster().forEachRouter(router -> router.settingsChanged(REALM));
+    play(
+        """
+        A -> [64, 1, {}, 'com.p']
+        A <- [65, 1, $a]
+        C -> [48, 1, {'timeout': 0}, 'com.p']
+        A <- [68, 1, ...]
+        after 599000 ms
+        C <- nothing
+        after 1100 ms
+        C <- [8, 48, 1, {}, 'wamp.error.timeout', ...]
         """);
   }
 

@@ -3,6 +3,9 @@ package io.starling.router.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.starling.router.port.Counter;
+import io.starling.router.port.RealmSettings;
+import io.starling.router.port.RoutingSettings;
+import io.starling.wamp.uri.Uri;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -363,6 +366,25 @@ class CancelScenarioTest extends ScenarioTest {
         C -> [48, 3, {'timeout': 9007199254740992}, 'com.proc']
         A <- [68, 3, $reg, {}]
         after 99000 ms
+        C <- nothing
+        after 1100 ms
+        C <- [8, 48, 1, {}, 'wamp.error.timeout', ...]
+        A <- [69, 1, {'mode': 'killnowait'}]
+        """);
+  }
+
+  @Test
+  void byDefaultACallGetsTheWholeTimeoutThatItAsksFor() {
+    scenario().put(new RealmSettings(Uri.of("plain"), RoutingSettings.LENIENT));
+    play(
+        """
+        A joins plain
+        C joins plain
+        A -> [64, 1, {}, 'com.proc']
+        A <- [65, 1, $reg]
+        C -> [48, 1, {'timeout': 3600000}, 'com.proc']
+        A <- [68, 1, $reg, {}]
+        after 3599000 ms
         C <- nothing
         after 1100 ms
         C <- [8, 48, 1, {}, 'wamp.error.timeout', ...]
