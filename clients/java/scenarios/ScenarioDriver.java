@@ -183,7 +183,7 @@ final class ScenarioDriver {
     List<CompletableFuture<?>> outcomes = new ArrayList<>();
     for (long number = 1; number <= (Long) last.getOrDefault("count", 0L); number++) {
       PublishRequest request = PublishRequest.to((String) last.get("topic"));
-      outcomes.add(client.publish(request.withArgs(number).withAcknowledge()));
+      outcomes.add(client.publish(request.withArgs(number)));
     }
     outcomes.add(client.leave());
     return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
@@ -316,8 +316,7 @@ final class ScenarioDriver {
     PublishRequest request =
         PublishRequest.to(command.text("topic"))
             .withArgs(command.list("args"))
-            .withKwargs(command.map("kwargs"))
-            .withAcknowledge();
+            .withKwargs(command.map("kwargs"));
     if (Boolean.FALSE.equals(command.fields().get("exclude_me"))) {
       request = request.withPublisherIncluded();
     }

@@ -233,8 +233,7 @@ class ClientAgainstRouterTest {
     assertFailsWith(
         client.register("com.taken", invocation -> 2), "wamp.error.procedure_already_exists");
     assertFailsWith(client.subscribe("com..gap", event -> {}), "wamp.error.invalid_uri");
-    assertFailsWith(
-        client.publish(PublishRequest.to("com..gap").withAcknowledge()), "wamp.error.invalid_uri");
+    assertFailsWith(client.publish("com..gap"), "wamp.error.invalid_uri");
   }
 
   @Test

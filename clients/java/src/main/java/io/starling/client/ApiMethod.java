@@ -107,7 +107,7 @@ final class ApiMethod {
     if (isTopic) {
       PublishRequest event = PublishRequest.to(uri).withArgs(args).withKwargs(kwargs);
       // A copy, because a publication is sent even if its caller stops waiting.
-      return outcomeOf(client.publish(event.withAcknowledge()).copy(), publication -> null);
+      return outcomeOf(client.publish(event).copy(), publication -> null);
     }
     CallRequest call = CallRequest.to(uri).withArgs(args).withKwargs(kwargs);
     return outcomeOf(client.call(options.apply(call)), this::map);

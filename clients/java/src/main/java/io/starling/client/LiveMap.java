@@ -108,7 +108,7 @@ public final class LiveMap<T extends @Nullable Object> {
     if (isPrefix ? !bare.topic().startsWith(pattern) : !Arrays.equals(given, parts)) {
       throw new IllegalArgumentException(bare.topic() + " is not a topic of the map " + pattern);
     }
-    PublishRequest request = bare.withStored(true).withAcknowledge().withPublisherIncluded();
+    PublishRequest request = bare.withStored(true).withPublisherIncluded();
     return core.verbs().publish(options.apply(request)).thenAccept(id -> {});
   }
 }

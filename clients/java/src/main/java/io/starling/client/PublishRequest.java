@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * What to publish and how. Immutable; each {@code with} method returns a changed copy.
  *
  * {@snippet :
- * client.publish(PublishRequest.to("com.shop.sold").withArgs("book", 2).withAcknowledge());
+ * client.publish(PublishRequest.to("com.shop.sold").withArgs("book", 2).withRetain());
  * }
  *
  * @param topic the topic
@@ -27,10 +27,11 @@ public record PublishRequest(
     String topic, PublishOptions options, List<?> args, Map<String, ?> kwargs) {
 
   private static final String TTL = "_retained_ttl";
+  private static final PublishOptions ACKNOWLEDGED = PublishOptions.DEFAULT.withAcknowledge(true);
 
-  /** Returns a publication without arguments and with no option set. */
+  /** Returns a publication without arguments, which asks for an acknowledgement. */
   public static PublishRequest to(String topic) {
-    return new PublishRequest(topic, PublishOptions.DEFAULT, List.of(), Map.of());
+    return new PublishRequest(topic, ACKNOWLEDGED, List.of(), Map.of());
   }
 
   /** Returns this with these positional arguments. */
@@ -48,9 +49,17 @@ public record PublishRequest(
     return new PublishRequest(topic, options, args, Values.map(values));
   }
 
-  /** The router confirms that it accepted the publication, or says why not. */
+  /** The same as {@code withAcknowledge(true)}. */
   public PublishRequest withAcknowledge() {
-    return with(options.withAcknowledge(true));
+    return withAcknowledge(true);
+  }
+
+  /**
+   * Sets whether the router confirms or refuses the publication, which is the default. Without
+   * that, a refused event looks like an accepted one.
+   */
+  public PublishRequest withAcknowledge(boolean isAcknowledged) {
+    return with(options.withAcknowledge(isAcknowledged));
   }
 
   /** The publisher receives the event too, when it is subscribed. */

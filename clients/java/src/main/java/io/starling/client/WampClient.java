@@ -227,9 +227,9 @@ public final class WampClient implements AutoCloseable {
   }
 
   /**
-   * Publishes an event, unacknowledged.
+   * Publishes an event.
    *
-   * @return completes when the event was handed to the connection; nobody tells what became of it
+   * @return the publication id; fails if the router refuses the event
    */
   public CompletableFuture<OptionalLong> publish(String topic, @Nullable Object... args) {
     return publish(PublishRequest.to(topic).withArgs(args));
@@ -238,8 +238,8 @@ public final class WampClient implements AutoCloseable {
   /**
    * Publishes an event.
    *
-   * @return the publication id when an acknowledgement was asked for; else empty, as soon as the
-   *     event was handed to the connection
+   * @return the publication id; fails if the router refuses the event. Without an acknowledgement,
+   *     it is empty, and completes when the connection has taken the event.
    */
   public CompletableFuture<OptionalLong> publish(PublishRequest request) {
     return core.verbs().publish(request);

@@ -51,7 +51,7 @@ class ClientCoreRequestsTest extends ClientCoreFixture {
     ClientCore core = joined();
     connector.last().writable = false;
     CompletableFuture<OptionalLong> first =
-        core.verbs().publish(PublishRequest.to("com.t").withArgs(1));
+        core.verbs().publish(PublishRequest.to("com.t").withArgs(1).withAcknowledge(false));
     core.verbs().publish(PublishRequest.to("com.t").withArgs(2));
     loop.run();
     assertThat(connector.last().takeSent()).isEmpty();

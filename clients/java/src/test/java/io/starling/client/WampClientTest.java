@@ -193,12 +193,12 @@ class WampClientTest {
   }
 
   @Test
-  void publishWithAcknowledgeGivesThePublicationId() throws Exception {
+  void publishGivesThePublicationIdUnlessItAsksForNoAcknowledgement() throws Exception {
     try (Joined joined = join()) {
-      CompletableFuture<OptionalLong> plain = joined.client.publish("com.t", 1);
+      CompletableFuture<OptionalLong> plain =
+          joined.client.publish(PublishRequest.to("com.t").withArgs(1).withAcknowledge(false));
       CompletableFuture<OptionalLong> acknowledged =
-          joined.client.publish(
-              PublishRequest.to("com.t").withArgs(2).withAcknowledge().withPublisherIncluded());
+          joined.client.publish(PublishRequest.to("com.t").withArgs(2).withPublisherIncluded());
 
       Publish first = joined.peer.expect(MessageType.PUBLISH);
       Publish second = joined.peer.expect(MessageType.PUBLISH);

@@ -94,9 +94,10 @@ final class TrainingLoad implements AutoCloseable {
       Object order = Map.of("id", user, "price", 9.5, "notes", List.of("note ".repeat(user % 80)));
       requests.add(client.subscribe("training.rooms.r" + user * i, _ -> {}));
       requests.add(client.call(procedure, order));
-      requests.add(client.publish("training.news", order));
       requests.add(
-          client.publish(PublishRequest.to("training.durable").withArgs(order).withAcknowledge()));
+          client.publish(
+              PublishRequest.to("training.news").withArgs(order).withAcknowledge(false)));
+      requests.add(client.publish("training.durable", order));
     }
     return all(requests).thenCompose(_ -> client.leave());
   }

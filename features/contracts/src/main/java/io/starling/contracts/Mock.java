@@ -108,8 +108,7 @@ final class Mock {
         events.add(
             PublishRequest.to(
                     topic.uri().filled(name -> String.valueOf(example.parameters().get(name))))
-                .withArgs(Collections.singletonList(example.payload()))
-                .withAcknowledge());
+                .withArgs(Collections.singletonList(example.payload())));
       }
     }
     return events;

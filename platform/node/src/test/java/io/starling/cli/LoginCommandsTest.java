@@ -74,6 +74,21 @@ class LoginCommandsTest {
     return Commands.run(all.toArray(String[]::new));
   }
 
+  @Test
+  void aForbiddenPublicationFailsUnlessItAsksForNoAcknowledgement() {
+    String forbidden = "publish org.news --realm com.shop --authid ann --url " + webSocket();
+    List<String> command = new ArrayList<>(List.of(forbidden.split(" ")));
+    command.addAll(List.of("--secret", "open sesame"));
+
+    CommandRun refused = Commands.run(command.toArray(String[]::new));
+    command.add("--no-acknowledge");
+    CommandRun unheard = Commands.run(command.toArray(String[]::new));
+
+    assertThat(refused.code()).isEqualTo(1);
+    assertThat(refused.err()).contains("not_authorized");
+    assertThat(unheard.code()).isZero();
+  }
+
   private String webSocket() {
     return "ws://" + node.listeners().get("http").getFirst() + "/ws";
   }

@@ -36,7 +36,7 @@ public record TypedTopic<T extends @Nullable Object>(String uri, ValueType<T> pa
   public CompletableFuture<OptionalLong> publish(
       WampClient client, T value, UnaryOperator<PublishRequest> options) {
     PublishRequest request = PublishRequest.to(uri).withArgs(Collections.singletonList(value));
-    return client.publish(options.apply(request.withAcknowledge()));
+    return client.publish(options.apply(request));
   }
 
   /** Follows the topic's retained value. */

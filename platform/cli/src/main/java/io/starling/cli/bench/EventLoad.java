@@ -60,8 +60,7 @@ public final class EventLoad extends WindowedLoad {
   public EventLoad(Settings settings, Sessions sessions) {
     super(sessions, settings.payloadBytes(), settings.count());
     this.settings = settings;
-    PublishRequest plain = PublishRequest.to("");
-    this.options = (settings.acknowledge() ? plain.withAcknowledge() : plain).options();
+    this.options = PublishOptions.DEFAULT.withAcknowledge(settings.acknowledge());
   }
 
   @Override

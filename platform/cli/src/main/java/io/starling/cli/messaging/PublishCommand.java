@@ -12,6 +12,7 @@ import io.starling.wamp.message.ValuePayload;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,9 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code starling publish}. */
 @Command(
     name = "publish",
-    description =
-        "Publishes an event. Without --acknowledge, you do not learn whether the router"
-            + " accepted it.")
+    description = "Publishes an event, and waits until the router has accepted it.")
 public final class PublishCommand implements Callable<Integer> {
   private final Terminal terminal;
 
@@ -29,8 +28,11 @@ public final class PublishCommand implements Callable<Integer> {
 
   @Option(
       names = "--acknowledge",
-      description = "Waits until the router has accepted the event, and prints the publication id.")
-  private boolean acknowledge;
+      negatable = true,
+      description =
+          "Prints the publication id. With --no-acknowledge, the command does not wait, and you do"
+              + " not learn of a refusal.")
+  private @Nullable Boolean acknowledge;
 
   @Option(names = "--disclose-me", description = "Discloses your identity to subscribers.")
   private boolean discloseMe;
@@ -46,7 +48,9 @@ public final class PublishCommand implements Callable<Integer> {
     PublishRequest request = request();
     try (WampClient connected = client.connect()) {
       OptionalLong publication = Replies.await(connected.publish(request));
-      publication.ifPresent(id -> terminal.print(Json.write(Map.of("publication", id))));
+      if (Boolean.TRUE.equals(acknowledge)) {
+        terminal.print(Json.write(Map.of("publication", publication.orElseThrow())));
+      }
     }
     return ExitCode.DONE;
   }
@@ -54,10 +58,10 @@ public final class PublishCommand implements Callable<Integer> {
   private PublishRequest request() {
     ValuePayload said = payload.payload();
     PublishRequest request =
-        PublishRequest.to(payload.uri()).withArgs(said.args()).withKwargs(said.kwargs());
-    if (acknowledge) {
-      request = request.withAcknowledge();
-    }
+        PublishRequest.to(payload.uri())
+            .withArgs(said.args())
+            .withKwargs(said.kwargs())
+            .withAcknowledge(!Boolean.FALSE.equals(acknowledge));
     return discloseMe ? request.withDiscloseMe() : request;
   }
 }
