@@ -47,6 +47,7 @@ public final class LinkOrder {
 
   private static final Uri FLUSH_URI = Uri.of(FLUSH_REQUEST);
   private static final Uri DROPPED_URI = Uri.of(DROPPED_REQUEST);
+  private static final Uri SESSIONS_URI = Uri.of("starling.nodes.sessions");
 
   private static final int LOOP_BITS = 6;
   private static final int COUNT_BITS = 36;
@@ -69,7 +70,10 @@ public final class LinkOrder {
     return switch (message) {
       case Published event -> keyOf(event.realm());
       case Offered offered -> keyOf(offered.realm());
-      case Asked asked -> asked.procedure().equals(FLUSH_URI) ? FLUSH : keyOf(asked.realm());
+      case Asked asked ->
+          asked.procedure().equals(FLUSH_URI) || asked.procedure().equals(SESSIONS_URI)
+              ? FLUSH
+              : keyOf(asked.realm());
       case Continued continued -> keyIn(continued.call());
       case Released released -> keyIn(released.call());
       case Accepted accepted -> keyIn(accepted.call());
