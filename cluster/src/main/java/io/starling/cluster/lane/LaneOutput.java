@@ -6,8 +6,11 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.starling.cluster.wire.LaneDeflater;
 import io.starling.cluster.wire.LaneWriter;
+import io.starling.router.memory.ValueSize;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
+import io.starling.router.port.WhenFull;
+import io.starling.wamp.message.Payload;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the channel, and that is seen.
 public final class LaneOutput {
+
+  /** The result of {@link #offer} for a message that has no room. */
+  public static final int REFUSED = Integer.MIN_VALUE;
 
   /** A buffer that has this much is complete. */
   private static final int FULL = 64 << 10;
@@ -87,13 +93,23 @@ public final class LaneOutput {
     this.queues = new WaitingFrames(channel.alloc(), memory, WaitingFrames.BLOCK_BYTES);
   }
 
+  /** Like {@link #append}, but returns {@link #REFUSED} if the message's queue is full. */
+  public synchronized int offer(NodeMessage message, WhenFull whenFull) {
+    Payload payload = message.payload();
+    boolean fits =
+        hasRoomForAny(payload.size())
+            || hasRoom(LinkOrder.keyOf(message), ValueSize.of(payload), whenFull)
+            || whenFull.exempts(ValueSize.of(payload));
+    return fits ? append(message) : REFUSED;
+  }
+
   /**
    * Appends a message, unless the connection has ended.
    *
    * @return the number of bytes that it takes; negative when {@link #flush} should come before the
    *     end of the round, since there is much
    */
-  public synchronized int append(NodeMessage message) {
+  synchronized int append(NodeMessage message) {
     unsentEvents += message instanceof NodeMessage.Published ? 1 : 0;
     if (released) {
       return 0;
@@ -277,29 +293,25 @@ public final class LaneOutput {
   }
 
   /** Returns whether any realm's queue would take a message, which spares finding its key. */
-  public boolean hasRoomForAny(long bytes) {
+  boolean hasRoomForAny(long bytes) {
     return queues.isEmpty() && bytes <= queueBytes && (bytes <= FULL || !memory.isFull());
   }
 
-  /** Returns whether an event or a new call fits into a queue. */
-  public synchronized boolean hasRoom(int key, long bytes) {
-    return queues.hasRoom(key, bytes, queueBytes);
-  }
-
-  /** Returns whether a message of an open call fits into a queue. */
-  public boolean hasRoomInCall(int key, long bytes) {
-    if (queues.isEmpty() && (bytes <= FULL || !memory.isFull())) {
-      return true;
-    }
-    synchronized (this) {
-      // The error that would replace a small message is no smaller.
-      return bytes <= ENVELOPE || queues.hasRoom(key, bytes, IN_CALL_FACTOR * queueBytes);
-    }
+  /** Returns whether a queue has room for a payload. */
+  public synchronized boolean hasRoom(int key, long bytes, WhenFull whenFull) {
+    boolean isIdle = queues.isEmpty() && !memory.isFull();
+    return switch (whenFull) {
+      case WAIT -> isBelowHalf(key) && hasRoom(key, bytes, WhenFull.FAIL_LAST);
+      case SHED -> hasRoomForAny(bytes) || queues.hasRoom(key, bytes, queueBytes);
+      case FAIL_CALL -> isIdle || queues.hasRoom(key, bytes, IN_CALL_FACTOR * queueBytes);
+      case FAIL_LAST -> isIdle || memory.admitsToReserve(queues.bytes(key), bytes);
+      case PAUSE -> true;
+    };
   }
 
   /** Returns whether a queue could still grow to twice its size. */
-  public synchronized boolean isBelowHalf(int key) {
-    return hasRoom(key, queues.bytes(key));
+  synchronized boolean isBelowHalf(int key) {
+    return queues.hasRoom(key, queues.bytes(key), queueBytes);
   }
 
   /** Returns whether the link has to end, to free what waits here. */

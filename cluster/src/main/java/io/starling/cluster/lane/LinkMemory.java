@@ -41,6 +41,11 @@ public final class LinkMemory {
         || (isSmall(queued + more) && now < size + size / 4);
   }
 
+  /** Like {@link #admits}, for a message that may take all that is left, and a further eighth. */
+  boolean admitsToReserve(long queued, long more) {
+    return used.get() + more <= size + size / 8 || admits(queued, more);
+  }
+
   boolean isSmall(long queued) {
     return queued <= size / GUARANTEE_DIVISOR;
   }

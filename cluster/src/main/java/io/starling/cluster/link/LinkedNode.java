@@ -9,6 +9,7 @@ import io.starling.router.port.Capability;
 import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import io.starling.transport.link.Flushable;
 import io.starling.transport.link.NettyLoop;
 import io.starling.wamp.uri.Uri;
@@ -178,28 +179,8 @@ final class LinkedNode implements RemoteNode {
   }
 
   @Override
-  public boolean hasRoom(int loop, long bytes) {
-    return hasRoom(loop, NO_REALM, bytes);
-  }
-
-  @Override
   public boolean hasRoom(int loop, Uri realm, long bytes) {
-    LaneOutput output = senders.get(loop).lane.output();
-    return counted(
-        loop, output.hasRoomForAny(bytes) || output.hasRoom(LinkOrder.keyOf(realm), bytes));
-  }
-
-  @Override
-  public boolean hasRoomInCall(int loop, long call, long bytes) {
-    return counted(
-        loop, senders.get(loop).lane.output().hasRoomInCall(LinkOrder.keyIn(call), bytes));
-  }
-
-  private boolean counted(int loop, boolean hasRoom) {
-    if (!hasRoom) {
-      counts.add(loop, ClusterCounter.DROPPED, 1);
-    }
-    return hasRoom;
+    return senders.get(loop).lane.output().hasRoom(LinkOrder.keyOf(realm), bytes, WhenFull.SHED);
   }
 
   @Override
@@ -213,8 +194,8 @@ final class LinkedNode implements RemoteNode {
   }
 
   @Override
-  public void send(int loop, NodeMessage message) {
-    senders.get(loop).send(message);
+  public boolean send(int loop, NodeMessage message, WhenFull whenFull) {
+    return senders.get(loop).send(message, whenFull);
   }
 
   @Override
@@ -236,8 +217,12 @@ final class LinkedNode implements RemoteNode {
       this.lane = lane;
     }
 
-    void send(NodeMessage message) {
-      int bytes = lane.output().append(message);
+    boolean send(NodeMessage message, WhenFull whenFull) {
+      int bytes = lane.output().offer(message, whenFull);
+      if (bytes == LaneOutput.REFUSED) {
+        counts.add(number, ClusterCounter.DROPPED, whenFull == WhenFull.WAIT ? 0 : 1);
+        return false;
+      }
       counts.sent(number, message, Math.abs(bytes));
       if (bytes < 0) {
         flush();
@@ -245,6 +230,7 @@ final class LinkedNode implements RemoteNode {
         dirty = true;
         loop.markDirty(this);
       }
+      return true;
     }
 
     @Override

@@ -16,7 +16,7 @@ public enum ClusterCounter {
   CALLS_SENT,
   /** Calls that other nodes offered to callees of this one. */
   CALLS_RECEIVED,
-  /** Events and calls that were not sent because too much waited for the network. */
+  /** Messages that were not sent because too much waited for the network. */
   DROPPED,
   /** Bytes sent to other nodes, before encryption. */
   BYTES_SENT,

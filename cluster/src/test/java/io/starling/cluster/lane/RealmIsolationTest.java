@@ -11,6 +11,7 @@ import io.starling.router.port.NodeMessage.Offered;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.NodeMessage.Yielded;
 import io.starling.router.port.Told;
+import io.starling.router.port.WhenFull;
 import io.starling.wamp.message.EncodedPayload;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.Receivers;
@@ -94,18 +95,18 @@ class RealmIsolationTest {
   @Test
   void aFullQueueRefusesOnlyItsOwnRealm() {
     a.wire().allow(0);
-    while (output.hasRoom(key(BUSY), 10_000)) {
+    while (output.hasRoom(key(BUSY), 10_000, WhenFull.SHED)) {
       a.send(event(BUSY, 10_000));
     }
     assertThat(output.queuedBytes()).isBetween(QUEUE - 20_000L, (long) QUEUE);
-    while (output.hasRoomInCall(key(BUSY), 100_000)) {
+    while (output.hasRoom(key(BUSY), 100_000, WhenFull.FAIL_CALL)) {
       a.send(result(BUSY, 100_000));
     }
 
     assertThat(output.queuedBytes()).isBetween(4L * QUEUE - 200_000, 4L * QUEUE + 1_000);
     assertThat(output.isBelowHalf(key(BUSY))).isFalse();
     assertThat(output.isBelowHalf(key(QUIET))).isTrue();
-    assertThat(output.hasRoom(key(QUIET), QUEUE / 2)).isTrue();
+    assertThat(output.hasRoom(key(QUIET), QUEUE / 2, WhenFull.SHED)).isTrue();
     assertThat(a.wire().isOpen()).isTrue();
   }
 
@@ -114,13 +115,16 @@ class RealmIsolationTest {
     List<LaneEnd> links = IntStream.range(0, 12).mapToObj(_ -> new LaneEnd(limits, false)).toList();
     for (LaneEnd link : links) {
       link.wire().allow(0);
-      for (int i = 0; i < 100 && link.lane.output().hasRoomInCall(key(BUSY), 100_000); i++) {
+      for (int i = 0;
+          i < 100 && link.lane.output().hasRoom(key(BUSY), 100_000, WhenFull.FAIL_CALL);
+          i++) {
         link.send(result(BUSY, 100_000));
       }
     }
 
     assertThat(limits.sending().used()).isBetween(MEMORY * 3L / 4, MEMORY + 1_300_000L);
-    assertThat(links).allMatch(link -> link.lane.output().hasRoom(key(QUIET), 10_000));
+    assertThat(links)
+        .allMatch(link -> link.lane.output().hasRoom(key(QUIET), 10_000, WhenFull.SHED));
     links.forEach(LaneEnd::close);
   }
 

@@ -75,7 +75,7 @@ class CompressionTest {
     Random random = new Random(1);
     for (int i = 0; i < EVENTS; i++) {
       Published reading = reading(random);
-      from.loop(0).submit(() -> node.send(0, reading)).sync();
+      from.loop(0).submit(() -> node.sendPaced(0, reading)).sync();
     }
     await().atMost(PATIENCE).until(() -> to.core.events.size() == EVENTS);
     return to.mesh.counters().get(ClusterCounter.BYTES_RECEIVED);

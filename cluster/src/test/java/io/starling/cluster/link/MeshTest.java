@@ -14,6 +14,7 @@ import io.starling.router.port.NodeMessage.Offered;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
+import io.starling.router.port.WhenFull;
 import io.starling.testing.FreePorts;
 import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
@@ -336,7 +337,7 @@ class MeshTest {
           .execute(
               () -> {
                 for (int i = first; i < first + count / 10; i++) {
-                  node.send(loop, event((long) loop << 32 | i, i));
+                  node.sendPaced(loop, event((long) loop << 32 | i, i));
                 }
               });
     }
@@ -370,8 +371,7 @@ class MeshTest {
       a.loop(0)
           .submit(
               () -> {
-                if (node.hasRoom(0, REALM, text.length())) {
-                  node.send(0, awaitedEvent(sent.size(), text));
+                if (node.send(0, awaitedEvent(sent.size(), text), WhenFull.SHED)) {
                   sent.add((long) sent.size());
                 } else {
                   // Before the receiver's own queue is full, it is only late.
@@ -424,7 +424,7 @@ class MeshTest {
 
   private static void sendTimes(int count, RemoteNode node, String text) {
     for (int i = 0; i < count; i++) {
-      node.send(0, awaitedEvent(i, text));
+      node.sendPaced(0, awaitedEvent(i, text));
     }
   }
 
@@ -483,7 +483,7 @@ class MeshTest {
       CountDownLatch sent = new CountDownLatch(1);
       b.standStill(sent);
 
-      b.loop(0).submit(() -> before.send(0, event(1, "late"))).sync();
+      b.loop(0).submit(() -> before.sendPaced(0, event(1, "late"))).sync();
       sent.countDown();
 
       b.awaitLinks("a");
@@ -658,7 +658,7 @@ class MeshTest {
     a.core.answered = answered;
     b.mesh.leave();
 
-    a.loop(0).submit(() -> node.send(0, call(1))).sync();
+    a.loop(0).submit(() -> node.sendPaced(0, call(1))).sync();
     CompletableFuture<Void> closed = CompletableFuture.runAsync(b::close);
     await().atMost(PATIENCE).until(() -> !b.core.calls.isEmpty());
     answered.complete(null);
@@ -682,7 +682,7 @@ class MeshTest {
     Runnable burst =
         () ->
             LongStream.rangeClosed(1, 1_000)
-                .forEach(id -> receiver.send(0, awaitedEvent(id, "x".repeat(eventBytes))));
+                .forEach(id -> receiver.sendPaced(0, awaitedEvent(id, "x".repeat(eventBytes))));
 
     a.loop(0).submit(burst).sync();
     a.mesh.leave();

@@ -240,7 +240,8 @@ class OnDemandTest {
       from.loop(loop)
           .execute(
               () ->
-                  LongStream.range(first, first + BURST).forEach(id -> node.send(loop, event(id))));
+                  LongStream.range(first, first + BURST)
+                      .forEach(id -> node.sendPaced(loop, event(id))));
     }
   }
 

@@ -10,6 +10,7 @@ import io.starling.cluster.port.ClusterStatus.State;
 import io.starling.router.port.NodeMessage.Published;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Told;
+import io.starling.router.port.WhenFull;
 import io.starling.testing.FreePorts;
 import io.starling.testing.FullTier;
 import io.starling.testing.LongTier;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -181,8 +183,7 @@ class TunnelTest {
           .execute(
               () -> {
                 if (!isOver) {
-                  if (node.hasRoom(0, 1 << 20)) {
-                    node.send(0, event(sent, "x".repeat(1000)));
+                  if (node.send(0, event(sent, "x".repeat(1000)), WhenFull.WAIT)) {
                     sent = sent + 1;
                   }
                   from.loop(0).schedule(this::again, 200, TimeUnit.MICROSECONDS);
@@ -213,10 +214,11 @@ class TunnelTest {
     String text = "x".repeat(10_000);
     for (int i = 0; i < count; i++) {
       int id = i;
-      if (!node.hasRoom(0, text.length())) {
-        await().atMost(PATIENCE).until(() -> node.hasRoom(0, text.length()));
+      Callable<Boolean> attempt =
+          () -> from.loop(0).submit(() -> node.send(0, event(id, text), WhenFull.SHED)).get();
+      if (!attempt.call()) {
+        await().atMost(PATIENCE).until(attempt);
       }
-      from.loop(0).submit(() -> node.send(0, event(id, text))).sync();
     }
     await().atMost(PATIENCE).until(() -> to.core.eventCount.get() == count);
     assertThat(to.core.events).extracting(FakeCore.Came::id).isSorted();

@@ -19,6 +19,7 @@ import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
 import io.starling.router.port.Route.Offering;
 import io.starling.router.port.RouteTable;
+import io.starling.router.port.WhenFull;
 import io.starling.testing.FullTier;
 import io.starling.testing.Seeds;
 import io.starling.wamp.uri.Uri;
@@ -551,17 +552,12 @@ class RoutesSimulationTest {
     }
 
     @Override
-    public boolean hasRoom(int loop, long bytes) {
-      return true;
-    }
-
-    @Override
     public boolean keepsUp() {
       return true;
     }
 
     @Override
-    public void send(int loop, NodeMessage message) {
+    public boolean send(int loop, NodeMessage message, WhenFull whenFull) {
       throw new AssertionError("there are no calls");
     }
   }

@@ -2,6 +2,7 @@ package io.starling.events;
 
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import java.util.UUID;
 
 /** A healthy remote node for tests that deliver replicas without any lanes. */
@@ -39,17 +40,12 @@ class StubNode implements RemoteNode {
   }
 
   @Override
-  public boolean hasRoom(int loop, long bytes) {
-    return true;
-  }
-
-  @Override
   public boolean keepsUp() {
     return true;
   }
 
   @Override
-  public void send(int loop, NodeMessage message) {
+  public boolean send(int loop, NodeMessage message, WhenFull whenFull) {
     throw new AssertionError("replicas do not use lanes directly");
   }
 }

@@ -10,6 +10,7 @@ import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.RemoteRoutes;
 import io.starling.router.port.Route;
+import io.starling.router.port.WhenFull;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.SerializerFormat;
 import io.starling.wamp.message.Yield;
@@ -177,11 +178,12 @@ final class TwoNodes implements AutoCloseable {
     }
 
     @Override
-    public void send(int loop, NodeMessage message) {
+    public boolean send(int loop, NodeMessage message, WhenFull whenFull) {
       if (isReachable()) {
         NodeMessage copy = encoded(message);
         inTransit.add(() -> to.broker.router().loop(loop).receive(to.peer, copy, to.broker.now()));
       }
+      return true;
     }
 
     @Override
@@ -207,11 +209,6 @@ final class TwoNodes implements AutoCloseable {
     @Override
     public boolean takesCalls() {
       return isReachable();
-    }
-
-    @Override
-    public boolean hasRoom(int loop, long bytes) {
-      return true;
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.starling.router.port.Passage;
 import io.starling.router.port.Passage.Party;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.SlowReceiverPolicy;
+import io.starling.router.port.WhenFull;
 import io.starling.router.realm.Rules;
 import io.starling.router.routing.Matches;
 import io.starling.wamp.message.EncodedPayload;
@@ -83,7 +84,7 @@ final class Deliveries {
     matches.clear();
     topics.match(publication.topic(), matches);
     routeHere(publication, position, AT_ONCE, false);
-    sendToNodes(publication, matches, publication.payload().size());
+    sendToNodes(publication, matches);
     matches.clear();
   }
 
@@ -178,7 +179,7 @@ final class Deliveries {
   }
 
   /** One message for a node, whatever the number of its subscribers. */
-  private void sendToNodes(Publication publication, Matches<Subscription> matching, long bytes) {
+  private void sendToNodes(Publication publication, Matches<Subscription> matching) {
     List<RemoteNode> sent = List.of();
     Published message = null;
     for (int i = 0; i < matching.size(); i++) {
@@ -191,7 +192,7 @@ final class Deliveries {
           sent = new ArrayList<>();
         }
         sent.add(node);
-        if (!send(node, message, publication, bytes)) {
+        if (!send(node, message, publication)) {
           droppedFor(node, matching);
         }
       }
@@ -204,7 +205,7 @@ final class Deliveries {
       }
     }
     if (publication.retained() != null) {
-      sendToKeepers(publication, sent, bytes);
+      sendToKeepers(publication, sent);
     }
   }
 
@@ -215,25 +216,25 @@ final class Deliveries {
   }
 
   /** All nodes keep a retained event, whether they have subscribers or not. */
-  private void sendToKeepers(Publication publication, List<RemoteNode> sent, long bytes) {
+  private void sendToKeepers(Publication publication, List<RemoteNode> sent) {
     for (RemoteNode node : loop.nodes().nodes()) {
       if (!sent.contains(node)) {
-        send(node, publication.toNodes(topics.clusterName()), publication, bytes);
+        send(node, publication.toNodes(topics.clusterName()), publication);
       }
     }
   }
 
-  /** Returns false if the link has no room. A batch was admitted because there is room for it. */
-  private boolean send(RemoteNode node, Published message, Publication publication, long bytes) {
-    IngressBatch ingressBatch = publication.intake();
-    if (ingressBatch != null) {
-      ingressBatch.sentTo(node);
-    } else if (!node.hasRoom(loop.index(), topics.clusterName(), bytes)) {
+  /** Returns false if the link has no room. The source of a batch pauses long before that. */
+  private boolean send(RemoteNode node, Published message, Publication publication) {
+    IngressBatch batch = publication.intake();
+    if (!node.send(loop.index(), message, batch == null ? WhenFull.SHED : WhenFull.FAIL_LAST)) {
       loop.count(Counter.EVENTS_DROPPED_LINK);
       loop.lost(passage(publication, Party.of(node), Fate.LINK_BUSY));
       return false;
     }
-    node.send(loop.index(), message);
+    if (batch != null) {
+      batch.sentTo(node);
+    }
     if (loop.isObserved(rules.settings().uri())) {
       loop.tell(passage(publication, Party.of(node), Fate.FORWARDED));
     }
@@ -268,7 +269,7 @@ final class Deliveries {
         dropForMailbox(publication, receiver, found);
       }
     }
-    sendToNodes(publication, found, bytes);
+    sendToNodes(publication, found);
   }
 
   /** Returns this loop's members of a subscription, or null if it has none. */

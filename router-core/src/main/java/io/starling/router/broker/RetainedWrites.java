@@ -12,6 +12,7 @@ import io.starling.router.port.ClusterNames;
 import io.starling.router.port.Counter;
 import io.starling.router.port.Outlet.Failure;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import io.starling.router.protocol.NodeRequest.ClearRetained;
 import io.starling.router.protocol.NodeRequest.ConfirmRetained;
 import io.starling.router.realm.Rules;
@@ -238,8 +239,12 @@ public final class RetainedWrites {
     KeptEvent event = change.event();
     if (event == null) {
       sendRemoval(node, change);
-    } else {
-      node.send(loop.index(), event.toNodes(clusterName, change.stamp(), change.millis()));
+    } else if (!node.send(
+        loop.index(),
+        event.toNodes(clusterName, change.stamp(), change.millis()),
+        WhenFull.FAIL_LAST)) {
+      then.accept(false);
+      return;
     }
     var written = new ConfirmRetained.Written(event == null ? null : change.stamp());
     requests()

@@ -5,8 +5,8 @@ import io.starling.router.loop.Timer;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import io.starling.router.protocol.NodeRequest.Dropped;
-import io.starling.wamp.uri.Uri;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -27,19 +27,12 @@ public final class TransitDrops extends Timer {
   /** The queue takes a report, or returns false if it has no room. */
   private record ForLink(Predicate<NodeMessage> queue, long subscription) {}
 
-  private record QueueToNode(RemoteNode node, int loop, Uri realm)
-      implements Predicate<NodeMessage> {
+  private record QueueToNode(RemoteNode node, int loop) implements Predicate<NodeMessage> {
 
     /** An unreachable node reports a gap when it returns. */
     @Override
     public boolean test(NodeMessage report) {
-      if (node.isReachable()) {
-        if (!node.hasRoom(loop, realm, 0)) {
-          return false;
-        }
-        node.send(loop, report);
-      }
-      return true;
+      return !node.isReachable() || node.send(loop, report, WhenFull.SHED);
     }
   }
 
@@ -62,7 +55,7 @@ public final class TransitDrops extends Timer {
 
   void add(RemoteNode node, Subscription subscription) {
     if (subscription.nodes().contains(node)) {
-      add(new QueueToNode(node, loop.index(), topics.clusterName()), subscription);
+      add(new QueueToNode(node, loop.index()), subscription);
     }
   }
 

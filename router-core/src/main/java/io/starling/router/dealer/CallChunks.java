@@ -58,15 +58,9 @@ final class CallChunks {
     if ((callee == null && call.policy() == null) || call.killed) {
       return;
     }
-    if (callee instanceof RemoteCallee remote
-        && call.accepted
-        && !remote.node.hasRoomInCall(
-            call.home.loop().index(), call.invocation, chunk.payload().size())) {
-      calls.finish(call, WampUris.NETWORK_FAILURE, Rejection.LINK_FULL.text());
-      calls.giveUp(call);
-    } else if (callee != null && call.accepted) {
+    if (callee != null && call.accepted) {
       chunk.payload().retain();
-      callees.next(call, callee, chunk);
+      send(call, callee, chunk);
     } else if (callee instanceof LocalCallee local && callees.isHere(local)) {
       local.home.takeChunk(call, local, chunk);
     } else if (call.extras().parkedCount() < PARKED_CHUNKS_MAX
@@ -95,7 +89,17 @@ final class CallChunks {
     for (Chunk chunk : call.takeParked()) {
       call.caller.peer.letGo(chunk.payload().size());
       call.accepted = true;
-      callees.next(call, callee, chunk);
+      send(call, callee, chunk);
+    }
+  }
+
+  /** Takes over the reference to the chunk's payload. */
+  private void send(PendingCall call, Callee callee, Chunk chunk) {
+    if (call.done) {
+      chunk.payload().release();
+    } else if (!callees.next(call, callee, chunk)) {
+      calls.finish(call, WampUris.NETWORK_FAILURE, Rejection.LINK_FULL.text());
+      calls.giveUp(call);
     }
   }
 }

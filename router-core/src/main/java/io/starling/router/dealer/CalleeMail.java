@@ -54,13 +54,19 @@ final class CalleeMail {
     return null;
   }
 
-  /** Sends the next chunk to a callee that has taken the call; its payload's reference passes. */
-  void next(PendingCall call, Callee callee, Chunk chunk) {
-    switch (callee) {
-      case LocalCallee local ->
-          loop.post(local.home.loop(), new NextChunk(call, local, chunk), chunk.payload().size());
+  /**
+   * Sends the next chunk to a callee that has taken the call; its payload's reference passes.
+   *
+   * @return false if the queue for the callee's node is full
+   */
+  boolean next(PendingCall call, Callee callee, Chunk chunk) {
+    return switch (callee) {
+      case LocalCallee local -> {
+        loop.post(local.home.loop(), new NextChunk(call, local, chunk), chunk.payload().size());
+        yield true;
+      }
       case RemoteCallee remote -> nodes.next(call, remote, chunk);
-    }
+    };
   }
 
   /** Tells the callee that the caller does not wait, with or without an INTERRUPT. */

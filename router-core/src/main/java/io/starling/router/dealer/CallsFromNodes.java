@@ -12,6 +12,7 @@ import io.starling.router.port.NodeMessage.Rejected;
 import io.starling.router.port.NodeMessage.Yielded;
 import io.starling.router.port.Rejection;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.Error;
 import io.starling.wamp.message.ErrorDetails;
@@ -58,9 +59,9 @@ public final class CallsFromNodes {
     }
     Rejection rejection = take(from, offer, callee);
     if (rejection != null) {
-      send(from, new Rejected(offer.call(), rejection, offer.payload()));
+      reject(from, offer, rejection);
     } else if (offer.more()) {
-      send(from, new Accepted(offer.call()));
+      from.sendPaced(loop.index(), new Accepted(offer.call()));
     }
   }
 
@@ -91,7 +92,7 @@ public final class CallsFromNodes {
 
   /** Rejects a call, because too many of its realm's messages are waiting on this node. */
   public void shed(RemoteNode from, Offered offer) {
-    send(from, new Rejected(offer.call(), Rejection.OVER_BUDGET, offer.payload()));
+    reject(from, offer, Rejection.OVER_BUDGET);
   }
 
   /** The next chunk of a call. */
@@ -145,21 +146,27 @@ public final class CallsFromNodes {
 
   /** Sends an answer of the callee, whose payload is borrowed. */
   void answer(RemoteCall call, Answer answer) {
-    if (!call.node.hasRoomInCall(loop.index(), call.number, answer.payload().size())) {
-      if (answer.progress()) {
-        release(call, interrupt(call));
-      }
-      fail(call.node, call.number, WampUris.NETWORK_FAILURE, RESPONSE_DROPPED);
-      return;
-    }
-    send(
-        call.node,
+    NodeMessage message =
         switch (answer) {
           case Answer.Success(Yield yield) ->
               new Yielded(call.number, yield.options(), yield.payload());
           case Answer.Failure(Error error) ->
               new Failed(call.number, error.details(), error.error(), error.payload());
-        });
+        };
+    if (!call.node.send(loop.index(), message, WhenFull.FAIL_CALL)) {
+      if (answer.progress()) {
+        release(call, interrupt(call));
+      }
+      fail(call.node, call.number, WampUris.NETWORK_FAILURE, RESPONSE_DROPPED);
+    }
+  }
+
+  /** The arguments return with the rejection, so without room for them no other callee is asked. */
+  private void reject(RemoteNode from, Offered offer, Rejection reason) {
+    Rejected message = new Rejected(offer.call(), reason, offer.payload());
+    if (!from.send(loop.index(), message, WhenFull.FAIL_CALL)) {
+      fail(from, offer.call(), reason.error(), Payload.of(reason.text()));
+    }
   }
 
   /** The callee's session left before it answered. */
@@ -184,10 +191,6 @@ public final class CallsFromNodes {
 
   /** Gives a call an error in the callee's place. */
   private void fail(RemoteNode node, long call, Uri error, Payload payload) {
-    send(node, new Failed(call, ErrorDetails.DEFAULT, error, payload));
-  }
-
-  private void send(RemoteNode node, NodeMessage message) {
-    node.send(loop.index(), message);
+    node.sendPaced(loop.index(), new Failed(call, ErrorDetails.DEFAULT, error, payload));
   }
 }

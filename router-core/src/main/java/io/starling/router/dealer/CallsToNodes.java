@@ -16,6 +16,8 @@ import io.starling.router.port.NodeMessage.Yielded;
 import io.starling.router.port.Passage;
 import io.starling.router.port.Rejection;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.Span;
+import io.starling.router.port.WhenFull;
 import io.starling.wamp.message.Call;
 import io.starling.wamp.message.CancelMode;
 import io.starling.wamp.message.Error;
@@ -69,25 +71,27 @@ public final class CallsToNodes {
     if (!node.takesCalls()) {
       return Rejection.UNREACHABLE;
     }
-    if (!node.hasRoom(loop.index(), call.home.realm(), payload.size())) {
-      return Rejection.LINK_FULL;
-    }
-    call.invocation = numbers.next(call.home.realm(), loop.index());
-    open.put(call.invocation, call);
-    call.part = call.home.trace().part(call).with("server.address", node.name());
-    node.send(
-        loop.index(),
+    long number = numbers.next(call.home.realm(), loop.index());
+    Span part = call.home.trace().part(call).with("server.address", node.name());
+    Offered offer =
         new Offered(
-            call.invocation,
+            number,
             call.home.realm(),
             callee.registration,
             callee.session(),
             callee.options.match() == MatchPolicy.EXACT ? null : call.procedure,
-            call.told.after(call.part),
+            call.told.after(part),
             call.receiveProgress,
             call.isProgressive(),
             call.forwardedTimeoutMillis(),
-            payload));
+            payload);
+    if (!node.send(loop.index(), offer, WhenFull.SHED)) {
+      part.end(Rejection.LINK_FULL.error().text());
+      return Rejection.LINK_FULL;
+    }
+    call.invocation = number;
+    call.part = part;
+    open.put(number, call);
     if (loop.isObserved(call.home.realm())) {
       loop.tell(
           new Passage(
@@ -101,17 +105,18 @@ public final class CallsToNodes {
     return null;
   }
 
-  /** Sends the next chunk of a call, whose reference to its payload passes over. */
-  void next(PendingCall call, RemoteCallee callee, Chunk chunk) {
-    callee.node.send(
-        loop.index(),
-        new Continued(call.invocation, callee.session(), chunk.more(), chunk.payload()));
+  /** Sends the next chunk of a call, and releases its payload. Returns false if it has no room. */
+  boolean next(PendingCall call, RemoteCallee callee, Chunk chunk) {
+    Continued message =
+        new Continued(call.invocation, callee.session(), chunk.more(), chunk.payload());
+    boolean isSent = callee.node.send(loop.index(), message, WhenFull.FAIL_CALL);
     chunk.payload().release();
+    return isSent;
   }
 
   /** Tells the callee's node that the caller does not wait. */
   void release(PendingCall call, RemoteCallee callee, @Nullable CancelMode interrupt) {
-    callee.node.send(loop.index(), new Released(call.invocation, callee.session(), interrupt));
+    callee.node.sendPaced(loop.index(), new Released(call.invocation, callee.session(), interrupt));
   }
 
   /** A callee has nothing to do with a call any more; without effect when that is known. */

@@ -3,6 +3,7 @@ package io.starling.router.dealer;
 import io.starling.router.loop.Loop;
 import io.starling.router.loop.Timer;
 import io.starling.router.port.NodeMessage.Asked;
+import io.starling.router.port.WhenFull;
 import io.starling.router.protocol.NodeRequest.Stranded;
 import io.starling.wamp.message.InvocationPolicy;
 import java.time.Duration;
@@ -93,13 +94,10 @@ public final class StrandedCalls extends Timer {
     switch (call) {
       case PendingCall local -> loop.post(local.home.loop(), () -> decide(local, callee), 0);
       case RemoteCall remote -> {
-        if (remote.node.hasRoom(loop.index(), procedures.clusterName(), 0)) {
-          Stranded offer = new Stranded(remote.number);
-          remote.node.send(
-              loop.index(),
-              new Asked(
-                  loop.index(), procedures.clusterName(), offer.procedure(), offer.payload()));
-        }
+        Stranded offer = new Stranded(remote.number);
+        Asked message =
+            new Asked(loop.index(), procedures.clusterName(), offer.procedure(), offer.payload());
+        boolean _ = remote.node.send(loop.index(), message, WhenFull.SHED); // The timer repeats it.
       }
     }
   }

@@ -7,6 +7,7 @@ import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage.Asked;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import io.starling.wamp.message.Payload;
 import io.starling.wamp.message.WampUris;
 import io.starling.wamp.text.FailureText;
@@ -245,20 +246,18 @@ public final class NodeQuestions {
     loop.timers().schedule(question, loop.now() + untilLate.toNanos());
     Asked message = new Asked(question.number, realm, question.procedure, arguments);
     for (RemoteNode node : List.copyOf(question.missing)) {
-      if (node.isReachable()) {
-        node.send(loop.index(), message);
-      } else {
+      if (!node.isReachable() || !node.send(loop.index(), message, WhenFull.FAIL_LAST)) {
         question.isSilent(node);
       }
     }
   }
 
-  /** Tells nodes something; what they answer is ignored. */
+  /** Tells nodes something, and ignores any answer. The caller bounds what it has in flight. */
   public void tell(List<RemoteNode> nodes, Uri realm, Uri procedure, Payload arguments) {
     Asked message = new Asked(loop.index(), realm, procedure, arguments); // The number of none.
     for (RemoteNode node : nodes) {
       if (node.isReachable()) {
-        node.send(loop.index(), message);
+        node.sendPaced(loop.index(), message);
       }
     }
   }

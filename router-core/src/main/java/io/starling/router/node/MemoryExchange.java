@@ -238,7 +238,8 @@ final class MemoryExchange {
         marks.add(
             new Tombstone(change.topic(), change.stamp(), change.millis(), change.revision()));
       } else {
-        to.send(loop.index(), event.toNodes(realm.clusterName(), change.stamp(), change.millis()));
+        var message = event.toNodes(realm.clusterName(), change.stamp(), change.millis());
+        to.sendPaced(loop.index(), message); // The other node asks for one part at a time.
       }
     }
     return new Rest(marks, Optional.ofNullable(part.next()));

@@ -25,6 +25,7 @@ import io.starling.router.port.NodeMessage.Released;
 import io.starling.router.port.NodeMessage.Replied;
 import io.starling.router.port.NodeMessage.Yielded;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import io.starling.router.protocol.NodeRequest.CopyEvents;
 import io.starling.router.protocol.NodeRequest.Done;
 import io.starling.router.protocol.NodeRequest.Dropped;
@@ -50,6 +51,7 @@ import io.starling.router.session.RemoteCalls;
 import io.starling.router.session.Session;
 import io.starling.router.session.Sessions;
 import io.starling.wamp.message.Payload;
+import io.starling.wamp.message.WampUris;
 import io.starling.wamp.uri.Uri;
 import java.time.Duration;
 import java.util.HashMap;
@@ -70,6 +72,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodeInbox {
 
   private static final Uri STRANDED = RequestType.of(Stranded.class).name();
+  private static final Payload NO_ROOM =
+      Payload.of("another node has no memory left to queue its part of the response");
 
   private final RequestTable<Sender> served = new RequestTable<>();
   private final OtherNodes nodes;
@@ -261,12 +265,12 @@ public final class NodeInbox {
         new MetaCall.Answers() {
           @Override
           public void result(Payload payload) {
-            from.send(loop.index(), new Replied(asked.question(), null, payload));
+            reply(from, new Replied(asked.question(), null, payload));
           }
 
           @Override
           public void error(Uri error, Payload payload) {
-            from.send(loop.index(), new Replied(asked.question(), error, payload));
+            reply(from, new Replied(asked.question(), error, payload));
           }
         };
     Sender sender = new Sender(from, asked.realm());
@@ -283,6 +287,12 @@ public final class NodeInbox {
       realm.answer(asked.procedure(), asked.payload(), answers);
     } catch (Refusal refusal) {
       answers.error(refusal.error(), refusal.payload());
+    }
+  }
+
+  private void reply(RemoteNode to, Replied reply) {
+    if (!to.send(loop.index(), reply, WhenFull.FAIL_LAST)) {
+      to.sendPaced(loop.index(), new Replied(reply.question(), WampUris.UNAVAILABLE, NO_ROOM));
     }
   }
 

@@ -7,7 +7,7 @@ import java.util.UUID;
  * Another node of the cluster, for as long as this one has a working link to it: when the link was
  * broken, or the node has started anew, there is another object.
  *
- * <p>Threads: safe for all, but for {@link #send}.
+ * <p>Threads: safe for all, except for sending.
  */
 public interface RemoteNode {
 
@@ -58,26 +58,14 @@ public interface RemoteNode {
     return 0;
   }
 
-  /** Like {@link #hasRoom(int, Uri, long)}, for a message without a realm. */
-  boolean hasRoom(int loop, long bytes);
-
   /**
-   * Returns whether a message fits into its realm's queue. Otherwise events are dropped, and calls
-   * are refused.
+   * Returns whether a realm's queue would take a message with {@link WhenFull#SHED}.
    *
    * @param loop the number of the sending loop
    * @param realm the realm's URI, or one of its {@link ClusterNames}
    * @param bytes the size of the message's payload
    */
   default boolean hasRoom(int loop, Uri realm, long bytes) {
-    return hasRoom(loop, bytes);
-  }
-
-  /**
-   * Returns whether a response or a later chunk of an open call fits into its realm's queue. These
-   * have a higher limit than new calls. Above it, the call fails.
-   */
-  default boolean hasRoomInCall(int loop, long call, long bytes) {
     return true;
   }
 
@@ -94,6 +82,16 @@ public interface RemoteNode {
    * lost when the link ends. The payload is borrowed: it has been encoded when this returns.
    *
    * @param loop the number of the sending loop, on whose thread this is called
+   * @return false if the queue is full. The caller must then do what it has stated
    */
-  void send(int loop, NodeMessage message);
+  @CheckReturnValue
+  boolean send(int loop, NodeMessage message, WhenFull whenFull);
+
+  /**
+   * Sends a message that even a full queue takes, because its source pauses by itself. The source
+   * has a window, or sends one short message for something that the other node has open.
+   */
+  default void sendPaced(int loop, NodeMessage message) {
+    boolean _ = send(loop, message, WhenFull.PAUSE);
+  }
 }

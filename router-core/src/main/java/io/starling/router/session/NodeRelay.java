@@ -143,7 +143,7 @@ final class NodeRelay extends Phase {
 
   private void tell(RelayStep step, @Nullable Object... arguments) {
     if (node.isReachable()) {
-      node.send(loop.index(), new Relayed(number, false, step, Payload.of(arguments)));
+      node.sendPaced(loop.index(), new Relayed(number, false, step, Payload.of(arguments)));
     }
   }
 

@@ -81,7 +81,7 @@ public final class NodeRelays {
 
   private void hangUp(RemoteNode node, long relay) {
     Payload cause = Payload.of(CloseCause.HANG_UP.name());
-    node.send(sessions.loop().index(), new Relayed(relay, true, RelayStep.LOST, cause));
+    node.sendPaced(sessions.loop().index(), new Relayed(relay, true, RelayStep.LOST, cause));
   }
 
   private static void attempt(Runnable work, Runnable otherwise) {

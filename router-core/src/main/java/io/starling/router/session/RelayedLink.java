@@ -140,7 +140,7 @@ final class RelayedLink implements Link {
 
   private void tell(RelayStep step, @Nullable Object... arguments) {
     if (node.isReachable()) {
-      node.send(loop.index(), new Relayed(number, true, step, Payload.of(arguments)));
+      node.sendPaced(loop.index(), new Relayed(number, true, step, Payload.of(arguments)));
     }
   }
 

@@ -5,6 +5,7 @@ import io.starling.router.port.LinkOrder;
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route;
+import io.starling.router.port.WhenFull;
 import io.starling.wamp.uri.Uri;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -155,13 +156,17 @@ final class SimulatedLink implements RemoteNode {
   }
 
   @Override
-  public boolean hasRoom(int loop, long bytes) {
+  public boolean hasRoom(int loop, Uri realm, long bytes) {
     return laneOf(loop).bytes() + bytes <= network.laneBytes();
   }
 
-  @Override
-  public boolean hasRoomInCall(int loop, long call, long bytes) {
-    return bytes <= network.inCallBytes();
+  private boolean hasRoom(Lane lane, long bytes, WhenFull whenFull) {
+    return switch (whenFull) {
+      case WAIT -> lane.bytes() <= network.laneBytes() / 2;
+      case SHED -> lane.bytes() + bytes <= network.laneBytes();
+      case FAIL_CALL -> bytes <= network.inCallBytes();
+      case FAIL_LAST, PAUSE -> true;
+    };
   }
 
   @Override
@@ -170,12 +175,16 @@ final class SimulatedLink implements RemoteNode {
   }
 
   @Override
-  public void send(int loop, NodeMessage message) {
+  public boolean send(int loop, NodeMessage message, WhenFull whenFull) {
+    if (!hasRoom(laneOf(loop), message.payload().size(), whenFull)) {
+      return false;
+    }
     if (cut || ended) {
       network.lost(there, message);
     } else {
       laneOf(loop).add(here.distorted(message));
     }
+    return true;
   }
 
   /** Has the other node take the next message of a lane. */

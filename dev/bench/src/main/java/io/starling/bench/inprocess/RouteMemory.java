@@ -8,6 +8,7 @@ import io.starling.router.port.RealmDirectory;
 import io.starling.router.port.RealmSettings;
 import io.starling.router.port.RemoteNode;
 import io.starling.router.port.Route.Interest;
+import io.starling.router.port.WhenFull;
 import io.starling.wamp.uri.MatchPolicy;
 import io.starling.wamp.uri.Uri;
 import java.lang.ref.Reference;
@@ -67,17 +68,12 @@ public final class RouteMemory {
     }
 
     @Override
-    public boolean hasRoom(int loop, long bytes) {
-      return true;
-    }
-
-    @Override
     public boolean keepsUp() {
       return true;
     }
 
     @Override
-    public void send(int loop, NodeMessage message) {
+    public boolean send(int loop, NodeMessage message, WhenFull whenFull) {
       throw new IllegalStateException("nothing is published");
     }
   }

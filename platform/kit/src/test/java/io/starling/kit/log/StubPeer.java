@@ -2,6 +2,7 @@ package io.starling.kit.log;
 
 import io.starling.router.port.NodeMessage;
 import io.starling.router.port.RemoteNode;
+import io.starling.router.port.WhenFull;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -67,17 +68,12 @@ public class StubPeer implements RemoteNode {
   }
 
   @Override
-  public boolean hasRoom(int loop, long bytes) {
-    return true;
-  }
-
-  @Override
   public boolean keepsUp() {
     return true;
   }
 
   @Override
-  public void send(int loop, NodeMessage message) {
+  public boolean send(int loop, NodeMessage message, WhenFull whenFull) {
     throw new AssertionError("a log sends only through its LogNetwork");
   }
 }
