@@ -20,8 +20,8 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from e2e.cluster.combined import episode, fixed
-from e2e.cluster.combined.dimensions import Combination, Load, Operation, Placement, Settings, Transport, draw
+from e2e.cluster.combined import comparison, episode, fixed, small_disk
+from e2e.cluster.combined.dimensions import Combination, Load, Operation, Placement, Settings, Sickness, Transport, draw
 from e2e.cluster.combined.report import Outcome
 from e2e.cluster.combined.shipped import ROOT, Version
 from harness.node import COMMAND
@@ -45,7 +45,7 @@ def _parser() -> argparse.ArgumentParser:
     chosen.add_argument('--fresh', type=int, metavar='COUNT', help='run this many new seeds')
     parser.add_argument('--show', action='store_true', help='only print the combinations')
     parser.add_argument('--compare', nargs='?', type=pathlib.Path, const=ROOT / 'target/compatibility' / LAST_RELEASE, metavar='CHECKOUT',
-                        help='replay each episode that has findings on the last release, or on the build in another checkout')
+                        help='replay each episode on the last release, or on the build in another checkout, and fail if that does clearly better')
     values = parser.add_argument_group('values', 'Each replaces a value of the chosen episodes. Alone, they describe one episode.')
     values.add_argument('--nodes', type=int)
     values.add_argument('--loops', type=int)
@@ -55,12 +55,15 @@ def _parser() -> argparse.ArgumentParser:
     values.add_argument('--crowd', type=int, help="the number of the noisy realm's clients")
     values.add_argument('--transport', type=Transport, choices=list(Transport))
     values.add_argument('--placement', type=Placement, choices=list(Placement), help="the crowd's nodes; publishers and callees are on the first")
+    values.add_argument('--resume', action=argparse.BooleanOptionalAction, help="resume the crowd's sessions through the next node")
     values.add_argument('--deaf', type=int, help='the number of subscribers that never read')
     values.add_argument('--loads', type=_several(Load), help=f'comma-separated: {", ".join(Load)}')
+    values.add_argument('--histories', type=int, help='the number of histories for the durable events')
     values.add_argument('--sizes', type=_several(int), help='comma-separated payload sizes in bytes, which a burst uses in turn')
     values.add_argument('--burst', type=int, help='the messages of each load before each operation')
     values.add_argument('--operations', type=_several(Operation), help=f'comma-separated: {", ".join(Operation)}')
-    values.add_argument('--target', type=int, help="the position of the first operation's node, from 0")
+    values.add_argument('--sickness', type=Sickness, choices=list(Sickness), help='what one node of three suffers from, instead of operations')
+    values.add_argument('--target', type=int, help="the position of the first operation's node, or of the node with the slow link, from 0")
     values.add_argument('--delay', type=int, help='the seconds between a burst and its operation')
     values.add_argument('--same-name', action=argparse.BooleanOptionalAction, help="replace a node under its own name")
     values.add_argument('--accident', action=argparse.BooleanOptionalAction, help='kill the first start of each empty node')
@@ -103,10 +106,16 @@ def _play(name: str, combination: Combination, version: Version) -> Outcome:
 
 
 def _run(name: str, combination: Combination, release: Version | None) -> str:
+    if combination.sickness is Sickness.FULL_DISK and (refusal := small_disk.refusal()):
+        print(f'SKIPPED {name}: a full disk needs a tmpfs in a user namespace: {refusal}', flush=True)
+        return 'SKIPPED'
     outcome = _play(name, combination, Version(ROOT, COMMAND))
-    if release and outcome.findings:
-        print(*outcome.compare(_play(f'{name}-released', combination, release)), sep='\n', flush=True)
-    return outcome.verdict
+    if not release:
+        return outcome.verdict
+    released = _play(f'{name}-released', combination, release)
+    for line in comparison.lines(outcome, released):
+        print(line, flush=True)
+    return 'FAILED' if comparison.is_worse(outcome, released) else outcome.verdict
 
 
 def main() -> int:
@@ -128,7 +137,7 @@ def main() -> int:
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     verdicts = collections.Counter(_run(name, combination, release) for name, combination in chosen.items())
-    print(f'{verdicts["passed"]} episodes passed, {verdicts["FAILED"]} failed')
+    print(f'{verdicts["passed"]} episodes passed, {verdicts["FAILED"]} failed, {verdicts["SKIPPED"]} skipped')
     return 1 if verdicts['FAILED'] else 0
 
 

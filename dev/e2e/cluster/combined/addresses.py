@@ -12,6 +12,7 @@ class Port(enum.IntEnum):
     ADMIN_HTTP = 21081
     RAW_TCP = 21082
     MQTT = 21083
+    NOISY_MQTT = 21084
     CLUSTER = 21086
     THROTTLE = 21087
 

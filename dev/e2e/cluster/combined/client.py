@@ -33,6 +33,7 @@ class PlainClient(asyncio.Protocol):
         self.on_invocation: Callable[[int, list[Any]], None] = lambda invocation, args: self.reply(invocation, args)
         self.on_event: Callable[..., None] = lambda stream, number, *_: self.visit.receive(stream, number, self._read_second)
         self._traffic, self._framing = traffic, framing
+        self._hello: dict[str, object] = {'roles': wire.ROLES}
         self._last_id = self._read_second = 0
         self._open: dict[int, tuple[Request | None, Response]] = {}
         self._transport: asyncio.Transport
@@ -44,9 +45,7 @@ class PlainClient(asyncio.Protocol):
         self._traffic.requests.append(login)
         try:
             async with asyncio.timeout(LOGIN_SECONDS):
-                welcome = self._expect(0, None)
-                await asyncio.get_running_loop().create_connection(lambda: self, self.node.host, self._framing.port)
-                await self._require(welcome)
+                await self._log_in(self.node)
                 if procedure:
                     await self._require(self.ask(wire.REGISTER, {'invoke': 'last'}, procedure))
                 if topic_prefix:
@@ -67,8 +66,8 @@ class PlainClient(asyncio.Protocol):
             response.set_result(None)
         return response
 
-    def record(self, action: Action, size: int = 0, *, item: str | None = None, callee: Visit | None = None) -> Request:
-        request = Request(action, self.visit, time.monotonic(), size, item=item, callee=callee)
+    def record(self, action: Action, size: int = 0, *, item: str | None = None, callee: Visit | None = None, result_size: int = 0) -> Request:
+        request = Request(action, self.visit, time.monotonic(), size, item=item, callee=callee, result_size=result_size)
         self._traffic.requests.append(request)
         return request
 
@@ -100,7 +99,7 @@ class PlainClient(asyncio.Protocol):
             self.visit.violations.append(str(failure))
             self._transport.abort()
         if self._framing.is_open and not was_open:
-            self._send([wire.HELLO, self.visit.realm, {'roles': wire.ROLES}])
+            self._send([wire.HELLO, self.visit.realm, self._hello])
         if self._framing.replies:
             self._transport.write(self._framing.replies)
             self._framing.replies = b''
@@ -112,10 +111,16 @@ class PlainClient(asyncio.Protocol):
             if not response.done():
                 response.set_result(None)
 
-    async def _require(self, response: Response) -> None:
+    async def _log_in(self, node: Endpoint) -> Message:
+        welcome = self._expect(0, None)
+        await asyncio.get_running_loop().create_connection(lambda: self, node.host, self._framing.port)
+        return await self._require(welcome)
+
+    async def _require(self, response: Response) -> Message:
         message = await response
         if message is None or message[0] == wire.ERROR:
             raise ConnectionError(message or self.visit.farewell or 'the connection was closed')
+        return message
 
     def _expect(self, request_id: int, request: Request | None) -> Response:
         response: Response = asyncio.get_running_loop().create_future()
@@ -130,6 +135,7 @@ class PlainClient(asyncio.Protocol):
         match message[0]:
             case wire.EVENT if 'x_gap' in message[3]:
                 self.visit.gap_notices += 1
+                self.visit.has_overflowed |= 'missed' in message[5]
             case wire.EVENT:
                 self.on_event(*message[4])
             case wire.INVOCATION:

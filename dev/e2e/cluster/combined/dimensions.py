@@ -17,6 +17,8 @@ BUFFERED_BYTES = (256 + 64 + 128) * 1024
 """No message can overtake the bytes that a data connection has in its channel, in the kernel and in the throttle's proxy."""
 BACKLOG_SECONDS_MAX = 12
 """How long a burst may occupy a throttled link. With more stored data, /ready would be late for a good reason."""
+SLOW_LINK = 1
+"""The speed of a sick node's link, in MB per second."""
 
 
 class Settings(enum.StrEnum):
@@ -47,6 +49,12 @@ class Operation(enum.StrEnum):
     REMOVE = 'remove'
     LEAVE = 'leave'
     OVERLAP = 'overlap'
+
+
+class Sickness(enum.StrEnum):
+    NONE = 'none'
+    SLOW_LINK = 'slow-link'
+    FULL_DISK = 'full-disk'
 
 
 class Placement(enum.StrEnum):
@@ -85,16 +93,22 @@ class Combination:
     """The noisy realm's clients. They subscribe to its events, and make its calls."""
     transport: Transport = Transport.RAW
     placement: Placement = Placement.LAST
+    resume: bool = False
+    """Whether each client of the crowd resumes its session through the next node."""
     deaf: int = 0
     """Additional subscribers that never read."""
     loads: tuple[Load, ...] = (Load.EVENTS,)
+    histories: int = 1
+    """The durable events use this many histories in turn. Each history chooses its own replicas."""
     sizes: tuple[int, ...] = (16,)
     """The payload sizes in bytes, which a burst uses in turn."""
     burst: int = 2
     """The messages of each load. A burst precedes each operation."""
     operations: tuple[Operation, ...] = ()
+    sickness: Sickness = Sickness.NONE
+    """What one node of three suffers from, in an episode without operations."""
     target: int = 0
-    """The position of the first operation's node. Each further operation takes the next node."""
+    """The position of the node with the slow link, or of the first operation's node. Each further operation takes the next node."""
     delay: int = 0
     """The seconds between a burst and its operation."""
     same_name: bool = False
@@ -117,8 +131,9 @@ class Combination:
         """Returns how long a node's throttled link needs for the buffers and one message of each data connection, and one batch of replicas to each node."""
         stored = sum(map(self.burst_bytes, STORED_LOADS.intersection(self.loads))) * max(1, len(self.operations))
         peers = self.nodes - 1 + self.operations.count(Operation.ADD)
-        buffered = min(sum(map(self.burst_bytes, self.loads)), self.loops * BUFFERED_BYTES)
-        return peers * (buffered + self.loops * max(self.sizes) + min(stored, REPLICA_BATCH_BYTES)) / (self.link * MB) if self.link else 0
+        buffered = min(sum(map(self.burst_bytes, self.loads)) * (self.crowd if self.resume else 1), self.loops * BUFFERED_BYTES)
+        speed = SLOW_LINK if self.sickness is Sickness.SLOW_LINK else self.link
+        return peers * (buffered + self.loops * max(self.sizes) + min(stored, REPLICA_BATCH_BYTES)) / (speed * MB) if speed else 0
 
     def steps(self) -> Iterator[tuple[Operation, int]]:
         """Yields each operation with the number of nodes before it."""
@@ -129,10 +144,14 @@ class Combination:
 
     def impossibility(self) -> str | None:
         """Returns why no episode can have these values."""
-        if min(self.nodes, self.loops, self.heap, self.crowd, self.burst) < 1 or not self.loads or not self.sizes:
-            return 'nodes, loops, heap, crowd and burst must be positive, and there must be a load and a size'
+        if min(self.nodes, self.loops, self.heap, self.crowd, self.histories, self.burst) < 1 or not self.loads or not self.sizes:
+            return 'nodes, loops, heap, crowd, histories and burst must be positive, and there must be a load and a size'
         if min(self.link, self.deaf, self.target, self.delay, *self.sizes) < 0:
             return 'link, deaf, target, delay and sizes cannot be negative'
+        if self.resume and self.nodes == 1:
+            return 'sessions that resume elsewhere need at least two nodes'
+        if self.sickness is not Sickness.NONE and (self.nodes < 3 or self.operations):
+            return 'a sickness needs at least three nodes, and no operations'
         for operation, nodes in self.steps():
             if nodes == 1 and operation in NEED_ANOTHER_NODE:
                 return f'the operation {operation} needs at least two nodes'
@@ -154,7 +173,7 @@ def draw(seed: int) -> Combination:
     while True:
         combination = _draw_once(choices)
         if not combination.impossibility() and (bounded := _with_affordable_burst(combination)):
-            return dataclasses.replace(bounded, same_name=Operation.REPLACE in bounded.operations and choices.random() < 0.5)
+            return _with_variations(bounded, choices)
 
 
 def _extreme(choices: random.Random, values: Sequence[Value]) -> Value:
@@ -185,6 +204,17 @@ def _draw_once(choices: random.Random) -> Combination:
         delay=choices.choice((0, 0, 5)),
         accident=not START_AN_EMPTY_NODE.isdisjoint(operations) and choices.random() < 0.25,
         alarms=choices.random() < 0.2)
+
+
+def _with_variations(combination: Combination, choices: random.Random) -> Combination:
+    """Draws the values that only some combinations can have."""
+    can_be_sick = combination.nodes == 3 and not combination.operations
+    return dataclasses.replace(
+        combination,
+        same_name=Operation.REPLACE in combination.operations and choices.random() < 0.5,
+        resume=combination.nodes > 1 and combination.crowd < 8_000 and choices.random() < 0.2,
+        histories=choices.choice((1, 8)) if Load.DURABLE in combination.loads else 1,
+        sickness=choices.choice((Sickness.SLOW_LINK, Sickness.FULL_DISK)) if can_be_sick else Sickness.NONE)
 
 
 def _with_affordable_burst(combination: Combination) -> Combination | None:

@@ -5,13 +5,14 @@ import pathlib
 import shutil
 import tempfile
 import time
+from collections.abc import Iterator
 
 import starling_wamp
 
-from e2e.cluster.combined import addresses, loads, quiet, typescript
+from e2e.cluster.combined import addresses, loads, quiet, small_disk, typescript
 from e2e.cluster.combined.apart import Apart
-from e2e.cluster.combined.dimensions import MB, Combination
-from e2e.cluster.combined.ledger import Action, Ledger, Realm, Request, Visit
+from e2e.cluster.combined.dimensions import MB, SLOW_LINK, Combination, Sickness
+from e2e.cluster.combined.ledger import Action, Cause, Ledger, Realm, Request, Visit
 from e2e.cluster.combined.loads import NoisyRealm
 from e2e.cluster.combined.operations import Operator
 from e2e.cluster.combined.quiet import QuietRealm
@@ -23,6 +24,8 @@ from harness.wire import Closed
 
 CALM_SECONDS = 2
 """How long the quiet realm works before the first burst, and after the last operation."""
+SICK_SECONDS = 15
+"""Longer than the nodes' timeouts of 10 s, and than the time that the rules allow for a recovery."""
 REST_SECONDS = 60
 OBSTACLES = (AssertionError, OSError, Closed, starling_wamp.WampError)
 """How the harness and the shipped client report a refusal, a timeout, or a process that is gone."""
@@ -32,7 +35,7 @@ def run(combination: Combination, version: Version, logs: pathlib.Path) -> Ledge
     """Copies the nodes' logs to the folder `logs`."""
     with contextlib.ExitStack() as opened:
         episode = _Episode(combination, version, opened)
-        for phase in (episode.play, episode.audit, episode.rest, episode.collect_noisy_traffic):
+        for phase in (episode.play, episode.audit, episode.rest, episode.collect):
             try:
                 phase()
             except OBSTACLES as obstacle:
@@ -46,9 +49,10 @@ class _Episode:
         self.ledger = Ledger(link_seconds=combination.link_seconds())
         self._combination = combination
         hosts = addresses.hosts(combination.nodes + 2 * len(combination.operations))
-        self._site = opened.enter_context(Site(combination, version, hosts, [quiet.REALM, loads.REALM], self.ledger))
-        if combination.link:
-            opened.enter_context(contextlib.closing(Apart(Throttle(combination.link * MB)))).run(Throttle.open, hosts)
+        self._site = opened.enter_context(Site(combination, version, hosts, [quiet.REALM, loads.realm(combination)], self.ledger))
+        if self._site.has_proxies:
+            self._throttle = opened.enter_context(contextlib.closing(Apart(Throttle(combination.link * MB))))
+            self._throttle.run(Throttle.open, hosts)
         has_mqtt = combination.nodes > 1 or not self._site.is_cluster  # A cluster's only member refuses persistent sessions.
         program = typescript.install(version.command.parents[1], pathlib.Path(opened.enter_context(tempfile.TemporaryDirectory())))
         self._quiet = opened.enter_context(contextlib.closing(Apart(QuietRealm(hosts, program, has_mqtt=has_mqtt))))
@@ -61,10 +65,13 @@ class _Episode:
         self._start_nodes()
         self._quiet.run(QuietRealm.open, site.serving[0].endpoint)
         operator = Operator(site, has_accidents=combination.accident, keeps_names=combination.same_name)
-        self._load(is_first=True)
+        self._gather(is_first=True)
+        with self._sickness():
+            self._burst()
         for number, operation in enumerate(combination.operations):
             if number > 0:
-                self._load(is_first=False)
+                self._gather(is_first=False)
+                self._burst()
             time.sleep(combination.delay)
             operator.perform(operation, combination.target + number)
             self._quiet.run(QuietRealm.attach, site.endpoints())
@@ -92,7 +99,10 @@ class _Episode:
             with contextlib.suppress(AssertionError):  # The rules judge what remains.
                 until(is_at_rest, 'the cluster comes to rest', REST_SECONDS, pause=1)
 
-    def collect_noisy_traffic(self) -> None:
+    def collect(self) -> None:
+        if self._combination.link:
+            names = {member.endpoint.host: member.name for member in self._site.members}
+            self.ledger.busy_links = {(names[host], second) for host, second in self._throttle.run(Throttle.busy_seconds)}
         self.ledger.noisy = self._noisy.run(NoisyRealm.traffic)
 
     def inspect(self, logs: pathlib.Path) -> None:
@@ -112,7 +122,7 @@ class _Episode:
             self._site.await_ready(member, position)
         self._usual_alarms = self._alarms()
 
-    def _load(self, *, is_first: bool) -> None:
+    def _gather(self, *, is_first: bool) -> None:
         """A paced drain sends clients away in some order, so quiet clients connect both before and after the crowd."""
         nodes = self._site.endpoints()
         if is_first:
@@ -122,8 +132,32 @@ class _Episode:
             self._quiet.run(QuietRealm.attach, nodes)
             time.sleep(CALM_SECONDS)
         self._add_user()
+        self._site.find_runner()
+
+    def _burst(self) -> None:
         self._site.note('burst')
         self._noisy.run(NoisyRealm.burst)
+
+    @contextlib.contextmanager
+    def _sickness(self) -> Iterator[None]:
+        """Surrounds a burst. A link slows down before it, and a disk fills up after it."""
+        site = self._site
+        target = site.serving[self._combination.target % len(site.serving)]
+        match self._combination.sickness:
+            case Sickness.NONE:
+                yield
+            case Sickness.SLOW_LINK:
+                with site.sick(target, Cause.SLOW_LINK):
+                    self._throttle.run(Throttle.slow_down, target.endpoint.host, target.pid, SLOW_LINK * MB)
+                    yield
+                    time.sleep(SICK_SECONDS)
+                    self._throttle.run(Throttle.recover)
+            case Sickness.FULL_DISK:
+                yield
+                runner = site.runner
+                assert runner, "no node reports that it runs the quiet realm's tasks"
+                with site.sick(runner, Cause.FULL_DISK), small_disk.filled(runner):
+                    time.sleep(SICK_SECONDS)
 
     def _add_user(self) -> None:
         member = self._site.serving[0]

@@ -4,7 +4,7 @@ import functools
 import itertools
 import re
 
-from e2e.cluster.combined.dimensions import MB, Combination, Load, Operation, Placement, Settings, Transport, draw
+from e2e.cluster.combined.dimensions import MB, Combination, Load, Operation, Placement, Settings, Sickness, Transport, draw
 
 CASES = {
     'large-event-after-small': Combination(nodes=1, heap=512, crowd=8_000, sizes=(16, 61_440)),
@@ -37,9 +37,16 @@ CASES = {
         nodes=3, loops=4, settings=Settings.SYSTEMD, link=1, loads=(Load.RETAINED,), sizes=(1_000, 16), burst=10_000, operations=(Operation.RESTART,)),
     'backlog-outlasts-drain-time': Combination(nodes=3, link=1, loads=(Load.RETAINED,), sizes=(1_000,), burst=7_000, operations=(Operation.RESTART,)),
     'calls-behind-a-repair': Combination(nodes=3, link=1, loads=(Load.DURABLE,), sizes=(60_000,), burst=180, operations=(Operation.REMOVE,)),
+    'slow-link-of-one-node': Combination(
+        nodes=3, loads=(Load.EVENTS, Load.DURABLE), histories=8, sizes=(60_000,), burst=110, sickness=Sickness.SLOW_LINK, target=2),
+    'sessions-resume-elsewhere': Combination(heap=128, crowd=500, placement=Placement.FIRST, resume=True, sizes=(16, 100_000)),
+    'modest-burst-small-heap': Combination(nodes=3, heap=128, settings=Settings.CHART, link=1, placement=Placement.SPREAD, sizes=(6_000,), burst=2_000),
+    'full-disk-of-one-node': Combination(nodes=3, placement=Placement.SPREAD, sickness=Sickness.FULL_DISK),
 }
 """Add each combination that finds a fault, under a name that describes the combination."""
 
+SEEDS = (33, 90, 147, 751, 851, 1477, 1745, 1915, 1968, 2102, 2433, 2621, 2750, 2826, 2873, 2930)
+"""They cover the pairs that the cases leave, with fewer episodes than a greedy choice."""
 CANDIDATES = 3_000
 Pair = tuple[Load | Settings, Operation]
 
@@ -51,9 +58,9 @@ def pairs(combination: Combination) -> set[Pair]:
 
 @functools.cache
 def episodes() -> dict[str, Combination]:
-    """Returns the cases, followed by the drawn combinations that add the most pairs. Among equals, it takes one with a long burst."""
-    chosen = dict(CASES)
-    covered = set().union(*map(pairs, CASES.values()))
+    """Returns the cases and the seeds, followed by the draws that add the most missing pairs. Among equals, it takes one with a long burst."""
+    chosen = CASES | {f'seed-{seed}': draw(seed) for seed in SEEDS}
+    covered = set().union(*map(pairs, chosen.values()))
     drawn = {seed: draw(seed) for seed in range(CANDIDATES)}
     candidates = {seed: pairs(combination) for seed, combination in drawn.items()}
     while True:

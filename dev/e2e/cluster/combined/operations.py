@@ -67,7 +67,7 @@ class Operator:
 
     def _lose_disk(self, member: Member, position: int) -> None:
         self._await_replicas(member)
-        self._site.kill(member)
+        self._site.kill(member, loses_disk=True)
         self._start_empty(position, member.name)
         self._site.forget_exited()
 

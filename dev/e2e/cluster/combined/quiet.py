@@ -11,11 +11,11 @@ from typing import Any
 
 import starling_wamp
 
-from e2e.cluster.combined import audit, devices
+from e2e.cluster.combined import audit, devices, mqtt_client
 from e2e.cluster.combined.addresses import Endpoint, Port
 from e2e.cluster.combined.client import PlainClient, Response, repeat_login
 from e2e.cluster.combined.framing import RawFraming
-from e2e.cluster.combined.ledger import Action, Ledger, Realm, Request, Traffic, Visit
+from e2e.cluster.combined.ledger import MQTT_CLIENT, Action, Ledger, Realm, Request, Traffic, Visit
 from e2e.cluster.combined.typescript import TypeScriptClient
 from harness import wire
 
@@ -139,16 +139,13 @@ class QuietRealm:
 
     async def _work_as_device(self, name: str, companion: PlainClient) -> None:
         """Publishes for the sleeping MQTT session, on the node of a plain client."""
-        visit = Visit(Realm.QUIET, companion.node.name)
-        with contextlib.suppress(OSError):
-            async with devices.publisher(companion.node, name) as publish:
-                while self._is_working:
-                    request = Request(Action.MQTT_MESSAGE, visit, time.monotonic(), item=(item := self._new_item()))
-                    self._traffic.requests.append(request)
-                    request.error = await publish(item)
-                    request.answered = time.monotonic()
-                    await asyncio.sleep(2 * PAUSE_SECONDS)
-                return
+        visit = Visit(Realm.QUIET, companion.node.name, MQTT_CLIENT)
+        with contextlib.suppress(OSError), contextlib.closing(await mqtt_client.connect(companion.node, Port.MQTT, name)) as device:
+            while self._is_working:
+                item = self._new_item()
+                await self._record(Request(Action.MQTT_MESSAGE, visit, time.monotonic(), item=item), device.publish(devices.TOPIC, item))
+                await asyncio.sleep(2 * PAUSE_SECONDS)
+            return
         visit.ended = time.monotonic()
         self._traffic.visits.append(visit)
 

@@ -4,8 +4,9 @@ import dataclasses
 from collections.abc import Iterator
 
 from e2e.cluster.combined.dimensions import Combination
+from e2e.cluster.combined.findings import Finding
 from e2e.cluster.combined.ledger import Ledger
-from e2e.cluster.combined.rules import Finding, judge
+from e2e.cluster.combined.rules import judge
 
 FINDINGS_SHOWN = 20
 
@@ -39,10 +40,3 @@ class Outcome:
         yield '  timeline:'
         yield from (f'    {time - start:6.1f} s  {text}' for time, text in timeline)
         yield f'  to repeat it: dev/run combined-trial {self.combination.options()}'
-
-    def compare(self, released: 'Outcome') -> Iterator[str]:
-        """Says for each broken rule whether the release breaks it too."""
-        broken_before = {finding.rule for finding in released.findings}
-        otherwise = 'undecided, because the replay on the release ended early' if released.ledger.obstacles else 'NEW, the release kept this rule in one replay'
-        for name in dict.fromkeys(finding.rule for finding in self.findings):
-            yield f'  {name}: ' + ('the release breaks this rule too' if name in broken_before else otherwise)

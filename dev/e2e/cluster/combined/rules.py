@@ -2,56 +2,19 @@
 
 import bisect
 import collections
-import dataclasses
 import itertools
 import re
 from collections.abc import Callable, Iterator, Sequence
 
-from e2e.cluster.combined.backlog import Backlogs
-from e2e.cluster.combined.ledger import NEVER, Action, Cause, Ledger, Realm, Request, Traffic, Visit
+from e2e.cluster.combined import causes
+from e2e.cluster.combined.capacity import Capacity
+from e2e.cluster.combined.causes import EDGE_SECONDS, FAILURES
+from e2e.cluster.combined.excuses import WAIT_SECONDS_MAX, excuses_noisy, excuses_quiet
+from e2e.cluster.combined.findings import Breach, Finding
+from e2e.cluster.combined.ledger import MQTT_CLIENT, NEVER, Action, Cause, Ledger, Realm, Request, Traffic, Visit
 
-RECOVERY_SECONDS = 7
-"""After a kill or a pause, requests can fail for this long."""
-EDGE_SECONDS = 3
-"""A session is owed nothing in its last seconds, and no events from other nodes in its first ones."""
-SILENCE_SECONDS = 0.25
-"""A draining node ends a session that has been at rest for this long."""
-WAIT_SECONDS_MAX = 8
-"""Many of the node's timeouts are 10 s, and a request must not succeed only because one of them has expired."""
-HOPS, TASK_HOPS = 2, 4
-"""How often a request and its response cross a link. A task's start goes to the runner, and on to a replica."""
-TIMEOUT_ERRORS = {Action.TASK: 'wamp.error.unavailable', Action.DURABLE_EVENT: 'starling.error.deferred'}
-NO_CALLEE_ERRORS = ('wamp.error.no_available_callee', 'wamp.error.no_such_procedure')
-"""A call gets the first while its callee is leaving, and the second once the callee has left."""
-LOST_SESSION_ERRORS = ('wamp.error.network_failure', 'wamp.close.system_shutdown')
 LONE_STOP_SECONDS_MAX = 15
 CROWD_SHARE_MIN = 0.9
-OUTBOUND_SOFT_BYTES = 8 * 2**20
-OUTBOUND_HARD_BYTES = 16 * 2**20
-
-
-@dataclasses.dataclass(frozen=True)
-class Breach:
-    what: str
-    """Equal breaches are reported once, so it has no numbers that vary."""
-    time: float | None = None
-    count: int = 1
-
-
-@dataclasses.dataclass(frozen=True)
-class Finding:
-    rule: str
-    what: str
-    breaches: Sequence[Breach]
-
-    @property
-    def count(self) -> int:
-        return sum(breach.count for breach in self.breaches)
-
-    @property
-    def times(self) -> list[float]:
-        return sorted(breach.time for breach in self.breaches if breach.time is not None)
-
 
 Rule = Callable[[Ledger], Iterator[Breach]]
 RULES: dict[str, Rule] = {}
@@ -75,40 +38,43 @@ def judge(ledger: Ledger) -> list[Finding]:
 @rule
 def acknowledged_data_survives(ledger: Ledger) -> Iterator[Breach]:
     for request in ledger.missing:
-        # A retained event is acknowledged before it is stored or replicated.
-        if not (request.action is Action.RETAINED_EVENT and _precedes_kill(ledger, request)):
+        # A retained event is acknowledged before it is replicated.
+        if not (request.action is Action.RETAINED_EVENT and causes.precedes_disk_loss(ledger, request)):
             yield Breach(f'an acknowledged {request.action} of {request.visit.node or request.visit.client} is missing', request.sent)
     for client, request in ledger.unfollowed:
         yield Breach(f'{client} did not get a stored durable event', request.sent)
+    for panel in ledger.noisy.panels:
+        if panel.visit.ended == NEVER:
+            yield from (Breach('a connected MQTT subscriber did not get an acknowledged message', command.sent) for command in panel.missing_commands)
 
 
 @rule
 def events_arrive(ledger: Ledger) -> Iterator[Breach]:
-    """A loss needs a gap notice. It also needs a reason: a failed node, or a backlog of this subscriber at the soft limit."""
+    """A loss needs a gap notice. It also needs a reason: a failed node, or a full queue on the way to this subscriber."""
     for traffic in (ledger.quiet, ledger.noisy):
-        backlogs = Backlogs(traffic)
+        capacity = Capacity(ledger, traffic)
         for stream, events in traffic.streams.items():
             sent = [event.sent for event in events]
             for visit in traffic.visits:
                 for first, last in _holes(visit, stream, sent):
                     if lost := [event for event in events[first:last] if event.is_acknowledged]:
-                        yield from _judge_loss(ledger, visit, lost, backlogs)
+                        yield from _judge_loss(ledger, visit, lost, visit.passed(stream, first), capacity)
 
 
-def _judge_loss(ledger: Ledger, visit: Visit, lost: list[Request], backlogs: Backlogs) -> Iterator[Breach]:
+def _judge_loss(ledger: Ledger, visit: Visit, lost: list[Request], overtaken: float, capacity: Capacity) -> Iterator[Breach]:
+    def was_lost_in_a_failure(event: Request) -> bool:
+        in_flight_until = overtaken if visit.realm is Realm.NOISY else event.sent + EDGE_SECONDS
+        return causes.is_affected(ledger, FAILURES, event.visit.nodes | visit.nodes, event.sent, in_flight_until)
+
     # The noisy realm's events can wait in its own backlog for any time, and are lost with a connection or a node.
     if visit.realm is Realm.NOISY and visit.ended < NEVER:
         return
-    in_flight = NEVER if visit.realm is Realm.NOISY else EDGE_SECONDS
     if not visit.gap_notices:
         yield Breach(f'a {visit.realm} subscriber missed an event without a gap notice', lost[0].sent, len(lost))
-    else:
-        publisher = lost[0].visit.node
-        for second, together in itertools.groupby(lost, lambda event: int(event.sent)):
-            if backlogs.bytes_around(visit, second) >= OUTBOUND_SOFT_BYTES:
-                continue
-            if unexplained := [event for event in together if not _is_disturbed(ledger, event.sent, event.sent + in_flight, publisher, visit.node)]:
-                yield Breach(f'a {visit.realm} subscriber missed an event, although its backlog reached no limit', unexplained[0].sent, len(unexplained))
+        return
+    for second, together in itertools.groupby(lost, lambda event: int(event.sent)):
+        if not capacity.may_drop_events(lost[0].visit, visit, second) and (unexplained := list(itertools.filterfalse(was_lost_in_a_failure, together))):
+            yield Breach(f'a {visit.realm} subscriber missed an event, although no queue reached its limit', unexplained[0].sent, len(unexplained))
 
 
 @rule
@@ -120,25 +86,32 @@ def events_keep_their_order(ledger: Ledger) -> Iterator[Breach]:
 
 
 @rule
+def mqtt_keeps_its_order(ledger: Ledger) -> Iterator[Breach]:
+    for panel in ledger.noisy.panels:
+        for earlier, later in itertools.pairwise(dict.fromkeys(panel.shown_commands)):  # QoS 1 allows a repetition.
+            if later < earlier:
+                yield Breach("an MQTT message arrived after a later one of its publisher's", panel.commands[later].sent)
+        change = panel.change if panel.is_outdated and panel.visit.ended == NEVER else None
+        if change and not causes.is_affected(ledger, FAILURES, change.visit.nodes | panel.visit.nodes, change.sent, change.answered):
+            yield Breach('a new persistent subscription kept an outdated retained value', change.sent)
+        if (True, False) in itertools.pairwise(panel.shown_online):
+            yield Breach("a will arrived after a message from its client's next connection")
+
+
+@rule
 def readers_stay_connected(ledger: Ledger) -> Iterator[Breach]:
     """A client that keeps reading is not slow, unless it has been sent more than its queue may hold."""
     for traffic in (ledger.quiet, ledger.noisy):
-        backlogs = Backlogs(traffic)
+        capacity = Capacity(ledger, traffic)
         for visit in traffic.visits:
-            is_taken_away = any(absence.node == visit.node and absence.start <= visit.ended <= absence.end + RECOVERY_SECONDS for absence in ledger.absences)
-            if visit.ended < NEVER and not is_taken_away and not _was_too_far_behind(ledger, visit, backlogs):
-                yield Breach(f'a node disconnected a {visit.realm} client that kept reading {visit.farewell}'.strip(), visit.ended)
+            if visit.ended < NEVER and not _has_lost_its_node(ledger, visit) and not capacity.may_disconnect(visit):
+                kind = 'MQTT client' if visit.client == MQTT_CLIENT else 'client'
+                yield Breach(f'a node disconnected a {visit.realm} {kind} that kept reading {visit.farewell}'.strip(), visit.ended)
 
 
-def _was_too_far_behind(ledger: Ledger, visit: Visit, backlogs: Backlogs) -> bool:
-    """Looks back a few seconds, because a client reads what is on its way before it sees the end."""
-    for second in range(int(visit.ended) - RECOVERY_SECONDS, int(visit.ended)):
-        own = backlogs.bytes_around(visit, second)
-        if own >= OUTBOUND_HARD_BYTES:
-            return True
-        if own >= OUTBOUND_SOFT_BYTES and backlogs.bytes_on_node(visit.node, second) >= ledger.outbound_size:
-            return True
-    return False
+def _has_lost_its_node(ledger: Ledger, visit: Visit) -> bool:
+    kinds = (Cause.STOP, *FAILURES, *([Cause.FULL_DISK] if visit.client == MQTT_CLIENT else []))
+    return causes.is_affected(ledger, kinds, visit.nodes, visit.ended, visit.ended)
 
 
 @rule
@@ -157,60 +130,34 @@ def requests_are_answered(ledger: Ledger) -> Iterator[Breach]:
 @rule
 def quiet_requests_succeed(ledger: Ledger) -> Iterator[Breach]:
     for request in ledger.quiet.requests:
-        end = min(request.answered, request.visit.ended)
-        if end < NEVER and not _is_excused(ledger, request, end):
-            client = request.visit.client
-            if request.error:
-                yield Breach(f'the {request.action} of {client} failed: {_without_numbers(request.error)[:200]}', request.sent)
-            elif request.answered == NEVER:
-                yield Breach(f'the {request.action} of {client} was still open when its session ended', request.sent)
-            elif end - request.sent > WAIT_SECONDS_MAX:
-                yield Breach(f'the {request.action} of {client} took more than {WAIT_SECONDS_MAX} s', request.sent)
+        if request.ended < NEVER and (problem := _problem(request)) and not excuses_quiet(ledger, request):
+            place = f' on {request.visit.node}' if request.visit.node else ''
+            yield Breach(f'the {request.action} of {request.visit.client}{place} {problem}', request.sent)
 
 
-def _is_excused(ledger: Ledger, request: Request, end: float) -> bool:
-    sessions = [request.visit, *([request.callee] if request.callee else [])]
-    # A shipped client waits for a node, and a cluster stores MQTT messages only while it has two.
-    nodes_needed = 1 if request.visit.node is None else 2 if request.action is Action.MQTT_MESSAGE and ledger.absences else 0
-    return (any(request.sent > session.ended - EDGE_SECONDS for session in sessions)
-            or _is_disturbed(ledger, request.sent, end)
-            or _fewest_nodes(ledger, request.sent - RECOVERY_SECONDS, end) < nodes_needed
-            or _waited_for_large_messages(ledger, request)
-            or _was_cut_off_by_stop(ledger, request, end)
-            or _found_callee_finishing(ledger, request))
+def _problem(request: Request) -> str | None:
+    if request.error:
+        return f'failed: {_without_numbers(request.error)[:200]}'
+    if request.answered == NEVER:
+        return 'was still open when its session ended'
+    return f'took more than {WAIT_SECONDS_MAX} s' if request.answered - request.sent > WAIT_SECONDS_MAX else None
 
 
-def _was_cut_off_by_stop(ledger: Ledger, request: Request, end: float) -> bool:
-    """A draining node takes a client that waits for PUBLISHED to be at rest."""
-    stops = (absence for absence in ledger.absences if absence.cause is Cause.STOP and request.visit.node in (None, absence.node))
-    return (request.action is Action.DURABLE_EVENT
-            and SILENCE_SECONDS <= end - request.sent <= WAIT_SECONDS_MAX + HOPS * ledger.link_seconds
-            and (request.answered == NEVER or (request.error or '').startswith(LOST_SESSION_ERRORS))
-            and any(stop.start <= end <= stop.end + EDGE_SECONDS for stop in stops))
-
-
-def _found_callee_finishing(ledger: Ledger, call: Request) -> bool:
-    """At the end of a drain, a session gets no more calls. It stays open until it has had a pause between its own requests."""
-    if not call.callee or not (call.error or '').startswith(NO_CALLEE_ERRORS) or call.answered - call.sent > WAIT_SECONDS_MAX:
-        return False
-    busy_until = call.answered  # A busy node can read a call seconds after it was sent.
-    for request in ledger.quiet.requests:
-        if request.visit is call.callee and request.sent <= busy_until + SILENCE_SECONDS:
-            busy_until = max(busy_until, request.answered)
-    return busy_until > call.callee.ended - EDGE_SECONDS
-
-
-def _waited_for_large_messages(ledger: Ledger, request: Request) -> bool:
-    """Nodes never split a message. A task that waits too long for its runner, or a durable event for its replica, gets a temporary error."""
-    hops = TASK_HOPS if request.action is Action.TASK else HOPS
-    return (0 < request.answered - request.sent - WAIT_SECONDS_MAX <= hops * ledger.link_seconds
-            and (request.error is None or request.error.startswith(TIMEOUT_ERRORS.get(request.action, ()))))
+@rule
+def noisy_requests_succeed(ledger: Ledger) -> Iterator[Breach]:
+    """The crowd's logins are part of `procedures_work`."""
+    capacity = Capacity(ledger, ledger.noisy)
+    for request in ledger.noisy.requests:
+        if request.error and request.action is not Action.LOGIN and not excuses_noisy(ledger, request, capacity):
+            yield Breach(f'a noisy {request.action} on {request.visit.node} {_problem(request)}', request.sent)
 
 
 @rule
 def nodes_stay_healthy(ledger: Ledger) -> Iterator[Breach]:
     yield from (Breach(f'a node ended by itself: {crash}') for crash in ledger.crashes)
-    yield from (Breach(f'a node logged an error: {error}') for error in ledger.logged_errors)
+    for error in ledger.logged_errors:
+        if not causes.is_affected(ledger, [Cause.FULL_DISK], {error.node}, error.time, error.time):
+            yield Breach(f'{error.node} logged an error: {error.text}', error.time if error.time < NEVER else None)
 
 
 @rule
@@ -265,19 +212,3 @@ def _holes(visit: Visit, stream: str, sent: Sequence[float]) -> Iterator[tuple[i
         if owed < min(first, end):
             yield owed, min(first, end)
         owed = max(owed, last + 1)
-
-
-def _is_disturbed(ledger: Ledger, start: float, end: float, *nodes: str | None) -> bool:
-    """Returns whether the time touches a kill or a pause, or its recovery. Without `nodes`, any node counts."""
-    failures = (absence for absence in ledger.absences if absence.cause is not Cause.STOP)
-    return any(failure.start <= end and start <= failure.end + RECOVERY_SECONDS and (not nodes or failure.node in nodes) for failure in failures)
-
-
-def _precedes_kill(ledger: Ledger, request: Request) -> bool:
-    kills = (absence for absence in ledger.absences if absence.cause is Cause.KILL and absence.node == request.visit.node)
-    return any(request.sent <= kill.end and kill.start <= request.answered + EDGE_SECONDS for kill in kills)
-
-
-def _fewest_nodes(ledger: Ledger, start: float, end: float) -> int:
-    before = [count for time, count in ledger.serving if time <= start][-1:]
-    return min(before + [count for time, count in ledger.serving if start < time <= end], default=0)

@@ -4,6 +4,7 @@ import contextlib
 import copy
 import json
 import os
+import re
 import secrets
 import signal
 import string
@@ -12,10 +13,10 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from e2e.cluster.combined import shipped
+from e2e.cluster.combined import shipped, small_disk
 from e2e.cluster.combined.addresses import Endpoint, Port
-from e2e.cluster.combined.dimensions import Combination, Operation
-from e2e.cluster.combined.ledger import NEVER, Absence, Cause, Ledger, Realm
+from e2e.cluster.combined.dimensions import Combination, Operation, Sickness
+from e2e.cluster.combined.ledger import NEVER, Absence, Cause, Ledger, LoggedError, Realm
 from harness.admin import AdministeredNode
 from harness.polling import until
 from harness.toolchain import SHORT_LIVED
@@ -23,6 +24,7 @@ from harness.wire import Closed, RefusedError, http_get
 
 DEADLINE = 120
 FORGET_SECONDS = 30
+RUNNER_METRIC = re.compile(rb'(?m)^starling_tasks_stored_bytes\{.*realm="quiet".*\} [1-9]')
 
 
 class Member(AdministeredNode):
@@ -54,8 +56,11 @@ class Site(contextlib.ExitStack):
         self._shipped = shipped.read(combination.settings, version.sources, combination.nodes)
         self._secret = secrets.token_hex(16)
         self.is_cluster = combination.nodes > 1 or Operation.ADD in combination.operations or 'cluster' in self._shipped.config
+        self.has_proxies = bool(combination.link) or combination.sickness is Sickness.SLOW_LINK
+        self.runner: Member | None = None
+        """The serving node that runs the quiet realm's tasks, if it is known."""
         ledger.grace_seconds = self._shipped.grace_seconds
-        ledger.outbound_size = combination.heap * 2**20 / 4
+        ledger.heap_bytes = combination.heap * 2**20
 
     def note(self, text: str) -> None:
         self._ledger.timeline.append((time.monotonic(), text))
@@ -76,7 +81,10 @@ class Site(contextlib.ExitStack):
         member.config_file = member.directory / 'starling.yaml'
         member.config_file.write_text(json.dumps(self._shipped.config), encoding='utf-8')
         member.settings['node.name'] = member.name
-        for port in (Port.HTTP, Port.ADMIN_HTTP, Port.RAW_TCP, Port.MQTT, *([Port.CLUSTER] if self.is_cluster else [])):
+        member.settings |= {'listeners.noisy-mqtt.type': 'mqtt', 'listeners.noisy-mqtt.realm': Realm.NOISY}
+        if self._combination.sickness is Sickness.FULL_DISK:
+            small_disk.attach(member)
+        for port in (Port.HTTP, Port.ADMIN_HTTP, Port.RAW_TCP, Port.MQTT, Port.NOISY_MQTT, *([Port.CLUSTER] if self.is_cluster else [])):
             member.settings[f'listeners.{port.name.lower().replace("_", "-")}.bind'] = f'{member.endpoint.host}:{port}'
         if self.is_cluster:
             member.settings |= {'cluster.name': 'trial', 'cluster.secret': self._secret, 'cluster.advertise': self._cluster_address(member)}
@@ -109,22 +117,35 @@ class Site(contextlib.ExitStack):
         self._take_away(member, Cause.STOP)
         self._insist('cluster.leave', DEADLINE, node=member.name)
 
-    def kill(self, member: Member) -> None:
+    def kill(self, member: Member, *, loses_disk: bool = False) -> None:
         self.note(f'SIGKILL to {member.name}')
-        self._take_away(member, Cause.KILL)
+        self._take_away(member, Cause.KILL).loses_disk = loses_disk
         member.kill()
         self.await_exit(member)
 
     @contextlib.contextmanager
     def paused(self, member: Member) -> Iterator[None]:
         self.note(f'SIGSTOP to {member.name}')
-        absence = Absence(member.name, Cause.PAUSE, time.monotonic(), others=len(self.serving) - 1)
-        self._ledger.absences.append(absence)
+        absence = self._record_absence(member, Cause.PAUSE)
         member.send_signal(signal.SIGSTOP)
         yield
         member.send_signal(signal.SIGCONT)
         absence.end = time.monotonic()
         self.note(f'SIGCONT to {member.name}')
+
+    @contextlib.contextmanager
+    def sick(self, member: Member, cause: Cause) -> Iterator[None]:
+        """Only records the sickness."""
+        self.note(f'{member.name} gets a {cause}')
+        absence = self._record_absence(member, cause)
+        yield
+        absence.end = time.monotonic()
+        self.note(f'{member.name} is healthy again')
+
+    def find_runner(self) -> None:
+        """Only a realm's runner reports its tasks."""
+        runners = [member for member in self.serving if RUNNER_METRIC.search(member.metrics_page())]
+        self.runner = runners[0] if len(runners) == 1 else None
 
     def await_exit(self, member: Member) -> None:
         until(lambda: member.absence and member.absence.end < NEVER, f'{member.name} exits', DEADLINE)
@@ -157,7 +178,7 @@ class Site(contextlib.ExitStack):
             if member.process:
                 if not member.is_running() and not member.absence:
                     self._ledger.crashes.append(f'{member.name} exited with {member.wait()}: {member.log().splitlines()[-1][:300]}')
-                self._ledger.logged_errors += (f'{member.name}: {error}' for error in _errors(member))
+                self._ledger.logged_errors += _errors(member)
 
     def _insist(self, procedure: str, deadline: float, *args: object, **kwargs: object) -> None:
         """Repeats a refused command. `forget` refuses for a few seconds after an exit, and `leave` while the other nodes are busy."""
@@ -174,9 +195,17 @@ class Site(contextlib.ExitStack):
         until(succeeds, lambda: f'{procedure.replace(".", " ")} succeeds: {refusals[-1]}', deadline, pause=0.5)
 
     def _cluster_address(self, member: Member) -> str:
-        return f'{member.endpoint.host}:{Port.THROTTLE if self._combination.link else Port.CLUSTER}'
+        return f'{member.endpoint.host}:{Port.THROTTLE if self.has_proxies else Port.CLUSTER}'
 
-    def _take_away(self, member: Member, cause: Cause) -> None:
+    def _record_absence(self, member: Member, cause: Cause) -> Absence:
+        others = sum(other is not member for other in self.serving)
+        absence = Absence(member.name, cause, time.monotonic(), others=others, runs_tasks=self.runner in (None, member))
+        self._ledger.absences.append(absence)
+        if self.runner is member:
+            self.runner = None
+        return absence
+
+    def _take_away(self, member: Member, cause: Cause) -> Absence:
         def watch() -> None:
             absence.exit_code = process.wait()
             self.note(f'{member.name} has exited with {absence.exit_code}')
@@ -187,22 +216,23 @@ class Site(contextlib.ExitStack):
             self.serving.remove(member)
             self._ledger.serving.append((time.monotonic(), len(self.serving)))
         process = member.process
-        member.absence = absence = Absence(member.name, cause, time.monotonic(), others=len(self.serving))
-        self._ledger.absences.append(absence)
+        member.absence = absence = self._record_absence(member, cause)
         threading.Thread(target=watch, daemon=True).start()
+        return absence
 
     def _remove(self, member: Member) -> None:
         try:
             member.remove()
         except AssertionError as repaired_route:
-            self._ledger.logged_errors.append(f'{member.name}: {repaired_route}')
+            self._ledger.logged_errors.append(LoggedError(member.name, str(repaired_route)))
 
 
-def _errors(member: Member) -> Iterator[str]:
+def _errors(member: Member) -> Iterator[LoggedError]:
     """The JVM writes its own errors as plain text."""
     for line in member.log_file.read_text(encoding='utf-8', errors='replace').splitlines():
         if line.startswith('{') and '"level":"ERROR"' in line:
             entry = json.loads(line)
-            yield f'{entry["formattedMessage"]} {(entry.get("throwable") or {}).get("className", "")}'[:300]
+            text = f'{entry["formattedMessage"]} {(entry.get("throwable") or {}).get("className", "")}'
+            yield LoggedError(member.name, text[:300], entry['timestamp'] / 1000 - time.time() + time.monotonic())
         elif 'OutOfMemoryError' in line or line.startswith('Exception in thread'):
-            yield line[:300]
+            yield LoggedError(member.name, line[:300])
